@@ -6,7 +6,7 @@ import { mergeClientMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { ClientTimelineEvent, DrillProgress, DrillSample } from '../../main/contract/drill-views.ts';
 import {
   incidentCauses,
-  repairs,
+  incidentRepairs,
   type CauseKind,
   type IncidentTargetKind,
   type IncidentTargets,
@@ -91,13 +91,14 @@ ${help}
       else if (verb === 'close') onCall.close();
       else if (verb === 'cause' && Object.hasOwn(incidentCauses, kind)) onCall.diagnose(kind as CauseKind, place);
       else if (verb === 'cause') this.#print(choicesText(incidentCauses, places));
-      else if (verb === 'repair' && Object.hasOwn(repairs, kind)) await onCall.repair(kind as RepairKind, place);
-      else if (verb === 'repair') this.#print(choicesText(repairs, places));
+      else if (verb === 'repair' && Object.hasOwn(incidentRepairs, kind))
+        await onCall.repair(kind as RepairKind, place);
+      else if (verb === 'repair') this.#print(choicesText(incidentRepairs, places));
       else {
         this.#print(help);
         return;
       }
-      if (verb === 'noticed' || Object.hasOwn(incidentCauses, kind) || Object.hasOwn(repairs, kind))
+      if (verb === 'noticed' || Object.hasOwn(incidentCauses, kind) || Object.hasOwn(incidentRepairs, kind))
         this.#print('Noted.');
     } catch (error) {
       const { advice } = error as { advice?: string | null };

@@ -2,7 +2,7 @@
 
 import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
-import { connectControl, type ControlConnection } from '../../main/cluster/supervisor/control-client.ts';
+import { connectToControlServer, type ControlConnection } from '../../main/cluster/supervisor/control-client.ts';
 import type { ClusterEndpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
@@ -22,7 +22,7 @@ export async function connectToRunningCluster(dataDir: string): Promise<ControlC
       'start one with: highwater up --data DIR',
     );
   }
-  return connectControl(runtime, { ...running, dataDir });
+  return connectToControlServer(runtime, { ...running, dataDir });
 }
 
 /** Sends one request on a new connection. */

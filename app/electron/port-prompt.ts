@@ -5,7 +5,7 @@ import { dialog } from 'electron';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { brokersMax } from '../../main/cluster/supervisor/topology.ts';
 import { prepareApp, type AppOptions } from '../../main/host/app.ts';
-import { freePortRange } from '../../main/host/workspaces/port-ranges.ts';
+import { findFreePortRange } from '../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
 /**
@@ -19,7 +19,7 @@ export async function prepareAppWithPortPrompt(
     return await prepareApp(options);
   } catch (error) {
     if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
-    const port = await freePortRange(nodeRuntime().network, brokersMax, new Set());
+    const port = await findFreePortRange(nodeRuntime().network, brokersMax, new Set());
     const { response } = await dialog.showMessageBox({
       type: 'question',
       message: 'The cluster’s ports are in use',

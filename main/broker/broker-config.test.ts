@@ -2,11 +2,11 @@
 
 import { describe, expect, it } from 'vitest';
 import { errorMessage } from '../core/error-message.ts';
-import { readSettings } from './broker-config.ts';
+import { parseBrokerSettings } from './broker-config.ts';
 
 const refusalOf = (properties: Readonly<Record<string, string>>): string => {
   try {
-    readSettings({ 'node.id': '1', ...properties });
+    parseBrokerSettings({ 'node.id': '1', ...properties });
     return 'none';
   } catch (error) {
     return errorMessage(error);

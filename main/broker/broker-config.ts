@@ -7,20 +7,20 @@ import { toBrokerId } from '../core/ids.ts';
 import { findBrokerSettingsConflict } from './metadata/configs/broker-rules.ts';
 import { BrokerSettings, InvalidSettingsError } from './metadata/configs/broker-settings.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
-import { canonicalAddress } from '../wire/net/connection-admission.ts';
+import { normalizeIpAddress } from '../wire/net/connection-admission.ts';
 import { noConnectionLimit } from '../wire/net/connection-quotas.ts';
 import type { ServerLimits } from '../wire/net/server.ts';
 import type { RaftConfig, Voter } from './raft/contract.ts';
 import { parseQuorumVoters } from './raft/voter-set.ts';
 import type { ReplicationConfig } from './replication/contract.ts';
-import { listenerSetting, type ListenerAddress } from './listeners/listener-config.ts';
+import { readListenerSetting, type ListenerAddress } from './listeners/listener-config.ts';
 import { StartupError } from './startup-error.ts';
 
 /** Kafka also accepts its built-in share assignor by class name. */
 const simpleAssignorClass = 'org.apache.kafka.coordinator.group.assignor.SimpleAssignor';
 
 /** Parses and validates the properties. Throws a StartupError that names the invalid setting. */
-export function readSettings(properties: Readonly<Record<string, string>>): BrokerSettings {
+export function parseBrokerSettings(properties: Readonly<Record<string, string>>): BrokerSettings {
   try {
     const settings = new BrokerSettings(properties);
     parseVoters(settings);
@@ -73,7 +73,7 @@ export function parseBootstrapServers(settings: BrokerSettings): { host: string;
   });
 }
 
-export function raftConfig(settings: BrokerSettings): RaftConfig {
+export function readRaftConfig(settings: BrokerSettings): RaftConfig {
   const number = (name: string) => settings.number(name);
   return {
     electionTimeoutMs: number('controller.quorum.election.timeout.ms'),
@@ -97,7 +97,7 @@ export function raftConfig(settings: BrokerSettings): RaftConfig {
   };
 }
 
-export function replicationConfig(settings: BrokerSettings): ReplicationConfig {
+export function readReplicationConfig(settings: BrokerSettings): ReplicationConfig {
   const number = (name: string) => settings.number(name);
   return {
     replicaLagTimeMaxMs: number('replica.lag.time.max.ms'),
@@ -113,13 +113,13 @@ export function replicationConfig(settings: BrokerSettings): ReplicationConfig {
 }
 
 /** Returns the connection and request limits of one listener. Pass `image` to include dynamic config changes. */
-export function serverLimits(
+export function readServerLimits(
   settings: BrokerSettings,
   listener: ListenerAddress,
   image?: MetadataImage,
 ): Partial<ServerLimits> {
   const ofListener = (name: string): number =>
-    Number(listenerSetting({ text: (each) => settings.text(each, image) }, listener, name));
+    Number(readListenerSetting({ text: (each) => settings.text(each, image) }, listener, name));
   return {
     listenerCountMax: ofListener('max.connections'),
     listenerRateMax: ofListener('max.connection.creation.rate'),
@@ -159,7 +159,7 @@ function addressOverrides(settings: BrokerSettings, image?: MetadataImage): Map<
     if (at < 0 || !/^\d+$/.test(count)) {
       throw new InvalidSettingsError(`Error parsing configuration property '${name}': ${entry} is not host:count`);
     }
-    overrides.set(canonicalAddress(entry.slice(0, at)), Number(count));
+    overrides.set(normalizeIpAddress(entry.slice(0, at)), Number(count));
   }
   return overrides;
 }
@@ -174,7 +174,7 @@ function connectionRates(image?: MetadataImage): (address: string) => number {
     const [ip, ...others] = entity;
     const rate = quotas.get('connection_creation_rate');
     if (ip?.entityType !== 'ip' || others.length > 0 || rate === undefined) continue;
-    rates.set(ip.entityName === null ? null : canonicalAddress(ip.entityName), rate);
+    rates.set(ip.entityName === null ? null : normalizeIpAddress(ip.entityName), rate);
   }
   const byDefault = rates.get(null) ?? noConnectionLimit;
   return (address) => rates.get(address) ?? byDefault;

@@ -5,11 +5,11 @@
 // controller, loads its replicas and groups, and serves clients once it is unfenced. `shutdown` stops the components in
 // reverse order.
 
-import type { Access } from './access/access.ts';
-import { guardedRoutes } from './access/guarded-routes.ts';
+import type { AccessControl } from './access/access.ts';
+import { wrapRoutesWithAuthorization } from './access/guarded-routes.ts';
 import { toBrokerId, type BrokerId } from '../core/ids.ts';
 import { createControllerRoutes } from './controller/controller-routes.ts';
-import { groupCoordinatorConfig } from './coordinators/group/group-config.ts';
+import { readGroupCoordinatorConfig } from './coordinators/group/group-config.ts';
 import type { LogDirectories } from './log/log-directories.ts';
 import type { LogDirectory } from './log/log-directory.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
@@ -23,7 +23,7 @@ import { randomUuid } from '../wire/protocol/uuid.ts';
 import { prepareCompression } from '../wire/records/compression/compression.ts';
 import type { DiskError, Runtime } from '../runtime/runtime.ts';
 import { setUpAccessControl } from './listeners/access-startup.ts';
-import { raftConfig, readSettings } from './broker-config.ts';
+import { readRaftConfig, parseBrokerSettings } from './broker-config.ts';
 import { BrokerLoggers } from './reporting/broker-loggers.ts';
 import { adviceForFailure } from './failure-advice.ts';
 import { BrokerJournal } from './reporting/broker-journal.ts';
@@ -32,16 +32,16 @@ import { createControllerRegistrationPublisher } from './registration/controller
 import { apiVersionsRoute } from './handlers/api-versions.ts';
 import { raftRoutes } from './handlers/raft.ts';
 import { BrokerLifecycle, type LifecyclePhase } from './registration/lifecycle.ts';
-import { resolveListeners, type Listeners, type NodeListener } from './listeners/listener-config.ts';
+import { resolveListeners, type ResolvedListeners, type NodeListener } from './listeners/listener-config.ts';
 import { openLogDirectories } from './log-directory-startup.ts';
-import { type Maintenance, startMaintenance } from './maintenance.ts';
-import { serveMetrics, type MetricsSources } from './metrics/metrics-page.ts';
+import { type MaintenanceLoop, startMaintenance } from './maintenance.ts';
+import { startMetricsServer, type MetricsSources } from './metrics/metrics-page.ts';
 import { NodeSecurity } from './listeners/node-security.ts';
 import { NodeServers } from './listeners/node-servers.ts';
 import { QuorumMember } from './quorum-member.ts';
 import { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { RequestWatch } from './requests/request-watch.ts';
-import { Services } from './services.ts';
+import { BrokerServices } from './services.ts';
 import { SessionLease } from './registration/session-lease.ts';
 import { Telemetry } from './reporting/telemetry.ts';
 import { TopicLogConfigs } from './topic-log-configs.ts';
@@ -66,14 +66,14 @@ export type RunningBroker = {
   noteMissingLibrary(missing: MissingLibrary): void;
 };
 
-export type LogWriter = (text: string) => void;
+export type ProcessLogWriter = (text: string) => void;
 
 /** Starts the node and resolves once the broker is unfenced. Throws StartupError if it cannot start. */
 export async function startBroker(
   config: BrokerProcessConfig,
   runtime: Runtime,
   channel: ControlChannel,
-  log: LogWriter,
+  log: ProcessLogWriter,
 ): Promise<RunningBroker> {
   const node = new BrokerNode(config, runtime, channel, log);
   await node.start();
@@ -89,9 +89,9 @@ class BrokerNode implements RunningBroker {
   readonly #runtime: Runtime;
   readonly #channel: ControlChannel;
   readonly #loggers: BrokerLoggers;
-  readonly #log: LogWriter;
+  readonly #log: ProcessLogWriter;
   readonly #settings: BrokerSettings;
-  readonly #listeners: Listeners;
+  readonly #listeners: ResolvedListeners;
   readonly #security: NodeSecurity;
   readonly #authFailures: AuthFailureReporter;
   readonly #nodeId: BrokerId;
@@ -99,25 +99,25 @@ class BrokerNode implements RunningBroker {
   readonly #logs: LogDirectories;
   readonly #loader = new MetadataLoader();
   readonly #quorum: QuorumMember;
-  readonly #access: Access | null;
+  readonly #access: AccessControl | null;
   readonly #lifecycle: BrokerLifecycle;
   readonly #lease: SessionLease;
-  readonly #services: Services;
+  readonly #services: BrokerServices;
   readonly #telemetry: Telemetry;
   readonly #servers: NodeServers;
   readonly #requestWatch: RequestWatch;
   readonly #registration: ReturnType<typeof createControllerRegistrationPublisher>;
   #metricsServer: HttpServer | null = null;
-  #maintenance: Maintenance | null = null;
+  #maintenance: MaintenanceLoop | null = null;
   #isStopping = false;
 
-  constructor(config: BrokerProcessConfig, runtime: Runtime, channel: ControlChannel, log: LogWriter) {
+  constructor(config: BrokerProcessConfig, runtime: Runtime, channel: ControlChannel, log: ProcessLogWriter) {
     this.#config = config;
     this.#runtime = runtime;
     this.#channel = channel;
     this.#loggers = new BrokerLoggers(log);
     this.#log = this.#loggers.of('node').info;
-    this.#settings = readSettings(config.properties);
+    this.#settings = parseBrokerSettings(config.properties);
     this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
@@ -207,7 +207,7 @@ class BrokerNode implements RunningBroker {
     await this.#servers.openForClients((protocol) => protocol === 'PLAINTEXT');
     const { metricsPort } = this.#config;
     if (metricsPort !== undefined) {
-      this.#metricsServer = await serveMetrics(this.#runtime, metricsPort, this.#metricsSources(), this.#log);
+      this.#metricsServer = await startMetricsServer(this.#runtime, metricsPort, this.#metricsSources(), this.#log);
     }
     this.#channel.send({ type: 'listening', metricsPort: this.#metricsServer?.port ?? null });
     this.#phase('registering', null);
@@ -218,7 +218,7 @@ class BrokerNode implements RunningBroker {
     // credentials, so a client that connected earlier would fail authentication.
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
     // Coordinators compress their records synchronously, so the codec must be loaded before they start.
-    if (groupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await prepareCompression();
+    if (readGroupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await prepareCompression();
     // Publish metadata to the replicas only after this broker has read its own new registration. Older metadata may
     // still list the broker as a partition leader from before it crashed. If the broker lost the tail of a log (for
     // example in a power loss), leading even briefly would make its followers truncate their logs.
@@ -240,7 +240,7 @@ class BrokerNode implements RunningBroker {
     if (this.#settings.boolean('controlled.shutdown.enable')) {
       // A controlled shutdown needs an active controller to move partition leadership away. Wait only about as long as
       // a controller election can take, in case none is available.
-      const { fetchTimeoutMs, electionTimeoutMs } = raftConfig(this.#settings);
+      const { fetchTimeoutMs, electionTimeoutMs } = readRaftConfig(this.#settings);
       await this.#lifecycle.controlledShutdown(2 * (fetchTimeoutMs + electionTimeoutMs));
     } else this.#lifecycle.stop();
     await this.#servers.closeForClients();
@@ -273,8 +273,8 @@ class BrokerNode implements RunningBroker {
     this.#journal.record({ kind: 'library.missing', ...missing });
   }
 
-  #createServices(topicConfigs: TopicLogConfigs): Services {
-    return new Services({
+  #createServices(topicConfigs: TopicLogConfigs): BrokerServices {
+    return new BrokerServices({
       access: this.#access,
       runtime: this.#runtime,
       settings: this.#settings,
@@ -300,7 +300,7 @@ class BrokerNode implements RunningBroker {
 
   #controllerRoutes(): Route[] {
     const { raft, controller } = this.#quorum;
-    const quorumRoutes = guardedRoutes(raftRoutes(raft), this.#access, 'controller');
+    const quorumRoutes = wrapRoutesWithAuthorization(raftRoutes(raft), this.#access, 'controller');
     return [
       ...quorumRoutes,
       ...this.#services.withLoggerLevels(createControllerRoutes(controller, this.#access, quorumRoutes)),

@@ -122,7 +122,7 @@ function rootCause(error: unknown): unknown {
  * Reads the records that the first controller writes to a new cluster: the feature levels, and any users from
  * `kafka-storage format --add-scram`. Throws LogDirectoryError if the checkpoint is corrupt.
  */
-export function storedBootstrapRecords(disk: Disk, directory: string): readonly MetadataRecord[] {
+export function readBootstrapRecords(disk: Disk, directory: string): readonly MetadataRecord[] {
   const path = `${directory}/${bootstrapCheckpointName}`;
   return disk.exists(path) ? readBootstrapCheckpoint(disk, path, { decode: decodeMetadataRecord }) : bootstrapRecords();
 }

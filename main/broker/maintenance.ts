@@ -13,7 +13,7 @@ const maintenancePauseMsMin = 5;
  */
 const maintenancePauseMsMax = 10_000;
 
-export type Maintenance = {
+export type MaintenanceLoop = {
   /** Applies retention to one topic now, ahead of the periodic check. */
   checkRetention(topic: string): void;
   stop(): void;
@@ -28,7 +28,7 @@ export function startMaintenance(
   settings: BrokerSettings,
   logs: LogDirectories,
   onFailure: (error: DiskError) => void,
-): Maintenance {
+): MaintenanceLoop {
   const timers: (Timer | null)[] = [];
   const guarded = (action: () => void): void => {
     try {

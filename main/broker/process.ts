@@ -13,7 +13,7 @@ import { startBroker, type RunningBroker } from './broker.ts';
 import { senderFromClientId, isFromBroker } from './listeners/connection-origin.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
 import { adviceForFailure } from './failure-advice.ts';
-import { heldMessageReport } from './requests/held-message.ts';
+import { buildHeldMessageReport } from './requests/held-message.ts';
 import { StartupError } from './startup-error.ts';
 
 const configFile = process.argv[2];
@@ -81,7 +81,7 @@ const {
   block: blockProcess,
   messages: {
     senderOf: senderFromClientId,
-    onCaught: (message) => channel.send(heldMessageReport(message)),
+    onCaught: (message) => channel.send(buildHeldMessageReport(message)),
     onGivenUp: (faultId) => channel.send({ type: 'message-given-up', faultId }),
   },
 });

@@ -7,26 +7,26 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { NodeConnections, type NodeConnectionsOptions } from '../wire/net/node-connections.ts';
 import { decodeMetadataRecord, encodeMetadataRecord } from '../wire/protocol/metadata-record-frame.ts';
 import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.ts';
-import { parseBootstrapServers, parseVoters, raftConfig } from './broker-config.ts';
+import { parseBootstrapServers, parseVoters, readRaftConfig } from './broker-config.ts';
 import { QuorumController } from './controller/quorum-controller.ts';
 import { replicaLimitForHeap } from './controller/replica-limit.ts';
-import type { Listeners } from './listeners/listener-config.ts';
+import type { ResolvedListeners } from './listeners/listener-config.ts';
 import type { NodeSecurity } from './listeners/node-security.ts';
 import type { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import type { LogDirectory } from './log/log-directory.ts';
-import { storedBootstrapRecords } from './log-directory-startup.ts';
+import { readBootstrapRecords } from './log-directory-startup.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import type { MetadataLoader } from './metadata/metadata-loader.ts';
 import { RaftNode } from './raft/raft-node.ts';
 import { createControllerChannel } from './registration/controller-channel.ts';
-import { MetadataCatchUp } from './registration/metadata-catch-up.ts';
+import { MetadataCatchUpListener } from './registration/metadata-catch-up.ts';
 import { createMetadataSnapshotListener } from './registration/metadata-snapshots.ts';
 import { createRaftTransport } from './registration/raft-transport.ts';
 
 export type QuorumMemberOptions = {
   readonly runtime: Runtime;
   readonly settings: BrokerSettings;
-  readonly listeners: Listeners;
+  readonly listeners: ResolvedListeners;
   readonly nodeId: BrokerId;
   /** The log directory that holds the metadata log. */
   readonly directory: LogDirectory;
@@ -48,13 +48,13 @@ export class QuorumMember {
   readonly controllerChannel: ReturnType<typeof createControllerChannel>;
   readonly #options: QuorumMemberOptions;
   readonly #transport: ReturnType<typeof createRaftTransport>;
-  readonly #catchUp: MetadataCatchUp<MetadataRecord>;
+  readonly #catchUp: MetadataCatchUpListener<MetadataRecord>;
 
   constructor(options: QuorumMemberOptions) {
     this.#options = options;
     const { runtime, settings, listeners, nodeId, directory, loader, journal, security, authFailures } = options;
     const { clock, random, network } = runtime;
-    const config = raftConfig(settings);
+    const config = readRaftConfig(settings);
     const towardsControllers: Pick<NodeConnectionsOptions, 'security' | 'onRefused'> = {
       security: security.toControllers.security,
       onRefused: authFailures.outgoing(listeners.controller.name),
@@ -89,13 +89,13 @@ export class QuorumMember {
       nodeId,
       clusterId: directory.meta.clusterId,
       settings,
-      bootstrapRecords: () => storedBootstrapRecords(runtime.disk, directory.path),
+      bootstrapRecords: () => readBootstrapRecords(runtime.disk, directory.path),
       raft: this.raft,
       loader,
       replicasMax: replicaLimitForHeap(runtime.heapBytesMax),
       fatal: (error) => runtime.fatal(error),
     });
-    this.#catchUp = new MetadataCatchUp(loader, () => this.raft.highWatermark);
+    this.#catchUp = new MetadataCatchUpListener(loader, () => this.raft.highWatermark);
     const toController: NodeConnectionsOptions = {
       clock,
       network,

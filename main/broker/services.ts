@@ -1,11 +1,11 @@
 // The services that a node offers to clients and other brokers once it has read the metadata: replicas, coordinators
 // and request handlers. This file wires them together.
 
-import type { Access } from './access/access.ts';
-import { guardedRoutes } from './access/guarded-routes.ts';
+import type { AccessControl } from './access/access.ts';
+import { wrapRoutesWithAuthorization } from './access/guarded-routes.ts';
 import type { BrokerId } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
-import { groupCoordinatorConfig } from './coordinators/group/group-config.ts';
+import { readGroupCoordinatorConfig } from './coordinators/group/group-config.ts';
 import { GroupCoordinator } from './coordinators/group/group-coordinator.ts';
 import type { LogDirectories } from './log/log-directories.ts';
 import type { LogDirectory } from './log/log-directory.ts';
@@ -30,11 +30,11 @@ import { AutoTopicCreation } from './topic-creation/auto-topic-creation.ts';
 import { ClientMetrics } from './client-metrics/client-metrics.ts';
 import { StreamsTopicCreation } from './topic-creation/streams-topic-creation.ts';
 import type { BrokerLoggers } from './reporting/broker-loggers.ts';
-import { replicationConfig } from './broker-config.ts';
+import { readReplicationConfig } from './broker-config.ts';
 import { BrokerConnections } from './broker-connections.ts';
 import type { BrokerCounters, GroupReport, ReplicaReport } from './contract.ts';
 import type { ControllerChannel } from './registration/controller-channel.ts';
-import type { Listeners } from './listeners/listener-config.ts';
+import type { ResolvedListeners } from './listeners/listener-config.ts';
 import { cordonDirectories, reconcileLogsWithMetadata } from './log-placement.ts';
 import { wrapRoutesForLoggerLevels } from './handlers/config-changes.ts';
 import { clientRoutes, controllerListenerRoutes, type HandlerDependencies } from './handlers/index.ts';
@@ -44,23 +44,23 @@ import { collectReplicaMetrics } from './metrics/replica-readings.ts';
 import { DirectoryAssignments } from './registration/directory-assignments.ts';
 import { createHighWatermarkLookup } from './reporting/partition-ends.ts';
 import type { NodeSecurity } from './listeners/node-security.ts';
-import { ProducerIds } from './registration/producer-ids.ts';
+import { ProducerIdAllocator } from './registration/producer-ids.ts';
 import { ClientQuotas } from './quotas/client-quotas.ts';
-import { MoveThrottle } from './quotas/move-throttle.ts';
+import { LogDirMoveThrottle } from './quotas/move-throttle.ts';
 import { SharedReplicationThrottle } from './quotas/replication-throttle.ts';
-import { ResponseMemory } from '../wire/net/response-memory.ts';
-import { throttledRoutes } from './quotas/throttled-routes.ts';
+import { ResponseMemoryLimiter } from '../wire/net/response-memory.ts';
+import { wrapRoutesWithQuotas } from './quotas/throttled-routes.ts';
 import type { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
-import { loggedRoutes } from './reporting/request-log.ts';
+import { wrapRoutesWithRequestLog } from './reporting/request-log.ts';
 import { ShareServices } from './share-services.ts';
 import type { TopicLogConfigs } from './topic-log-configs.ts';
 import { TransactionServices } from './transaction-services.ts';
 
-export type ServicesOptions = {
-  readonly access: Access | null;
+export type BrokerServicesOptions = {
+  readonly access: AccessControl | null;
   readonly runtime: Runtime;
   readonly settings: BrokerSettings;
-  readonly listeners: Listeners;
+  readonly listeners: ResolvedListeners;
   readonly security: NodeSecurity;
   readonly authFailures: AuthFailureReporter;
   readonly nodeId: BrokerId;
@@ -82,9 +82,9 @@ export type ServicesOptions = {
 
 const telemetryKeys: ReadonlySet<number> = new Set([getTelemetrySubscriptionsApi.key, pushTelemetryApi.key]);
 
-export class Services {
-  readonly answers = new ResponseMemory();
-  readonly #options: ServicesOptions;
+export class BrokerServices {
+  readonly answers = new ResponseMemoryLimiter();
+  readonly #options: BrokerServicesOptions;
   readonly #replicas: ReplicaManager;
   readonly #assignmentTurns: AssignmentQueue;
   readonly #groups: GroupCoordinator;
@@ -98,7 +98,7 @@ export class Services {
   readonly #assignments: DirectoryAssignments;
   #appliedMetadataOffset = -1;
 
-  constructor(options: ServicesOptions) {
+  constructor(options: BrokerServicesOptions) {
     this.#options = options;
     const { runtime, settings, nodeId, loader, listeners, controllerChannel, brokerEpoch } = options;
     const { clock, random } = runtime;
@@ -126,7 +126,9 @@ export class Services {
     const autoTopicCreation = new AutoTopicCreation(controllerChannel, settings, (text) =>
       options.loggers.of('broker').log('WARN', text),
     );
-    const producerIds = new ProducerIds(controllerChannel, nodeId, () => (brokerEpoch() < 0 ? null : brokerEpoch()));
+    const producerIds = new ProducerIdAllocator(controllerChannel, nodeId, () =>
+      brokerEpoch() < 0 ? null : brokerEpoch(),
+    );
     this.#shares = this.#createShares(autoTopicCreation);
     this.#groups = this.#createGroups();
     this.#transactions = this.#createTransactions(metadata, producerIds);
@@ -165,7 +167,7 @@ export class Services {
       nodeId,
       logs: options.logs,
       assignments: this.#assignments,
-      config: replicationConfig(settings),
+      config: readReplicationConfig(settings),
       metadata,
       alterPartitions: {
         alterPartition: (request) =>
@@ -180,7 +182,7 @@ export class Services {
       throttles: {
         leader: new SharedReplicationThrottle('leader', ofThrottles),
         follower: new SharedReplicationThrottle('follower', ofThrottles),
-        moves: new MoveThrottle(ofThrottles),
+        moves: new LogDirMoveThrottle(ofThrottles),
       },
       onDirectoryFailed: options.onDirectoryFailed,
       onStorageError: options.onStorageError,
@@ -205,7 +207,7 @@ export class Services {
     const replicas = this.#replicas;
     return new GroupCoordinator({
       ...ofCoordinator,
-      config: groupCoordinatorConfig(settings),
+      config: readGroupCoordinatorConfig(settings),
       host: replicas,
       random: runtime.random,
       shares: {
@@ -215,7 +217,7 @@ export class Services {
     });
   }
 
-  #createTransactions(metadata: ImageBackedClusterMetadata, producerIds: ProducerIds): TransactionServices {
+  #createTransactions(metadata: ImageBackedClusterMetadata, producerIds: ProducerIdAllocator): TransactionServices {
     return new TransactionServices({
       ...this.#coordinatorOptions('transactions', '__transaction_state'),
       settings: this.#options.settings,
@@ -242,9 +244,9 @@ export class Services {
 
   clientRoutes(): Route[] {
     const { access, runtime, loggers } = this.#options;
-    const routes = guardedRoutes(clientRoutes(this.#handlers), access, 'client');
-    const throttled = throttledRoutes(routes, this.#quotas, runtime.clock);
-    return loggedRoutes(throttled, loggers.of('requests'), runtime.clock);
+    const routes = wrapRoutesWithAuthorization(clientRoutes(this.#handlers), access, 'client');
+    const throttled = wrapRoutesWithQuotas(routes, this.#quotas, runtime.clock);
+    return wrapRoutesWithRequestLog(throttled, loggers.of('requests'), runtime.clock);
   }
 
   /** Returns the monotonic time until which a throttled connection is not read, or 0 if it is not muted. */
@@ -272,7 +274,7 @@ export class Services {
   }
 
   controllerListenerRoutes(): Route[] {
-    return guardedRoutes(controllerListenerRoutes(this.#handlers), this.#options.access, 'controller');
+    return wrapRoutesWithAuthorization(controllerListenerRoutes(this.#handlers), this.#options.access, 'controller');
   }
 
   /** Starts applying metadata to the replicas and coordinators, beginning with the current image. */
@@ -340,7 +342,7 @@ export class Services {
       this.#assignmentTurns.take(toAssignmentChanges(delta.topics.localChanges(nodeId), nodeId));
     }
     if (delta.changedConfigs.size > 0) {
-      this.#groups.onConfigChange(groupCoordinatorConfig(settings, image));
+      this.#groups.onConfigChange(readGroupCoordinatorConfig(settings, image));
       if (cordonDirectories(logs, settings, image)) onCordonedChanged();
     }
     if ([...delta.changedConfigs.values()].some(({ type }) => type === ConfigResourceType.CLIENT_METRICS)) {

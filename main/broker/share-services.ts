@@ -3,16 +3,16 @@
 
 import { toOffset, toPartitionId, type TopicId } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
-import { shareGroupConfig } from './coordinators/group/share/share-group-config.ts';
+import { readShareGroupConfig } from './coordinators/group/share/share-group-config.ts';
 import { ShareCoordinator } from './coordinators/share/share-coordinator.ts';
-import { shareCoordinatorConfig } from './coordinators/share/share-coordinator-config.ts';
+import { readShareCoordinatorConfig } from './coordinators/share/share-coordinator-config.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import type { MetadataDelta } from './metadata/metadata-delta.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
 import type { NodeConnections } from '../wire/net/node-connections.ts';
 import type { ReplicaManager } from './replication/replica-manager.ts';
 import type { Clock } from '../runtime/runtime.ts';
-import { ShareLeader } from './share-delivery/share-leader.ts';
+import { SharePartitionManager } from './share-delivery/share-leader.ts';
 import { ShareRequests } from './share-delivery/share-requests.ts';
 import { ShareStateClient } from './share-state-client.ts';
 
@@ -37,18 +37,18 @@ const deleteTimeoutMs = 30_000;
 export class ShareServices {
   readonly coordinator: ShareCoordinator;
   readonly state: ShareStateClient;
-  readonly leader: ShareLeader;
+  readonly leader: SharePartitionManager;
   readonly requests: ShareRequests;
   readonly #settings: BrokerSettings;
-  #config: ReturnType<typeof shareGroupConfig>;
+  #config: ReturnType<typeof readShareGroupConfig>;
 
   constructor(options: ShareServicesOptions) {
     const { settings, replicas, clock, image, nodeId, connections, ensureInternalTopic } = options;
     this.#settings = settings;
-    this.#config = shareGroupConfig(settings);
+    this.#config = readShareGroupConfig(settings);
     this.coordinator = new ShareCoordinator({
       ...options,
-      config: shareCoordinatorConfig(settings),
+      config: readShareCoordinatorConfig(settings),
       host: replicas,
       deleteRecords: (topic, partition, beforeOffset) => {
         const hosted = replicas.findByName(topic, toPartitionId(partition));
@@ -60,7 +60,7 @@ export class ShareServices {
     });
     const { coordinator } = this;
     this.state = new ShareStateClient({ nodeId, clock, image, coordinator, connections, ensureInternalTopic });
-    this.leader = new ShareLeader({
+    this.leader = new SharePartitionManager({
       clock,
       image,
       config: () => this.#config,
@@ -78,7 +78,7 @@ export class ShareServices {
 
   /** Call after the replica manager has applied the delta. */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
-    if (delta.changedConfigs.size > 0) this.#config = shareGroupConfig(this.#settings, image);
+    if (delta.changedConfigs.size > 0) this.#config = readShareGroupConfig(this.#settings, image);
     this.coordinator.onMetadataUpdate(delta);
   }
 

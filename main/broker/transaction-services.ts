@@ -2,13 +2,13 @@
 // brokers. This file connects them to the metadata.
 
 import type { BrokerId } from '../core/ids.ts';
-import { transactionCoordinatorConfig } from './coordinators/transaction/transaction-config.ts';
+import { readTransactionCoordinatorConfig } from './coordinators/transaction/transaction-config.ts';
 import {
   TransactionCoordinator,
   transactionsTopic,
   type TransactionCoordinatorOptions,
 } from './coordinators/transaction/transaction-coordinator.ts';
-import type { MarkerLeader } from './coordinators/transaction/transaction-markers.ts';
+import type { PartitionLeaderLookupResult } from './coordinators/transaction/transaction-markers.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
 import type { NodeConnections } from '../wire/net/node-connections.ts';
@@ -40,7 +40,7 @@ export class TransactionServices {
     const { settings, clock, image, markerConnections, verificationConnections } = options;
     this.coordinator = new TransactionCoordinator({
       ...options,
-      config: transactionCoordinatorConfig(settings),
+      config: readTransactionCoordinatorConfig(settings),
       leaderOf: (topic, partition) => this.#leaderOf(topic, partition),
       send: (brokerId, request) => markerConnections.send(brokerId, writeTxnMarkersApi, request),
     });
@@ -69,7 +69,7 @@ export class TransactionServices {
     this.#reachable = reachable;
   }
 
-  #leaderOf(topic: string, partition: number): MarkerLeader {
+  #leaderOf(topic: string, partition: number): PartitionLeaderLookupResult {
     const registration = this.#options.image().topics.byName.get(topic)?.partitions.get(partition);
     return registration === undefined ? 'gone' : this.#live(registration.leader);
   }

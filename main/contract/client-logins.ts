@@ -18,7 +18,7 @@ const iam = 'software.amazon.msk.auth.iam';
 const callback = `${security}.oauthbearer.OAuthBearerLoginCallbackHandler`;
 
 /** Returns the SASL properties for the Java client and Kafka's command-line tools. */
-export function javaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
+export function javaSaslSettings({ mechanism, user, token }: ClientLogin): Setting[] {
   const jaas = (module: string, options: Readonly<Record<string, string>>): Setting => {
     const given = Object.entries(options).map(
       ([name, value]) => ` ${name}="${value.replaceAll(/["\\]/g, String.raw`\$&`)}"`,
@@ -59,8 +59,8 @@ export function javaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
  * Returns the SASL settings for librdkafka and the clients built on it: kcat, and confluent-kafka for Python, Go and
  * .NET.
  */
-export function librdkafkaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
-  // With librdkafka, the application must supply AWS IAM tokens through a callback. See `loginNote`.
+export function librdkafkaSaslSettings({ mechanism, user, token }: ClientLogin): Setting[] {
+  // With librdkafka, the application must supply AWS IAM tokens through a callback. See `describeLoginPrerequisites`.
   if (mechanism === 'AWS_MSK_IAM') return [['sasl.mechanism', 'OAUTHBEARER']];
   if (mechanism !== 'OAUTHBEARER') {
     return [
@@ -84,7 +84,7 @@ export function librdkafkaLogin({ mechanism, user, token }: ClientLogin): Settin
 }
 
 /** Describes what the library needs in addition to its settings, or returns null if it needs nothing. */
-export function loginNote(login: ClientLogin, library: 'java' | 'librdkafka'): string | null {
+export function describeLoginPrerequisites(login: ClientLogin, library: 'java' | 'librdkafka'): string | null {
   const { mechanism, token } = login;
   if (mechanism === 'AWS_MSK_IAM') {
     return library === 'java'
@@ -99,31 +99,31 @@ export function loginNote(login: ClientLogin, library: 'java' | 'librdkafka'): s
 }
 
 /** Returns kafkajs code: the lines that precede the client's construction, and the value of its `sasl` option. */
-export function kafkajsLogin({ mechanism, user, token, awsRegion }: ClientLogin): {
+export function kafkajsSaslOptions({ mechanism, user, token, awsRegion }: ClientLogin): {
   readonly before: readonly string[];
   readonly sasl: string;
 } {
   const provider = (value: string): string =>
     `{ mechanism: 'oauthbearer', oauthBearerProvider: async () => ({ value: ${value} }) }`;
   if (mechanism === 'AWS_MSK_IAM') {
-    const region = javaScriptString(awsRegion || 'REGION');
+    const region = toJavaScriptStringLiteral(awsRegion || 'REGION');
     return {
       before: ["import { generateAuthToken } from 'aws-msk-iam-sasl-signer-js';"],
       sasl: provider(`(await generateAuthToken({ region: ${region} })).token`),
     };
   }
   if (mechanism !== 'OAUTHBEARER') {
-    const login = `username: ${javaScriptString(user)}, password: '${passwordPlaceholder}'`;
+    const login = `username: ${toJavaScriptStringLiteral(user)}, password: '${passwordPlaceholder}'`;
     return { before: [], sasl: `{ mechanism: '${mechanism.toLowerCase()}', ${login} }` };
   }
   const { url = '', scope = '' } = token ?? {};
   if (url === '') return { before: [], sasl: provider("'TOKEN'") };
-  const form = `grant_type: 'client_credentials'${scope === '' ? '' : `, scope: ${javaScriptString(scope)}`}`;
+  const form = `grant_type: 'client_credentials'${scope === '' ? '' : `, scope: ${toJavaScriptStringLiteral(scope)}`}`;
   return {
     before: [
       'async function askForToken() {',
-      `  const login = Buffer.from(${javaScriptString(`${user}:${passwordPlaceholder}`)}).toString('base64');`,
-      `  const answer = await fetch(${javaScriptString(url)}, {`,
+      `  const login = Buffer.from(${toJavaScriptStringLiteral(`${user}:${passwordPlaceholder}`)}).toString('base64');`,
+      `  const answer = await fetch(${toJavaScriptStringLiteral(url)}, {`,
       "    method: 'POST',",
       '    headers: { authorization: `Basic ${login}` },',
       `    body: new URLSearchParams({ ${form} }),`,
@@ -136,7 +136,7 @@ export function kafkajsLogin({ mechanism, user, token, awsRegion }: ClientLogin)
 }
 
 /** Returns the SASL client option for franz-go. */
-export function franzGoLogin({ mechanism, user, token }: ClientLogin): string {
+export function franzGoSaslCode({ mechanism, user, token }: ClientLogin): string {
   const [name, secret] = [JSON.stringify(user), JSON.stringify(passwordPlaceholder)];
   switch (mechanism) {
     case 'AWS_MSK_IAM':
@@ -152,6 +152,6 @@ export function franzGoLogin({ mechanism, user, token }: ClientLogin): string {
   }
 }
 
-export function javaScriptString(text: string): string {
+export function toJavaScriptStringLiteral(text: string): string {
   return `'${text.replaceAll(/['\\]/g, String.raw`\$&`)}'`;
 }

@@ -1,11 +1,11 @@
 // Generates each client library's settings for a listener that uses TLS or SASL.
 
 import {
-  franzGoLogin,
-  javaLogin,
-  kafkajsLogin,
-  librdkafkaLogin,
-  javaScriptString,
+  franzGoSaslCode,
+  javaSaslSettings,
+  kafkajsSaslOptions,
+  librdkafkaSaslSettings,
+  toJavaScriptStringLiteral,
   type ClientLogin,
 } from './client-logins.ts';
 import type { SecuredListenerView } from './views.ts';
@@ -35,12 +35,12 @@ export function defaultClientSecurity({ protocol, users, tls, login }: SecuredLi
 }
 
 /** Returns the properties for the Java client and Kafka's command-line tools. */
-export function javaSettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): Setting[] {
+export function javaSecuritySettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): Setting[] {
   return [
     ['security.protocol', protocol],
     ...store('ssl.truststore', authorityFile),
     ...store('ssl.keystore', clientFile),
-    ...(login === null ? [] : javaLogin(login)),
+    ...(login === null ? [] : javaSaslSettings(login)),
   ];
 }
 
@@ -56,7 +56,7 @@ function store(name: string, file: string | null): Setting[] {
 /**
  * Returns the settings for librdkafka and the clients built on it: kcat, and confluent-kafka for Python, Go and .NET.
  */
-export function librdkafkaSettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): Setting[] {
+export function librdkafkaSecuritySettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): Setting[] {
   return [
     ['security.protocol', protocol],
     ...(authorityFile === null ? [] : ([['ssl.ca.location', authorityFile]] as const)),
@@ -66,7 +66,7 @@ export function librdkafkaSettings({ protocol, authorityFile, clientFile, login 
           ['ssl.certificate.location', clientFile],
           ['ssl.key.location', clientFile],
         ] as const)),
-    ...(login === null ? [] : librdkafkaLogin(login)),
+    ...(login === null ? [] : librdkafkaSaslSettings(login)),
   ];
 }
 
@@ -74,20 +74,20 @@ export function librdkafkaSettings({ protocol, authorityFile, clientFile, login 
  * Returns the TLS and SASL entries of a kafkajs options object, as source code. The code may call `readFileSync` from
  * node:fs.
  */
-export function kafkajsEntries({ protocol, authorityFile, clientFile, login }: ClientSecurity): string[] {
-  const read = (file: string): string => `readFileSync(${javaScriptString(file)})`;
+export function kafkajsSecurityOptions({ protocol, authorityFile, clientFile, login }: ClientSecurity): string[] {
+  const read = (file: string): string => `readFileSync(${toJavaScriptStringLiteral(file)})`;
   const tls = [
     ...(authorityFile === null ? [] : [`ca: ${read(authorityFile)}`]),
     ...(clientFile === null ? [] : [`cert: ${read(clientFile)}`, `key: ${read(clientFile)}`]),
   ];
   return [
     ...(protocol === 'SASL_PLAINTEXT' ? [] : [`ssl: ${tls.length === 0 ? 'true' : `{ ${tls.join(', ')} }`}`]),
-    ...(login === null ? [] : [`sasl: ${kafkajsLogin(login).sasl}`]),
+    ...(login === null ? [] : [`sasl: ${kafkajsSaslOptions(login).sasl}`]),
   ];
 }
 
 /** Returns franz-go code: the lines that precede the client's construction, and the client options. */
-export function franzGoSettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): {
+export function franzGoSecuritySettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): {
   readonly before: string[];
   readonly options: string[];
 } {
@@ -115,6 +115,6 @@ export function franzGoSettings({ protocol, authorityFile, clientFile, login }: 
             'tlsConfig.Certificates = []tls.Certificate{own}',
           ]),
     ],
-    options: [...(isTls ? ['kgo.DialTLSConfig(tlsConfig)'] : []), ...(login === null ? [] : [franzGoLogin(login)])],
+    options: [...(isTls ? ['kgo.DialTLSConfig(tlsConfig)'] : []), ...(login === null ? [] : [franzGoSaslCode(login)])],
   };
 }

@@ -32,14 +32,14 @@ import { workspaceInputs, type WorkspaceOutputs } from './endpoints/workspaces.t
 import type { DrillProgress } from './drill-views.ts';
 import type { KeyLabRunView } from './lab-views.ts';
 import type { ProbeView } from './probe-views.ts';
-import type { MeasurementView } from './producer-views.ts';
+import type { PresetBenchmarkView } from './producer-views.ts';
 import type { RequestsPush } from './request-views.ts';
 import type { ClusterSample } from './sample-views.ts';
 import type { ClusterDelta } from './views.ts';
 import type { WorkspaceList } from './workspace-views.ts';
 
 /** Input schemas of all endpoints. */
-export const inputs = {
+export const endpointInputSchemas = {
   ...accessInputs,
   ...brokerInputs,
   ...clusterInputs,
@@ -64,7 +64,7 @@ export const inputs = {
 } as const;
 
 /** Response types of all endpoints. */
-export type Outputs = AccessOutputs &
+export type EndpointOutputs = AccessOutputs &
   BrokerOutputs &
   ClusterOutputs &
   DrillOutputs &
@@ -86,13 +86,13 @@ export type Outputs = AccessOutputs &
   TransactionOutputs &
   WorkspaceOutputs;
 
-export type Endpoint = keyof typeof inputs & keyof Outputs;
+export type Endpoint = keyof typeof endpointInputSchemas & keyof EndpointOutputs;
 /** Endpoints that address the app as a whole. */
 export type AppEndpoint = keyof WorkspaceOutputs | keyof PreferenceOutputs;
 /** Endpoints that address one cluster. */
 export type ClusterEndpoint = Exclude<Endpoint, AppEndpoint>;
-export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof inputs)[Name]>;
-export type OutputOf<Name extends Endpoint> = Outputs[Name];
+export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof endpointInputSchemas)[Name]>;
+export type OutputOf<Name extends Endpoint> = EndpointOutputs[Name];
 
 /** The payload type of each push channel. */
 export type PushPayloads = {
@@ -101,7 +101,7 @@ export type PushPayloads = {
   readonly 'drill.progress': DrillProgress;
   readonly 'labs.keys': KeyLabRunView;
   readonly 'probe.progress': ProbeView;
-  readonly 'producers.measurement': MeasurementView;
+  readonly 'producers.measurement': PresetBenchmarkView;
   /** Requests from clients to brokers. Brokers report them only while this channel has a subscriber. */
   readonly 'requests.clients': RequestsPush;
   /** Requests between brokers. */
@@ -111,7 +111,7 @@ export type PushPayloads = {
 };
 export type Channel = keyof PushPayloads;
 export type ClusterChannel = Exclude<Channel, 'workspaces.changed'>;
-export const channels = [
+export const pushChannelNames = [
   'cluster.delta',
   'cluster.sample',
   'drill.progress',
@@ -136,7 +136,7 @@ const workspace = v.optional(v.string());
 /** Messages from a client to the host. `workspace` defaults to the one that the app was started with. */
 export const clientMessageSchema = v.union([
   v.object({ type: v.literal('request'), id: v.number(), endpoint: v.string(), input: v.unknown(), workspace }),
-  v.object({ type: v.picklist(['subscribe', 'unsubscribe']), channel: v.picklist(channels), workspace }),
+  v.object({ type: v.picklist(['subscribe', 'unsubscribe']), channel: v.picklist(pushChannelNames), workspace }),
 ]);
 export type ClientMessage = v.InferOutput<typeof clientMessageSchema>;
 export type HostMessage =

@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { channelKey } from './client.ts';
 import {
   clientMessageSchema,
-  inputs,
+  endpointInputSchemas,
   type AppEndpoint,
   type Channel,
   type ClusterChannel,
@@ -147,7 +147,7 @@ async function answer(
       refusal: { code: 'UNKNOWN_ENDPOINT', message: `there is no endpoint ${endpoint}`, advice },
     };
   }
-  const parsed = v.safeParse<v.GenericSchema>(inputs[endpoint], input);
+  const parsed = v.safeParse<v.GenericSchema>(endpointInputSchemas[endpoint], input);
   if (!parsed.success) {
     const issue = parsed.issues[0];
     const field = v.getDotPath(issue) ?? 'the input';
@@ -171,7 +171,7 @@ function isAppEndpoint(name: Endpoint): name is AppEndpoint {
 }
 
 function isEndpoint(name: string): name is Endpoint {
-  return Object.hasOwn(inputs, name);
+  return Object.hasOwn(endpointInputSchemas, name);
 }
 
 function refusalOf(error: unknown): Refusal {

@@ -84,7 +84,7 @@ export const incidentRemedies: Readonly<Record<CauseKind, string>> = {
 export const causeKinds = Object.keys(incidentCauses) as readonly CauseKind[];
 
 /** Repairs outside Kafka that the user on call can request. */
-export const repairs = {
+export const incidentRepairs = {
   'restart-broker': { say: 'Restart a broker, or start one that is down', sentence: 'Restart {target}', at: 'broker' },
   network: { say: 'Repair the network of a broker', sentence: 'Repair the network of {target}', at: 'broker' },
   disk: {
@@ -104,8 +104,8 @@ export const repairs = {
     at: 'client',
   },
 } as const satisfies Readonly<Record<string, Choice>>;
-export type RepairKind = keyof typeof repairs;
-export const repairKinds = Object.keys(repairs) as readonly RepairKind[];
+export type RepairKind = keyof typeof incidentRepairs;
+export const repairKinds = Object.keys(incidentRepairs) as readonly RepairKind[];
 
 /** The selectable targets of each kind: broker ids (such as `2`), topic names and client names. */
 export type IncidentTargets = Readonly<Record<IncidentTargetKind, readonly string[]>>;
@@ -167,7 +167,7 @@ export type IncidentReport = {
 const placeWords: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
 
 /** Formats a cause or repair with its targets, for example `The disk of broker 2 is slow`. */
-export function choiceText({ sentence, at }: Choice, places: readonly string[]): string {
+export function formatCauseOrRepair({ sentence, at }: Choice, places: readonly string[]): string {
   const text = sentence.replace('{target}', () => places.map((place) => placeWords[at] + place).join(' or '));
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
@@ -178,7 +178,7 @@ export function areClientsHealthy({ brokeAtMs, feltAtMs, wellAtMs }: IncidentRep
 }
 
 /** Summarizes whether the cause was found and whether the incident was fixed. */
-export function outcomeText(report: IncidentReport): string {
+export function describeIncidentOutcome(report: IncidentReport): string {
   const { onCall } = report;
   const isFixed = areClientsHealthy(report);
   if (onCall === null) return isFixed ? 'Fixed by its own steps' : 'Not fixed';

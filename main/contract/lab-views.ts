@@ -1,13 +1,13 @@
 // Types for a running lab. All metrics are measured by the lab's own clients.
 
-export type KeyShare = { readonly key: string; readonly share: number };
+export type KeyTrafficShare = { readonly key: string; readonly share: number };
 
-export type KeyStream =
+export type KeyDistribution =
   | { readonly kind: 'uniform'; readonly keys: number }
   /** The n-th key has weight 1 / n^exponent, a distribution typical of words, shops and customers. */
   | { readonly kind: 'zipf'; readonly keys: number; readonly exponent: number }
   /** Each hot key has its own share, and `keys` other keys split the remainder evenly. */
-  | { readonly kind: 'hot'; readonly keys: number; readonly hot: readonly KeyShare[] }
+  | { readonly kind: 'hot'; readonly keys: number; readonly hot: readonly KeyTrafficShare[] }
   /** User-defined keys with arbitrary weights. */
   | { readonly kind: 'list'; readonly list: readonly { readonly key: string; readonly weight: number }[] };
 
@@ -26,7 +26,7 @@ export type KeyingStrategy =
   | { readonly kind: 'none' };
 
 export type KeyLabSetup = {
-  readonly stream: KeyStream;
+  readonly stream: KeyDistribution;
   readonly perSecond: number;
   readonly recordBytes: number;
   /** A member's processing time per record. */

@@ -7,7 +7,7 @@ export type PresetSettingView = {
   readonly sentence: string;
 };
 
-export type PresetView = {
+export type ProducerPresetView = {
   readonly name: string;
   readonly title: string;
   readonly isSafe: boolean;
@@ -15,13 +15,13 @@ export type PresetView = {
   readonly settings: readonly PresetSettingView[];
 };
 
-export type TrialPhase = 'warm-up' | 'throughput' | 'latency' | 'kill' | 'counting';
+export type PresetBenchmarkPhase = 'warm-up' | 'throughput' | 'latency' | 'kill' | 'counting';
 
 /**
  * One round of measuring a producer preset. The presets take turns round by round, so that background load on the
  * machine does not penalize just one of them.
  */
-export type TrialRound = {
+export type PresetBenchmarkRound = {
   readonly recordsPerSecond: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP95Ms: number | null;
@@ -29,7 +29,7 @@ export type TrialRound = {
 };
 
 /** The measurements of one preset on this cluster. Counts are exact, not sampled. */
-export type TrialResult = {
+export type PresetBenchmarkResult = {
   readonly preset: string;
   readonly recordBytes: number;
   readonly topic: {
@@ -38,7 +38,7 @@ export type TrialResult = {
     readonly minInSyncReplicas: number;
   };
   /** The result of each round. The spread between rounds indicates how reliable the measurements are. */
-  readonly rounds: readonly TrialRound[];
+  readonly rounds: readonly PresetBenchmarkRound[];
   /** The median throughput of the rounds. */
   readonly recordsPerSecond: number;
   readonly bytesPerSecond: number;
@@ -68,13 +68,13 @@ export type TrialResult = {
   } | null;
 };
 
-export type MeasurementView = {
+export type PresetBenchmarkView = {
   readonly isRunning: boolean;
-  readonly current: { readonly preset: string; readonly phase: TrialPhase; readonly round: number } | null;
+  readonly current: { readonly preset: string; readonly phase: PresetBenchmarkPhase; readonly round: number } | null;
   readonly rounds: number;
   /** Presets that have yet to run in this round. */
   readonly waiting: readonly string[];
   /** The latest result for each preset. */
-  readonly results: readonly TrialResult[];
+  readonly results: readonly PresetBenchmarkResult[];
   readonly problem: string | null;
 };

@@ -1,6 +1,6 @@
 // Settings of a connection to an external schema registry. Its secrets are in `ConnectionSecrets`.
 
-export const registryLogins = ['none', 'basic', 'bearer', 'oauth'] as const;
+export const registryAuthMethods = ['none', 'basic', 'bearer', 'oauth'] as const;
 
 export type RegistrySettings = {
   /**
@@ -10,7 +10,7 @@ export type RegistrySettings = {
   readonly name?: string | undefined;
   /** One URL, or several comma-separated URLs of the same registry. */
   readonly url: string;
-  readonly login: (typeof registryLogins)[number];
+  readonly login: (typeof registryAuthMethods)[number];
   /** The user name or OAuth client id. */
   readonly user: string;
   /**

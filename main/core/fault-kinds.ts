@@ -280,7 +280,7 @@ export function defaultPeer(kind: FaultKind): FaultPeer {
 }
 
 /** Returns an error message if a fault's parameters are invalid, or null. */
-export function faultParameterProblem(fault: Fault): string | null {
+export function findFaultParameterError(fault: Fault): string | null {
   for (const [name, amount] of Object.entries(faultKindDefinition(fault.kind).amounts)) {
     const value = (fault as Readonly<Record<string, unknown>>)[name];
     if (amount.form === 'words' && (value as readonly string[]).length === 0)

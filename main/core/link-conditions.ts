@@ -48,7 +48,7 @@ export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: L
 /**
  * Returns the condition of the traffic from `from` to `to`, or the `faultFreeLink` object itself if no fault applies.
  */
-export function linkCondition(faults: readonly ActiveFault[], from: LinkEnd, to: LinkEnd): LinkCondition {
+export function computeLinkCondition(faults: readonly ActiveFault[], from: LinkEnd, to: LinkEnd): LinkCondition {
   return faults.reduce(
     (link, active) =>
       isNetworkFault(active.fault) && affectsLink(active.fault, from, to)

@@ -3,7 +3,7 @@
 import {
   isRackUnusedByReplicas,
   balancePreferredLeader,
-  BrokerLoads,
+  BrokerReplicaCounts,
   type PartitionPlacement,
   type BrokerWithRack,
 } from './replica-spread.ts';
@@ -13,7 +13,7 @@ export function planBalancedReplicas(
   partitions: readonly PartitionPlacement[],
   brokers: readonly BrokerWithRack[],
 ): readonly PartitionPlacement[] {
-  const loads = new BrokerLoads(partitions);
+  const loads = new BrokerReplicaCounts(partitions);
   const placed = [...partitions];
   // Each move reduces the imbalance, so the loop terminates.
   while (moveOne(placed, brokers, loads));
@@ -33,7 +33,11 @@ export function planBalancedReplicas(
  * Moves one replica from a more loaded broker to a less loaded one, trying the least loaded target first. Returns false
  * if no move would improve the balance.
  */
-function moveOne(placed: PartitionPlacement[], brokers: readonly BrokerWithRack[], loads: BrokerLoads): boolean {
+function moveOne(
+  placed: PartitionPlacement[],
+  brokers: readonly BrokerWithRack[],
+  loads: BrokerReplicaCounts,
+): boolean {
   const byLoad = brokers.toSorted((a, b) => loads.replicas(a.id) - loads.replicas(b.id) || a.id - b.id);
   for (const to of byLoad) {
     for (const from of byLoad.toReversed()) {
@@ -70,7 +74,7 @@ export function planReplicationFactor(
   factor: number,
   brokers: readonly BrokerWithRack[],
 ): readonly PartitionPlacement[] {
-  const loads = new BrokerLoads(partitions);
+  const loads = new BrokerReplicaCounts(partitions);
   const placed = partitions.map((partition) => {
     // Always keep the first replica, which is the preferred leader.
     const replicas = partition.replicas.slice(0, Math.max(1, factor));

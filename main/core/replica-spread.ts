@@ -11,7 +11,7 @@ export type PartitionPlacement = {
 export type BrokerWithRack = { readonly id: number; readonly rack: string | null };
 
 /** Counts each broker's replicas, and the partitions for which it is the preferred leader (called `firsts` here). */
-export class BrokerLoads {
+export class BrokerReplicaCounts {
   readonly #replicas = new Map<number, number>();
   readonly #firsts = new Map<number, number>();
 
@@ -67,7 +67,7 @@ export function planBrokerRemoval(
   leaving: number,
   others: readonly BrokerWithRack[],
 ): { readonly moves: readonly PartitionPlacement[]; readonly stuck: readonly PartitionPlacement[] } {
-  const loads = new BrokerLoads(partitions);
+  const loads = new BrokerReplicaCounts(partitions);
   const moves: PartitionPlacement[] = [];
   const stuck: PartitionPlacement[] = [];
   for (const partition of partitions) {
@@ -97,7 +97,7 @@ export function planBrokerRemoval(
 export function balancePreferredLeader(
   replicas: readonly number[],
   place: number,
-  loads: BrokerLoads,
+  loads: BrokerReplicaCounts,
 ): readonly number[] {
   const [first, ...others] = replicas;
   if (place > 0 || first === undefined) return replicas;
@@ -113,7 +113,7 @@ export function planBrokerAddition(
   joining: BrokerWithRack,
   others: readonly BrokerWithRack[],
 ): readonly PartitionPlacement[] {
-  const loads = new BrokerLoads(partitions);
+  const loads = new BrokerReplicaCounts(partitions);
   const brokers = [...others, joining];
   const moves: PartitionPlacement[] = [];
   // Running totals carry the rounding remainder of one topic over to the next.
@@ -147,7 +147,7 @@ function chooseDonor(
   partitions: readonly PartitionPlacement[],
   joining: BrokerWithRack,
   brokers: readonly BrokerWithRack[],
-  loads: BrokerLoads,
+  loads: BrokerReplicaCounts,
   isFirst: boolean,
 ): { readonly index: number; readonly place: number } | null {
   let best: { readonly index: number; readonly place: number; readonly donor: number } | null = null;

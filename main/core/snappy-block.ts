@@ -2,7 +2,7 @@
 // validates neither the lengths nor that the output is filled, and loops for minutes on a literal length of −2^31.
 
 /** Returns the uncompressed length that a block declares, and the position after it. */
-export function snappyBlockHeader(block: Uint8Array): { readonly declared: number; readonly start: number } {
+export function readSnappyBlockHeader(block: Uint8Array): { readonly declared: number; readonly start: number } {
   let [declared, start] = [0, 0];
   for (let shift = 1; ; shift *= 128) {
     const byte = block[start++];

@@ -3,7 +3,7 @@
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { RequestDetails } from '../contract/request-views.ts';
-import type { MeasurementView } from '../contract/producer-views.ts';
+import type { PresetBenchmarkView } from '../contract/producer-views.ts';
 import { sampleIntervalMs, type ClusterSample } from '../contract/sample-views.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
 import { ClusterAdmin } from '../cluster/admin/cluster-admin.ts';
@@ -33,7 +33,7 @@ export type ClusterEndpointServicesOptions = {
   readonly directory: ClusterDirectory;
   readonly registry: SchemaSource;
   onSample(sample: ClusterSample): void;
-  onMeasurement(view: MeasurementView): void;
+  onMeasurement(view: PresetBenchmarkView): void;
   /** `audience` reports which request channels have subscribers, and `push` sends updates to those subscribers. */
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };

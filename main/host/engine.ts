@@ -12,14 +12,14 @@ import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { BrokerFleet } from '../cluster/supervisor/fleet/broker-fleet.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
-import { serveControl } from '../cluster/supervisor/control-server.ts';
+import { startControlServer } from '../cluster/supervisor/control-server.ts';
 import { ensureScramUsers } from '../cluster/supervisor/scram-users.ts';
 import { prepareCluster, type LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
-import { schemaRegistryOptions } from './schema-registry-options.ts';
+import { buildSchemaRegistryOptions } from './schema-registry-options.ts';
 import { DrillHost } from '../rehearsal/drills/drill-host.ts';
 import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
 import type {
@@ -27,7 +27,7 @@ import type {
   TemporaryCluster,
   StartTemporaryCluster,
 } from '../rehearsal/drills/fresh-cluster.ts';
-import { faultHandlers } from '../cluster/supervisor/fault-handlers.ts';
+import { createFaultHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeHost } from '../rehearsal/probe/probe-host.ts';
 import { KeyLab } from '../rehearsal/labs/key-lab.ts';
 import { nodePrograms } from '../runtime/node/node-programs.ts';
@@ -191,7 +191,7 @@ export class Engine implements HostedCluster {
 
   /** Starts all brokers, and resolves when every broker lists all brokers in its metadata. */
   async start(): Promise<{ readyMs: number }> {
-    this.#control = await serveControl(this.#runtime, this.#token, this.api());
+    this.#control = await startControlServer(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
     // Write the pids of the newly spawned broker processes to running.json.
     this.#writeRunning();
@@ -226,7 +226,7 @@ export class Engine implements HostedCluster {
     if (topology.schemaRegistryPort === undefined) return;
     const { SchemaRegistry } = await import('../registry/server/schema-registry.ts');
     await started;
-    const place = schemaRegistryOptions(this.#runtime, topology, this.directory.tls);
+    const place = buildSchemaRegistryOptions(this.#runtime, topology, this.directory.tls);
     this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...place });
     await this.#schemaRegistry.start();
   }
@@ -307,7 +307,7 @@ export class Engine implements HostedCluster {
           supervisor.record({ kind: 'assistant.called', tool, subject });
           return null;
         },
-        ...faultHandlers(supervisor),
+        ...createFaultHandlers(supervisor),
         'fault.clearAll': () => this.#clearKnownFaults(),
       },
       subscribe: (channel, receive) => this.#subscribe(channel, receive),

@@ -5,7 +5,7 @@ import { errorMessage } from '../core/error-message.ts';
 import { endpointEffect } from '../contract/changes.ts';
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
-import { inputs, type ClusterChannel, type PushPayloads } from '../contract/contract.ts';
+import { endpointInputSchemas, type ClusterChannel, type PushPayloads } from '../contract/contract.ts';
 import type { EndpointHandlers, EngineApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
@@ -24,7 +24,7 @@ import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatch } from '../cluster/external/cluster-watch.ts';
 import { resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
-import { encryptedNetwork } from '../cluster/external/tls-handshake.ts';
+import { wrapNetworkWithTls } from '../cluster/external/tls-handshake.ts';
 import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -68,7 +68,7 @@ export class ExternalCluster implements HostedCluster {
     this.#settings = settings;
     const { bootstrap, credentials, tls } = resolveConnectionSettings(settings, secrets);
     this.#schemas = schemas;
-    const network = tls === null ? runtime.network : encryptedNetwork(runtime.network, tls);
+    const network = tls === null ? runtime.network : wrapNetworkWithTls(runtime.network, tls);
     const clientOf = (clientId: string): ClusterClient =>
       new ClusterClient({
         runtime: { clock: runtime.clock, random: runtime.random, network },
@@ -279,7 +279,7 @@ function guarded(
 ): EndpointHandlers {
   type Handler = (input: unknown) => unknown;
   const served = own as Readonly<Record<string, Handler | undefined>>;
-  const handlers = Object.keys(inputs).map((endpoint): [string, Handler] => [
+  const handlers = Object.keys(endpointInputSchemas).map((endpoint): [string, Handler] => [
     endpoint,
     (input) => {
       const handler = served[endpoint];

@@ -1,11 +1,11 @@
 // Builds the options of a cluster's schema registry: its address, brokers, authentication and certificates.
 
-import type { SchemaRegistryOptions, SecuredAddress } from '../registry/server/schema-registry.ts';
+import type { SchemaRegistryOptions, SecuredRegistryListener } from '../registry/server/schema-registry.ts';
 import { defaultCertificateClient, type TlsDirectory } from '../cluster/security/tls-material.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
-export function schemaRegistryOptions(
+export function buildSchemaRegistryOptions(
   runtime: Pick<Runtime, 'network' | 'disk'>,
   topology: Topology,
   files: TlsDirectory,
@@ -23,7 +23,7 @@ function securedAddress(
   { network, disk }: Pick<Runtime, 'network' | 'disk'>,
   { host, brokers, secured, securedSchemaRegistryPort: port }: Topology,
   files: TlsDirectory,
-): SecuredAddress | null {
+): SecuredRegistryListener | null {
   if (secured === undefined || port === undefined) return null;
   const read = (path: string): string => Buffer.from(disk.readFile(path)).toString('utf8');
   const tls = secured.tls && { own: read(files.brokerFile), authority: read(files.authorityFile) };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { packPartitionMetrics } from '../../main/contract/partition-metrics.ts';
-import { eventsMax } from '../../main/contract/views.ts';
+import { journalEventsKeptMax } from '../../main/contract/views.ts';
 import { buildClusterModel, applyDelta } from './cluster-model.ts';
 import { testEvent, testPartition, testTopic, testClusterView } from './fixtures.test-data.ts';
 
@@ -101,16 +101,16 @@ test('sorts partitions that arrive out of order', () => {
 });
 
 test('keeps only the newest eventsMax events', () => {
-  const events = Array.from({ length: eventsMax }, (_, index) =>
+  const events = Array.from({ length: journalEventsKeptMax }, (_, index) =>
     testEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
   );
   const model = applyDelta(buildClusterModel(testClusterView({ events })), {
     number: 1,
-    events: [testEvent(eventsMax, eventsMax, { kind: 'cluster.ready', readyMs: 2 })],
+    events: [testEvent(journalEventsKeptMax, journalEventsKeptMax, { kind: 'cluster.ready', readyMs: 2 })],
   });
-  expect(model.events).toHaveLength(eventsMax);
+  expect(model.events).toHaveLength(journalEventsKeptMax);
   expect(model.events[0]?.sequence).toBe(1);
-  expect(model.events.at(-1)?.sequence).toBe(eventsMax);
+  expect(model.events.at(-1)?.sequence).toBe(journalEventsKeptMax);
 });
 
 test('merges events from several processes in time order', () => {

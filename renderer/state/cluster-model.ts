@@ -6,7 +6,7 @@ import {
   type BrokerView,
   type ClusterDelta,
   type ClusterView,
-  eventsMax,
+  journalEventsKeptMax,
   type GroupView,
   type JournalEvent,
   type PartitionView,
@@ -63,7 +63,7 @@ function mergeEvents(known: readonly JournalEvent[], added: readonly JournalEven
   for (let newest = known[settled - 1]; newest && eventTimeMs(newest) > earliest; newest = known[settled - 1])
     settled -= 1;
   const moving = [...known.slice(settled), ...added].sort((a, b) => eventTimeMs(a) - eventTimeMs(b));
-  return [...known.slice(0, settled), ...moving].slice(-eventsMax);
+  return [...known.slice(0, settled), ...moving].slice(-journalEventsKeptMax);
 }
 
 function merge<Item, Key>(

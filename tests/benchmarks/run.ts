@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { isProfileName, profiles, type ProfileName } from '../../main/cluster/supervisor/profiles.ts';
+import { isProfileName, brokerConfigProfiles, type ProfileName } from '../../main/cluster/supervisor/profiles.ts';
 import { startApacheKafka } from './clusters/apache-cluster.ts';
 import { writeReportResults } from '../support/reports.ts';
 import { type BenchmarkCluster, type ProductName } from './clusters/cluster.ts';
@@ -128,7 +128,8 @@ async function main(): Promise<number> {
       const samples: SamplesByMetric = results.get(name) ?? new Map();
       for (const each of ['kafka', 'laptop'] as const) {
         const now = chosen.filter((part) => (profile ?? part.profile) === each);
-        if (now.length > 0) failures += await runOnce(() => start(profiles[each]), now, options, samples, say);
+        if (now.length > 0)
+          failures += await runOnce(() => start(brokerConfigProfiles[each]), now, options, samples, say);
       }
     }
   }

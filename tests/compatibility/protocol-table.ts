@@ -1,7 +1,7 @@
 // Generates docs/reports/protocol.md, which compares the API versions advertised on a running broker's two listeners
 // with those of Kafka 4.3.1.
 
-import { advertisedByKafka, apis } from '../../main/wire/protocol/api-keys.ts';
+import { listKafkaAdvertisedVersions, apis } from '../../main/wire/protocol/api-keys.ts';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';
 import { readRequestedVersions } from './asked-versions.ts';
 import { RawClient } from '../support/raw-client.ts';
@@ -57,7 +57,7 @@ async function advertised(address: string): Promise<Ranges> {
 
 function kafkaRanges(listener: 'broker' | 'controller'): Ranges {
   return new Map(
-    advertisedByKafka(listener).map(({ api, versions }) => [api.key, rangeText(versions.min, versions.max)]),
+    listKafkaAdvertisedVersions(listener).map(({ api, versions }) => [api.key, rangeText(versions.min, versions.max)]),
   );
 }
 

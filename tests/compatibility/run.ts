@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findProjectRoot, type BenchmarkCluster } from '../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../benchmarks/observer.ts';
-import { profiles } from '../../main/cluster/supervisor/profiles.ts';
+import { brokerConfigProfiles } from '../../main/cluster/supervisor/profiles.ts';
 import { matrixClients, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
 import { runClientSubcommand } from './member.ts';
 import { countComparedCases, compareResults, type OutputDifference } from './programs/differences.ts';
@@ -161,7 +161,7 @@ async function walkMatrix(
 ): Promise<ClientMatrixRow[]> {
   const wanted = matrixClients.filter(({ name }) => only.includes(name));
   if (wanted.length === 0) return [];
-  const configs = { ...profiles.laptop, 'num.partitions': '4' };
+  const configs = { ...brokerConfigProfiles.laptop, 'num.partitions': '4' };
   const target = bootstrap === null ? await start(product, setting, configs) : await attachToRunningCluster(bootstrap);
   const observer = new ClusterObserver(target.nodes);
   const tap = notesVersions ? await VersionRecordingProxy.before(target.nodes) : null;

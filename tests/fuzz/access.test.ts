@@ -2,8 +2,8 @@
 // ones. The result must always be a valid response of that version.
 
 import { expect, it } from 'vitest';
-import { accessRule, serveAuthorized } from '../../main/broker/access/guarded-routes.ts';
-import { testAccess } from '../../main/broker/access/access.test-kit.ts';
+import { getApiAuthorizationMode, serveAuthorized } from '../../main/broker/access/guarded-routes.ts';
+import { createTestAccessControl } from '../../main/broker/access/access.test-kit.ts';
 import { CloseConnection } from '../../main/wire/net/router.ts';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
@@ -21,7 +21,7 @@ const requestsPerVersion = 12;
 
 const cases = (['client', 'controller'] as const).flatMap((listener) =>
   (apis as readonly Api[])
-    .filter((api) => accessRule(listener, api) === 'guarded')
+    .filter((api) => getApiAuthorizationMode(listener, api) === 'guarded')
     .map((api) => [api.name, listener, api] as const),
 );
 
@@ -35,7 +35,7 @@ it.each(cases)(
       return message.decodeFrom(message.encodeToBuffer(version, value), version);
     };
     for (const acls of rights) {
-      const access = await testAccess({ acls, topics: ['a'] });
+      const access = await createTestAccessControl({ acls, topics: ['a'] });
       for (let apiVersion = api.versions.min; apiVersion <= api.versions.max; apiVersion++) {
         for (let count = 0; count < requestsPerVersion; count++) {
           const asking = { principal: 'User:alice', clientAddress: '127.0.0.1', apiVersion };

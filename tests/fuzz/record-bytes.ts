@@ -7,14 +7,14 @@ import { buildEndTransactionMarker, readControlRecord } from '../../main/wire/re
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import { batchesIn, RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../main/wire/records/record.ts';
-import { legacyChecksum } from '../../main/wire/records/legacy.ts';
+import { computeLegacyChecksum } from '../../main/wire/records/legacy.ts';
 import {
   checkProduceRecords,
-  requiredCodec,
+  findCodecToLoad,
   validateForFollower,
   validateForLeader,
 } from '../../main/wire/records/validation.ts';
-import { batchFields } from '../../main/cluster/inspection/batch-fields.ts';
+import { describeBatchFields } from '../../main/cluster/inspection/batch-fields.ts';
 import { ProtocolError } from '../../main/wire/protocol/protocol-error.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { readProcessCpuMs, FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
@@ -63,7 +63,7 @@ function legacyMessages(random: Random, magic: number): Buffer {
     bytes.writeInt32BE(-1, header);
     bytes.writeInt32BE(value.length, header + 4);
     value.copy(bytes, header + 8);
-    bytes.writeUInt32BE(legacyChecksum(bytes, 0), 12);
+    bytes.writeUInt32BE(computeLegacyChecksum(bytes, 0), 12);
     return bytes;
   };
   const plain = Array.from({ length: 1 + random.below(4) }, (_, index) =>
@@ -123,12 +123,12 @@ function readEverything(bytes: Buffer): void {
         batch.ensureValid();
         for (const record of recordsOf(batch, { outputBytesMax })) if (batch.isControl) readControlRecord(record);
       });
-      if (batch.sizeInBytes >= 61) checkSafe('fields', bytes, () => void batchFields(batch));
+      if (batch.sizeInBytes >= 61) checkSafe('fields', bytes, () => void describeBatchFields(batch));
     }
   });
   for (const version of [2, 3, 7, 13])
     checkSafe('produce check', bytes, () => void checkProduceRecords(bytes, version));
-  checkSafe('needed codec', bytes, () => void requiredCodec(bytes));
+  checkSafe('needed codec', bytes, () => void findCodecToLoad(bytes));
   checkSafe('follower', bytes, () => {
     validateForFollower(Buffer.from(bytes), { topicPartition: 'fuzz-0', segmentBytesMax: 1 << 30 });
   });

@@ -12,7 +12,7 @@ import { Messages } from '../../main/cluster/messages/messages.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { LogBackedRegistry } from '../../main/registry/server/log-backed-registry.ts';
-import { schemaHandlers } from '../../main/registry/server/schema-screens.ts';
+import { createLocalSchemaHandlers } from '../../main/registry/server/schema-screens.ts';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { createMessageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
@@ -54,7 +54,7 @@ export async function startMessageSearchHarness() {
   const connect = () => new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'test' });
   const registry = new LogBackedRegistry(connect(), runtime.clock);
   await world.settle(registry.open(), 30_000);
-  const schemas = schemaHandlers(registry);
+  const schemas = createLocalSchemaHandlers(registry);
   const handlers = { ...schemas, ...new Messages(connect(), runtime, () => schemas).handlers() } as EndpointHandlers;
   const client = connectInProcess({ handlers, subscribe: () => () => undefined });
   const request: Bridge['request'] = (endpoint, input) => world.settle(client.request(endpoint, input), 60_000);

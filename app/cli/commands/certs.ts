@@ -2,17 +2,17 @@
 
 import { resolve } from 'node:path';
 import {
-  franzGoSettings,
-  javaSettings,
-  kafkajsEntries,
-  librdkafkaSettings,
+  franzGoSecuritySettings,
+  javaSecuritySettings,
+  kafkajsSecurityOptions,
+  librdkafkaSecuritySettings,
 } from '../../../main/contract/client-security.ts';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import {
   issueClientCertificates,
   defaultCertificateClient,
-  conflictingFiles,
+  findConflictingCertificateFiles,
   createCertificates,
   TlsDirectory,
 } from '../../../main/cluster/security/tls-material.ts';
@@ -35,7 +35,7 @@ export async function run(args: string[]): Promise<number> {
   let made: readonly string[];
   if (isNew) {
     // Do not overwrite files such as a ca.pem that another tool created.
-    const [first] = parsed.values['force'] === true ? [] : conflictingFiles(options);
+    const [first] = parsed.values['force'] === true ? [] : findConflictingCertificateFiles(options);
     if (first !== undefined) throw fileExistsError(first);
     await createCertificates(options);
     made = [...new Set([defaultCertificateClient, ...clients])];
@@ -80,7 +80,7 @@ function textOf(directory: TlsDirectory, clients: readonly string[], isNew: bool
   const security = { protocol: 'SSL', authorityFile: directory.authorityFile, clientFile, login: null } as const;
   const equations = (settings: readonly (readonly [string, string])[]): string[] =>
     settings.map(([name, value]) => `  ${name}=${value}`);
-  const go = franzGoSettings(security);
+  const go = franzGoSecuritySettings(security);
   return [
     ...(isNew
       ? [`Created in ${directory.path}, readable by you only:`, '  ca.pem, ca-key.pem, broker.pem']
@@ -90,13 +90,13 @@ function textOf(directory: TlsDirectory, clients: readonly string[], isNew: bool
     '`highwater up --tls --client-auth required` requires client certificates. Settings for clients:',
     '',
     'Java, Kafka’s tools (--command-config FILE)',
-    ...equations(javaSettings(security)),
+    ...equations(javaSecuritySettings(security)),
     '',
     'librdkafka, kcat (-X name=value), confluent-kafka',
-    ...equations(librdkafkaSettings(security)),
+    ...equations(librdkafkaSecuritySettings(security)),
     '',
     'kafkajs',
-    ...kafkajsEntries(security).map((entry) => `  ${entry},`),
+    ...kafkajsSecurityOptions(security).map((entry) => `  ${entry},`),
     '',
     'Go (franz-go)',
     ...go.before.map((line) => `  ${line}`),

@@ -11,7 +11,7 @@ import { checkBrokerConfigs } from '../../../main/host/check-broker-configs.ts';
 import { externalBootstrapServers } from '../../../main/cluster/supervisor/topology.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Engine } from '../../../main/host/engine.ts';
-import { freePortRange } from '../../../main/host/workspaces/port-ranges.ts';
+import { findFreePortRange } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
@@ -104,7 +104,7 @@ export async function prepareClusters(
     return await prepareApp({ engine, root, isRootEphemeral });
   } catch (error) {
     if (!isClusterError(error) || error.code !== 'PORT_TAKEN') throw error;
-    const free = await freePortRange(nodeRuntime().network, engine.brokers ?? 3, new Set());
+    const free = await findFreePortRange(nodeRuntime().network, engine.brokers ?? 3, new Set());
     const advice = `${portOption} ${free} is free; ${portOption} 0 picks any`;
     throw new ClusterError('PORT_TAKEN', error.message, advice, error);
   }

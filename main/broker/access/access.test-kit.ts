@@ -5,7 +5,7 @@ import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
 import type { AclsImage } from '../metadata/settings-image.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { Access, standardAuthorizerClassName } from './access.ts';
+import { AccessControl, standardAuthorizerClassName } from './access.ts';
 import { AclOperation, PatternType, PermissionType, ResourceType, type Acl } from './acl.ts';
 
 /**
@@ -56,17 +56,17 @@ export type TestAccessOptions = {
 };
 
 /**
- * Creates an `Access` whose default super user is `User:root`. Waits until it is ready, unless the test passes its own
+ * Creates an `AccessControl` whose default super user is `User:root`. Waits until it is ready, unless the test passes its own
  * `whenReady`.
  */
-export async function testAccess(given: TestAccessOptions = {}): Promise<Access> {
+export async function createTestAccessControl(given: TestAccessOptions = {}): Promise<AccessControl> {
   const image = imageWith(given.topics ?? [], given.acls ?? []);
   const settings = new BrokerSettings({
     'node.id': '1',
     'authorizer.class.name': standardAuthorizerClassName,
     'super.users': given.superUsers ?? 'User:root',
   });
-  const access = new Access({ settings, image: () => image, whenReady: given.whenReady ?? Promise.resolve() });
+  const access = new AccessControl({ settings, image: () => image, whenReady: given.whenReady ?? Promise.resolve() });
   if (given.whenReady === undefined) await access.whenReady;
   return access;
 }

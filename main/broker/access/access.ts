@@ -1,16 +1,22 @@
 // The entry point to access control for request handlers. A broker that is configured with an authorizer has one
-// `Access`, which reports whether the ACLs have been loaded and which operations they allow.
+// `AccessControl`, which reports whether the ACLs have been loaded and which operations they allow.
 
 import type { Logger } from '../../core/loggers.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Requester } from '../../wire/net/handler.ts';
-import { AclOperation, clusterResourceName, operationBits, operationsByResourceType, ResourceType } from './acl.ts';
+import {
+  AclOperation,
+  clusterResourceName,
+  encodeAuthorizedOperations,
+  operationsByResourceType,
+  ResourceType,
+} from './acl.ts';
 import { Authorizer } from './authorizer.ts';
 
 export const standardAuthorizerClassName = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
-export type AccessOptions = {
+export type AccessControlOptions = {
   readonly settings: BrokerSettings;
   readonly image: () => MetadataImage;
   readonly whenReady: Promise<void>;
@@ -18,14 +24,14 @@ export type AccessOptions = {
   readonly log?: Logger;
 };
 
-export class Access {
+export class AccessControl {
   /** Resolves once the current ACLs have been loaded. Until then, only requests from super users can be authorized. */
   readonly whenReady: Promise<void>;
-  readonly #options: AccessOptions;
+  readonly #options: AccessControlOptions;
   readonly #authorizer: Authorizer;
   #isReady = false;
 
-  constructor(options: AccessOptions) {
+  constructor(options: AccessControlOptions) {
     const { settings, image, whenReady } = options;
     this.#options = options;
     this.#authorizer = new Authorizer({
@@ -89,7 +95,7 @@ export class Access {
   /** Computes the "authorized operations" field of a response: a bit set indexed by operation code. */
   operations(requester: Requester, resourceType: ResourceType, name: string): number {
     const known = operationsByResourceType[resourceType] ?? [];
-    return operationBits(
+    return encodeAuthorizedOperations(
       known.filter((operation) => this.#authorizer.allows(requester, operation, resourceType, name)),
     );
   }
@@ -139,11 +145,11 @@ function nameOf(names: Readonly<Record<string, number>>, number: number): string
  * Returns null if no authorizer is configured, in which case everything is allowed. Throws UnknownAuthorizerError for
  * an unsupported authorizer class.
  */
-export function createAccess(options: AccessOptions): Access | null {
+export function createAccessControl(options: AccessControlOptions): AccessControl | null {
   const className = options.settings.text('authorizer.class.name') ?? '';
   if (className === '') return null;
   if (className !== standardAuthorizerClassName) throw new UnknownAuthorizerError(className);
-  return new Access(options);
+  return new AccessControl(options);
 }
 
 /** Parses `super.users`. Principals are separated by semicolons because their names may contain commas. */

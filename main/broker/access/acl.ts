@@ -68,7 +68,7 @@ export const operationsByResourceType: Readonly<Partial<Record<ResourceType, rea
 };
 
 /** Encodes operations as an "authorized operations" bit set, indexed by operation code. */
-export function operationBits(operations: readonly AclOperation[] = []): number {
+export function encodeAuthorizedOperations(operations: readonly AclOperation[] = []): number {
   return operations.reduce<number>((bits, operation) => bits | (1 << operation), 0);
 }
 
@@ -101,13 +101,13 @@ export type AclFilter = {
  * Looks up the name of a numeric code in a name-to-code table such as `AclOperation`. Returns `UNKNOWN` if the table
  * lacks the code.
  */
-export function codeName(codes: Readonly<Record<string, number>>, code: number): string {
+export function enumNameOfCode(codes: Readonly<Record<string, number>>, code: number): string {
   for (const [name, each] of Object.entries(codes)) if (each === code) return name;
   return 'UNKNOWN';
 }
 
 export function isKnownCode(codes: Readonly<Record<string, number>>, code: number): boolean {
-  return codeName(codes, code) !== 'UNKNOWN';
+  return enumNameOfCode(codes, code) !== 'UNKNOWN';
 }
 
 /** Returns a key that is equal for identical ACLs, used to detect duplicates. */

@@ -5,8 +5,8 @@ import type { ListenerKind } from '../../wire/net/handler.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
-import { testAccess } from './access.test-kit.ts';
-import { accessRule, serveAuthorized } from './guarded-routes.ts';
+import { createTestAccessControl } from './access.test-kit.ts';
+import { getApiAuthorizationMode, serveAuthorized } from './guarded-routes.ts';
 import { alice, sendAsAlice, clusterDenied } from './guards/guards.test-kit.ts';
 
 describe('accessRule', () => {
@@ -19,14 +19,17 @@ describe('accessRule', () => {
       apis.filter((api) => api.listeners.includes(kafka)).map((api) => [api.name, listener, api] as const),
     ),
   )('%s has an access rule on the %s listener', (_name, listener, api) => {
-    expect(accessRule(listener, api)).not.toBeNull();
+    expect(getApiAuthorizationMode(listener, api)).not.toBeNull();
   });
 });
 
 it('a request waits until the ACLs are loaded, unless it comes from a super user', async () => {
   let ready = (): void => undefined;
   const whenReady = new Promise<void>((resolve) => (ready = resolve));
-  const access = await testAccess({ acls: ['ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'], whenReady });
+  const access = await createTestAccessControl({
+    acls: ['ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'],
+    whenReady,
+  });
   const call = (principal: string) =>
     serveAuthorized(access, 'client', listGroupsApi.key, { ...alice, principal, apiVersion: 4 }, {}, () => ({
       groups: [],

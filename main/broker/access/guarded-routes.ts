@@ -4,7 +4,7 @@
 import { assert } from '../../core/assert.ts';
 import type { ListenerKind } from '../../wire/net/handler.ts';
 import type { Route } from '../../wire/net/route.ts';
-import type { Access } from './access.ts';
+import type { AccessControl } from './access.ts';
 import { controllerGuards } from './guards/controller.ts';
 import { groupGuards } from './guards/groups.ts';
 import type { HandlerResult, GuardContext, Guard, GuardEntry } from './guards/guard.ts';
@@ -58,13 +58,13 @@ const openApis: ReadonlySet<string> = new Set([
  */
 const authorizedByHandler: ReadonlySet<string> = new Set(['Fetch']);
 
-export type AccessRule = 'guarded' | 'open' | 'forwarded' | 'asked-inside';
+export type ApiAuthorizationMode = 'guarded' | 'open' | 'forwarded' | 'asked-inside';
 
 /** Returns how an API is authorized on a listener, or null if no rule is defined for it. */
-export function accessRule(
+export function getApiAuthorizationMode(
   listener: ListenerKind,
   api: { readonly key: number; readonly name: string },
-): AccessRule | null {
+): ApiAuthorizationMode | null {
   if (guards[listener].has(api.key)) return 'guarded';
   if (openApis.has(api.name)) return 'open';
   if (listener === 'controller') return null;
@@ -73,12 +73,16 @@ export function accessRule(
   return guards.controller.has(api.key) ? 'forwarded' : null;
 }
 
-export function guardedRoutes(routes: readonly Route[], access: Access | null, listener: ListenerKind): Route[] {
+export function wrapRoutesWithAuthorization(
+  routes: readonly Route[],
+  access: AccessControl | null,
+  listener: ListenerKind,
+): Route[] {
   return access === null ? [...routes] : routes.map((route) => guardedRoute(route, access, listener));
 }
 
-function guardedRoute(route: Route, access: Access, listener: ListenerKind): Route {
-  assert(accessRule(listener, route.api) !== null, `no access rule for ${route.api.name} (${listener})`);
+function guardedRoute(route: Route, access: AccessControl, listener: ListenerKind): Route {
+  assert(getApiAuthorizationMode(listener, route.api) !== null, `no access rule for ${route.api.name} (${listener})`);
   const { handler } = route;
   return {
     ...route,
@@ -89,7 +93,7 @@ function guardedRoute(route: Route, access: Access, listener: ListenerKind): Rou
 
 /** Serves the authorized part of a request. A request that arrives before the ACLs are loaded waits for them. */
 export function serveAuthorized(
-  access: Access,
+  access: AccessControl,
   listener: ListenerKind,
   apiKey: number,
   requester: GuardContext,

@@ -21,7 +21,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { isReservedUuid, randomUuid, uuidHash, zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Clock, Random, Timer } from '../../runtime/runtime.ts';
-import type { BeanType, MBeanReadings } from '../metrics/mbean-readings.ts';
+import type { MBeanDomainAndType, MBeanReadings } from '../metrics/mbean-readings.ts';
 import { decodeMetricsData } from './otlp-metrics.ts';
 import { MalformedProtobuf } from './protobuf-reader.ts';
 import { PushedMetrics } from './pushed-metrics.ts';
@@ -29,7 +29,7 @@ import {
   mergeSubscriptions,
   readMetricsSubscriptions,
   type ClientAttributes,
-  type Subscription,
+  type ClientMetricsSubscription,
 } from './subscriptions.ts';
 
 export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
@@ -65,7 +65,7 @@ type Instance = {
   exportErrorCount: number;
 };
 
-const bean: BeanType = ['kafka.server', 'client-metrics'];
+const bean: MBeanDomainAndType = ['kafka.server', 'client-metrics'];
 
 export type ClientMetricsOptions = {
   readonly clock: Clock;
@@ -80,7 +80,7 @@ export class ClientMetrics {
   readonly #instances = new Map<string, Instance>();
   readonly #instanceOfConnection = new Map<string, string>();
   readonly #pushed = new PushedMetrics();
-  #subscriptions: readonly Subscription[] = [];
+  #subscriptions: readonly ClientMetricsSubscription[] = [];
   #version = 0;
   #unknownSubscriptionCount = 0;
   #expiryTimer: Timer | null = null;

@@ -2,9 +2,9 @@
 // (opentelemetry/proto/metrics/v1). Reads sums and gauges, which are what Kafka's clients send, and skips histograms
 // and summaries. Throws MalformedProtobuf.
 
-import { MalformedProtobuf, protobufFields, type ProtobufField } from './protobuf-reader.ts';
+import { MalformedProtobuf, readProtobufFields, type ProtobufField } from './protobuf-reader.ts';
 
-export type Attributes = Readonly<Record<string, string>>;
+export type MetricAttributes = Readonly<Record<string, string>>;
 
 export type MetricPoint = {
   /** The dotted metric name, such as `org.apache.kafka.producer.record.send.total`. */
@@ -15,7 +15,7 @@ export type MetricPoint = {
   /** Whether the value is the increase since the last push. Always false for gauges. */
   readonly isDelta: boolean;
   /** The resource's attributes merged with the data point's. */
-  readonly attributes: Attributes;
+  readonly attributes: MetricAttributes;
   readonly value: number;
 };
 
@@ -34,7 +34,7 @@ export function decodeMetricsData(bytes: Buffer): MetricPoint[] {
   return points;
 }
 
-function readMetric(metric: Buffer, resource: Attributes, points: MetricPoint[]): void {
+function readMetric(metric: Buffer, resource: MetricAttributes, points: MetricPoint[]): void {
   const name = messages(metric, 1).at(-1)?.toString('utf8') ?? '';
   for (const gauge of messages(metric, 5)) {
     for (const point of messages(gauge, 1)) {
@@ -50,10 +50,13 @@ function readMetric(metric: Buffer, resource: Attributes, points: MetricPoint[])
   }
 }
 
-function readPoint(point: Buffer, resource: Attributes): { readonly attributes: Attributes; readonly value: number } {
+function readPoint(
+  point: Buffer,
+  resource: MetricAttributes,
+): { readonly attributes: MetricAttributes; readonly value: number } {
   const attributes: Record<string, string> = { ...resource };
   let value = 0;
-  for (const field of protobufFields(point)) {
+  for (const field of readProtobufFields(point)) {
     if (field.number === 7) {
       const [key, text] = keyValue(requireBytes(field));
       attributes[key] = text;
@@ -71,7 +74,7 @@ function keyValue(message: Buffer): [key: string, value: string] {
 
 /** Converts an OTLP AnyValue to label text. Arrays, maps and bytes become an empty string. */
 function anyValue(message: Buffer): string {
-  for (const field of protobufFields(message)) {
+  for (const field of readProtobufFields(message)) {
     if (field.number === 1 && field.wire === 'bytes') return field.bytes.toString('utf8');
     if (field.number === 2 && field.wire === 'varint') return String(field.value === 1n);
     if (field.number === 3 && field.wire === 'varint') return String(BigInt.asIntN(64, field.value));
@@ -82,13 +85,13 @@ function anyValue(message: Buffer): string {
 
 function messages(message: Buffer, wanted: number): Buffer[] {
   const found: Buffer[] = [];
-  for (const field of protobufFields(message)) if (field.number === wanted) found.push(requireBytes(field));
+  for (const field of readProtobufFields(message)) if (field.number === wanted) found.push(requireBytes(field));
   return found;
 }
 
 function number(message: Buffer, wanted: number): bigint | null {
   let found: bigint | null = null;
-  for (const field of protobufFields(message)) {
+  for (const field of readProtobufFields(message)) {
     if (field.number === wanted && field.wire === 'varint') found = field.value;
   }
   return found;

@@ -14,7 +14,7 @@ export type ProtobufField =
   | { readonly number: number; readonly wire: 'bytes'; readonly bytes: Buffer }
   | { readonly number: number; readonly wire: 'fixed32' };
 
-export function* protobufFields(message: Buffer): Generator<ProtobufField> {
+export function* readProtobufFields(message: Buffer): Generator<ProtobufField> {
   const cursor = { at: 0 };
   while (cursor.at < message.length) {
     const tag = Number(varint(message, cursor));

@@ -13,21 +13,21 @@ const allMetrics = '*';
 /** The client attributes that a subscription's `match` can test, such as `client_id`. */
 export type ClientAttributes = ReadonlyMap<string, string>;
 
-export type Subscription = {
+export type ClientMetricsSubscription = {
   readonly metrics: readonly string[];
   readonly intervalMs: number;
   readonly match: readonly (readonly [attribute: string, pattern: Pick<TopicRegex, 'matches'>])[];
 };
 
-export function readMetricsSubscriptions(image: MetadataImage): Subscription[] {
-  const found: Subscription[] = [];
+export function readMetricsSubscriptions(image: MetadataImage): ClientMetricsSubscription[] {
+  const found: ClientMetricsSubscription[] = [];
   for (const { resource, values } of image.configs.values()) {
     if (resource.type === ConfigResourceType.CLIENT_METRICS && values.size > 0) found.push(subscriptionOf(values));
   }
   return found;
 }
 
-function subscriptionOf(values: ReadonlyMap<string, string>): Subscription {
+function subscriptionOf(values: ReadonlyMap<string, string>): ClientMetricsSubscription {
   return {
     metrics: parseListSetting(values.get('metrics') ?? ''),
     intervalMs: Number(values.get('interval.ms') ?? pushIntervalMsDefault),
@@ -51,7 +51,7 @@ function compileOrNothing(expression: string): Pick<TopicRegex, 'matches'> {
 /** Merges all subscriptions that match a client: the union of their metrics, at the shortest interval. */
 export function mergeSubscriptions(
   client: ClientAttributes,
-  subscriptions: readonly Subscription[],
+  subscriptions: readonly ClientMetricsSubscription[],
 ): { readonly metrics: readonly string[]; readonly intervalMs: number } {
   const metrics = new Set<string>();
   let intervalMs = pushIntervalMsDefault;

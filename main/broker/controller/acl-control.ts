@@ -5,7 +5,7 @@ import {
   aclKey,
   AclOperation,
   clusterResourceName,
-  codeName,
+  enumNameOfCode,
   isKnownCode,
   matchesFilter,
   PatternType,
@@ -107,16 +107,16 @@ function checkNewAcl(creation: Creation): void {
   }
   if (resourceName === '') throw invalid('Invalid empty resource name');
   if (!isKnownCode(ResourceType, resourceType) || resourceType === ResourceType.ANY) {
-    throw invalid(`Invalid resourceType ${codeName(ResourceType, resourceType)}`);
+    throw invalid(`Invalid resourceType ${enumNameOfCode(ResourceType, resourceType)}`);
   }
   if (resourcePatternType !== PatternType.LITERAL && resourcePatternType !== PatternType.PREFIXED) {
-    throw invalid(`Invalid patternType ${codeName(PatternType, resourcePatternType)}`);
+    throw invalid(`Invalid patternType ${enumNameOfCode(PatternType, resourcePatternType)}`);
   }
   if (!isKnownCode(AclOperation, operation) || operation === AclOperation.ANY) {
-    throw invalid(`Invalid operation ${codeName(AclOperation, operation)}`);
+    throw invalid(`Invalid operation ${enumNameOfCode(AclOperation, operation)}`);
   }
   if (permissionType !== PermissionType.DENY && permissionType !== PermissionType.ALLOW) {
-    throw invalid(`Invalid permissionType ${codeName(PermissionType, permissionType)}`);
+    throw invalid(`Invalid permissionType ${enumNameOfCode(PermissionType, permissionType)}`);
   }
   if (!principal.includes(':')) {
     const reason = '(no colon is present separating the principal type from the principal name)';

@@ -3,8 +3,8 @@
 // handled elsewhere.
 
 import { errorMessage } from '../../core/error-message.ts';
-import type { Access } from '../access/access.ts';
-import { serveAuthorized, guardedRoutes } from '../access/guarded-routes.ts';
+import type { AccessControl } from '../access/access.ts';
+import { serveAuthorized, wrapRoutesWithAuthorization } from '../access/guarded-routes.ts';
 import { addressFromBytes } from '../../core/ip-address.ts';
 import { anonymousPrincipal, type RequestContext, type Requester } from '../../wire/net/handler.ts';
 import { route, type Route } from '../../wire/net/route.ts';
@@ -29,7 +29,7 @@ const principalVersionBytes = 2;
  */
 export function createControllerRoutes(
   controller: QuorumController,
-  access: Access | null = null,
+  access: AccessControl | null = null,
   alsoForwarded: readonly Route[] = [],
 ): Route[] {
   const routes = controllerApis.map((served) =>
@@ -40,7 +40,7 @@ export function createControllerRoutes(
   const envelope = route(envelopeApi, { listeners: ['controller'] }, (context: RequestContext, request) =>
     unwrap({ controller, access, alsoForwarded }, context, request),
   );
-  return guardedRoutes([...routes, envelope], access, 'controller');
+  return wrapRoutesWithAuthorization([...routes, envelope], access, 'controller');
 }
 
 /**
@@ -105,7 +105,7 @@ function requesterOf({ requestPrincipal }: EnvelopeRequest): Pick<Requester, 'pr
 
 type EnvelopeOptions = {
   readonly controller: QuorumController;
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
   readonly alsoForwarded: readonly Route[];
 };
 

@@ -9,7 +9,7 @@ import {
   readDelegationTokenSecret,
 } from '../metadata/delegation-tokens.ts';
 import type { Requester } from '../../wire/net/handler.ts';
-import { tokenHmac } from '../../wire/net/sasl/scram-keys.ts';
+import { computeDelegationTokenHmac } from '../../wire/net/sasl/scram-keys.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
   CreateDelegationTokenRequest,
@@ -93,7 +93,7 @@ export function createDelegationToken(
     expiryTimestampMs: record.expirationTimestamp,
     maxTimestampMs: record.maxTimestamp,
     tokenId: record.tokenId,
-    hmac: tokenHmac(access.secret, record.tokenId),
+    hmac: computeDelegationTokenHmac(access.secret, record.tokenId),
   };
   return { records: [tokenRecord(record)], response };
 }
@@ -147,7 +147,7 @@ function tokenToChange(view: ControllerView, hmac: Buffer, client: Requester): D
   const access = tokenAccess(view);
   if (typeof access === 'number') return access;
   const tokens = view.image.delegationTokens.values();
-  const found = [...tokens].find(({ tokenId }) => tokenHmac(access.secret, tokenId).equals(hmac));
+  const found = [...tokens].find(({ tokenId }) => computeDelegationTokenHmac(access.secret, tokenId).equals(hmac));
   return found ?? ErrorCode.DELEGATION_TOKEN_NOT_FOUND;
 }
 

@@ -6,7 +6,7 @@ import { bootstrapRecords } from '../metadata/features.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { emptyMetadataImage, imageToRecords, type MetadataImage } from '../metadata/metadata-image.ts';
 import { featureRecord } from '../metadata/settings-image.ts';
-import { saltedPassword, scramMechanisms } from '../../wire/net/sasl/scram-keys.ts';
+import { deriveSaltedPassword, scramMechanisms } from '../../wire/net/sasl/scram-keys.ts';
 import { present } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterUserScramCredentialsRequest } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
@@ -26,7 +26,7 @@ const alice: Upsertion = {
   mechanism: 1,
   iterations: 4096,
   salt,
-  saltedPassword: saltedPassword(sha256, 'pencil', salt, 4096),
+  saltedPassword: deriveSaltedPassword(sha256, 'pencil', salt, 4096),
 };
 
 class Controller {

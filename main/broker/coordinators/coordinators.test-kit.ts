@@ -31,7 +31,7 @@ import {
 import type { Clock } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { ShareStateStore } from './share/share-state-store.ts';
-import { groupCoordinatorConfig } from './group/group-config.ts';
+import { readGroupCoordinatorConfig } from './group/group-config.ts';
 import { GroupCoordinator, type FetchedOffsets } from './group/group-coordinator.ts';
 
 type Waiting = { readonly endOffset: number; resolve(): void; reject(error: unknown): void };
@@ -212,7 +212,7 @@ export class GroupHarness {
     });
     return new GroupCoordinator({
       nodeId: 1,
-      config: groupCoordinatorConfig(settings),
+      config: readGroupCoordinatorConfig(settings),
       host: this.host,
       clock,
       random,

@@ -10,7 +10,7 @@ export type StartedAppend<Response> = {
   readonly appended: Promise<void> | undefined;
 };
 
-export class AppendOrder<Response> {
+export class ProduceAppendSequencer<Response> {
   /** For each connection, the latest request whose batches are not all in the log yet. */
   readonly #unfinished = new Map<string, Promise<void>>();
 

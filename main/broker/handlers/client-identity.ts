@@ -1,11 +1,11 @@
 // Identifies the sender of a request in the form that groups store for their members.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
 import type { ClientIdentity } from '../coordinators/group/group-context.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 
-export function clientIdentity(context: RequestContext, access: Access | null = null): ClientIdentity {
+export function getClientIdentity(context: RequestContext, access: AccessControl | null = null): ClientIdentity {
   return {
     clientId: context.clientId ?? '',
     // Java formats an address without a host name with a leading slash.

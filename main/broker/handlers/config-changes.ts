@@ -5,7 +5,7 @@
 // its own, and that its TLS stores are usable. Resources that fail are not forwarded. Logger levels are not forwarded
 // either, because they are local to the broker.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
 import type { Loggers } from '../../core/loggers.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -19,20 +19,20 @@ import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType, configValues } from '../metadata/settings-image.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
-import type { Listeners } from '../listeners/listener-config.ts';
+import type { ResolvedListeners } from '../listeners/listener-config.ts';
 import type { TlsStores } from '../listeners/tls-stores.ts';
-import { forward } from './forwarding.ts';
+import { forwardToController } from './forwarding.ts';
 import { changeLoggerLevels } from './logger-levels.ts';
 
 export type ConfigChangesOptions = {
   readonly controllerChannel: ControllerChannel;
   readonly image: () => MetadataImage;
   readonly nodeId: number;
-  readonly listeners: Listeners;
+  readonly listeners: ResolvedListeners;
   readonly stores: TlsStores;
   readonly loggers: Loggers;
   /** Null if no authorizer is configured. */
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
 };
 
 type Change = { readonly name: string; readonly value: string | null; readonly configOperation?: number };
@@ -64,13 +64,13 @@ async function change(
       : (loggerOutcome(options, context, resource, request.validateOnly) ??
         validateLocally(options, resource, replaces)),
   );
-  if (here.length === 0) return forward(options.controllerChannel, api, context, request);
+  if (here.length === 0) return forwardToController(options.controllerChannel, api, context, request);
   if (rest.resources.length === 0) return { responses: here };
   const { apiVersion, correlationId, clientId } = context;
   const { chunks } = encodeRequest(api, apiVersion, { correlationId, clientId }, rest);
   // An Envelope carries the request without its length prefix.
   const requestFrame = Buffer.concat(chunks).subarray(4);
-  const response = await forward(options.controllerChannel, api, { ...context, requestFrame }, rest);
+  const response = await forwardToController(options.controllerChannel, api, { ...context, requestFrame }, rest);
   return { ...response, responses: inRequestOrder(request, [...(response.responses ?? []), ...here]) };
 }
 

@@ -1,7 +1,7 @@
 // ConsumerGroupHeartbeat, versions 0 to 1 (KIP-848). Version 1 adds regular expression subscriptions and
 // client-generated member ids (KIP-1082).
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -10,7 +10,7 @@ import type {
   ConsumerGroupHeartbeatResponse,
 } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { clientIdentity } from './client-identity.ts';
+import { getClientIdentity } from './client-identity.ts';
 import { servesConsumerGroups, type GroupProtocolSettings } from './group-protocols.ts';
 
 export function createConsumerGroupHeartbeatHandler({
@@ -19,11 +19,11 @@ export function createConsumerGroupHeartbeatHandler({
   ...offered
 }: GroupProtocolSettings & {
   /** Null if no authorizer is configured. */
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
 }): Handler<ConsumerGroupHeartbeatRequest, Writable<ConsumerGroupHeartbeatResponse>> {
   return (context, request) =>
     servesConsumerGroups(offered)
-      ? groups.consumerGroupHeartbeat(clientIdentity(context, access), request)
+      ? groups.consumerGroupHeartbeat(getClientIdentity(context, access), request)
       : { errorCode: ErrorCode.UNSUPPORTED_VERSION };
 }

@@ -12,7 +12,7 @@ import {
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
-import { tokenHmac } from '../../wire/net/sasl/scram-keys.ts';
+import { computeDelegationTokenHmac } from '../../wire/net/sasl/scram-keys.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
   DescribeDelegationTokenRequest,
@@ -49,7 +49,7 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
       expiryTimestamp: token.expirationTimestamp,
       maxTimestamp: token.maxTimestamp,
       tokenId: token.tokenId,
-      hmac: tokenHmac(secret, token.tokenId),
+      hmac: computeDelegationTokenHmac(secret, token.tokenId),
       renewers: token.renewers.map((renewer) => ({
         principalType: principalType(renewer),
         principalName: principalName(renewer),

@@ -13,7 +13,7 @@ import type { TopicImage } from '../metadata/topics-image.ts';
 import { topicNameError } from '../controller/topic-names.ts';
 import { allTopicOperationBits } from './authorized-operations.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
-import { partitionView } from './partition-views.ts';
+import { buildPartitionMetadata } from './partition-views.ts';
 
 type Response = Writable<DescribeTopicPartitionsResponse>;
 type Topic = Writable<DescribeTopicPartitionsResponse['topics'][number]>;
@@ -85,7 +85,7 @@ function describeTopic(
     if (partition === undefined) return [];
     return [
       {
-        ...partitionView(image, index, partition, view),
+        ...buildPartitionMetadata(image, index, partition, view),
         eligibleLeaderReplicas: partition.eligibleLeaderReplicas,
         lastKnownElr: partition.lastKnownEligibleLeaders,
       },

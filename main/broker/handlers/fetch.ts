@@ -5,7 +5,7 @@
 // The metadata partition is served by the controller listener instead. This handler has no code for tiered storage or
 // down-conversion.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import { createFetchAccessCheck } from '../access/guards/records.ts';
 import { toTopicId } from '../../core/ids.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -21,7 +21,7 @@ export type FetchDependencies = {
   readonly replicas: ReplicaManager;
   readonly counters: FetchCounters;
   /** Null if no authorizer is configured. */
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
 };
 
 /** From this version on, responses name the current leader. Consumers also receive its endpoint. */

@@ -39,12 +39,12 @@ export function forwardingRoutes(channel: ControllerChannel): Route[] {
   return forwardedApis
     .filter(({ api }) => !locallyValidatedApis.has(api.key))
     .map(({ api }) =>
-      route(api, { listeners: ['client'] }, (context, request) => forward(channel, api, context, request)),
+      route(api, { listeners: ['client'] }, (context, request) => forwardToController(channel, api, context, request)),
     );
 }
 
 /** Forwards the request in `context.requestFrame` to the active controller and returns its response. */
-export async function forward<Request, Response>(
+export async function forwardToController<Request, Response>(
   channel: ControllerChannel,
   api: Api<Request, Response>,
   context: RequestContext,

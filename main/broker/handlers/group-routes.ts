@@ -1,6 +1,6 @@
 // Routes for the group APIs: membership, committed offsets and administration.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import { route, type Route } from '../../wire/net/route.ts';
 import { consumerGroupDescribeApi } from '../../wire/protocol/messages/consumer-group-describe.ts';
@@ -38,7 +38,7 @@ import { createStreamsGroupHeartbeatHandler } from './streams-group-heartbeat.ts
 import { createSyncGroupHandler } from './sync-group.ts';
 
 export type GroupRoutesDependencies = GroupProtocolSettings & {
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
   readonly clock: Clock;
   readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;

@@ -1,7 +1,7 @@
 // The handler table: every API that this node serves to clients. ApiVersions responses and docs/reports/protocol.md are
 // generated from it.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import { route, type Route } from '../../wire/net/route.ts';
 import { alterReplicaLogDirsApi } from '../../wire/protocol/messages/alter-replica-log-dirs.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
@@ -32,8 +32,8 @@ import type { AutoTopicCreation } from '../topic-creation/auto-topic-creation.ts
 import type { StreamsTopicCreation } from '../topic-creation/streams-topic-creation.ts';
 import type { ClientMetrics } from '../client-metrics/client-metrics.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
-import type { Listeners } from '../listeners/listener-config.ts';
-import type { ProducerIds } from '../registration/producer-ids.ts';
+import type { ResolvedListeners } from '../listeners/listener-config.ts';
+import type { ProducerIdAllocator } from '../registration/producer-ids.ts';
 import type { ShareServices } from '../share-services.ts';
 import type { TlsStores } from '../listeners/tls-stores.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
@@ -65,7 +65,7 @@ import { transactionRoutes } from './transaction-routes.ts';
 
 export type HandlerDependencies = {
   /** Null if no authorizer is configured, in which case everything is allowed. */
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
@@ -79,13 +79,13 @@ export type HandlerDependencies = {
   readonly image: () => MetadataImage;
   readonly clusterId: string;
   readonly nodeId: number;
-  readonly listeners: Listeners;
+  readonly listeners: ResolvedListeners;
   readonly stores: TlsStores;
   readonly activeController: () => number | null;
   readonly controllerChannel: ControllerChannel;
   readonly autoTopicCreation: AutoTopicCreation;
   readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;
-  readonly producerIds: ProducerIds;
+  readonly producerIds: ProducerIdAllocator;
   readonly clientMetrics: ClientMetrics;
 };
 

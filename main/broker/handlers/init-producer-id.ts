@@ -7,7 +7,7 @@ import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { InitProducerIdRequest, InitProducerIdResponse } from '../../wire/protocol/messages/init-producer-id.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import type { ProducerIds } from '../registration/producer-ids.ts';
+import type { ProducerIdAllocator } from '../registration/producer-ids.ts';
 import { fencedErrorForVersion } from './end-txn.ts';
 
 const fencedFrom = 4;
@@ -16,7 +16,7 @@ export function createInitProducerIdHandler({
   producerIds,
   transactions,
 }: {
-  readonly producerIds: ProducerIds;
+  readonly producerIds: ProducerIdAllocator;
   readonly transactions: TransactionCoordinator;
 }): Handler<InitProducerIdRequest, Writable<InitProducerIdResponse>> {
   return async ({ apiVersion }, request) => {

@@ -6,7 +6,7 @@ import type { GroupCoordinator } from '../coordinators/group/group-coordinator.t
 import type { Handler } from '../../wire/net/handler.ts';
 import type { JoinGroupRequest, JoinGroupResponse } from '../../wire/protocol/messages/join-group.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { clientIdentity } from './client-identity.ts';
+import { getClientIdentity } from './client-identity.ts';
 
 const nullableProtocolNameFrom = 7;
 
@@ -18,7 +18,7 @@ export function createJoinGroupHandler({
   return (context, request) => {
     // Version 0 uses the session timeout as the rebalance timeout.
     const rebalanceTimeoutMs = context.apiVersion === 0 ? request.sessionTimeoutMs : request.rebalanceTimeoutMs;
-    const result = groups.joinGroup(clientIdentity(context), { ...request, rebalanceTimeoutMs });
+    const result = groups.joinGroup(getClientIdentity(context), { ...request, rebalanceTimeoutMs });
     return result instanceof Promise
       ? result.then((response) => complete(response, context.apiVersion))
       : complete(result, context.apiVersion);

@@ -20,7 +20,12 @@ import {
   allTopicOperationBits,
 } from './authorized-operations.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
-import { aliveNodes, partitionView, type NodeView, type PartitionViewOptions } from './partition-views.ts';
+import {
+  listUnfencedBrokers,
+  buildPartitionMetadata,
+  type BrokerMetadataEntry,
+  type PartitionMetadataOptions,
+} from './partition-views.ts';
 
 export type MetadataHandlerOptions = {
   readonly image: () => MetadataImage;
@@ -39,7 +44,7 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
     const { apiVersion, listenerName } = context;
     // Topic ids are in the schema from version 10 on, but are only supported from version 12.
     if (apiVersion < 12 && request.topics?.some(isById) === true) return refused(request, ErrorCode.INVALID_REQUEST);
-    const brokers = aliveNodes(image, listenerName);
+    const brokers = listUnfencedBrokers(image, listenerName);
     const view = {
       listenerName,
       hidesUnavailable: apiVersion === 0,
@@ -60,7 +65,7 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
   };
 }
 
-function controllerFor(options: MetadataHandlerOptions, brokers: readonly NodeView[]): number {
+function controllerFor(options: MetadataHandlerOptions, brokers: readonly BrokerMetadataEntry[]): number {
   const active = options.activeController();
   if (brokers.some((broker) => broker.nodeId === active)) return active ?? -1;
   return brokers.some((broker) => broker.nodeId === options.nodeId) ? options.nodeId : (brokers[0]?.nodeId ?? -1);
@@ -125,10 +130,12 @@ function missingTopics(options: MetadataHandlerOptions, request: MetadataRequest
 function describeTopic(
   image: MetadataImage,
   topic: TopicImage,
-  view: PartitionViewOptions,
+  view: PartitionMetadataOptions,
   includesOperations: boolean,
 ): Topic {
-  const partitions = [...topic.partitions].map(([index, partition]) => partitionView(image, index, partition, view));
+  const partitions = [...topic.partitions].map(([index, partition]) =>
+    buildPartitionMetadata(image, index, partition, view),
+  );
   return {
     errorCode: ErrorCode.NONE,
     name: topic.name,

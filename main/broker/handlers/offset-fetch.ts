@@ -2,7 +2,7 @@
 // (KIP-447), batched groups (KIP-709), member epochs (KIP-848) and, from version 10, topic ids (KIP-516).
 
 import type { FetchedOffsets, GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
-import type { FetchedTopic, OffsetQuery } from '../coordinators/group/group-offsets.ts';
+import type { OffsetFetchTopicResult, GroupOffsetFetchQuery } from '../coordinators/group/group-offsets.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -14,7 +14,7 @@ export type OffsetFetchDependencies = { readonly groups: GroupCoordinator; reado
 
 type GroupRequest = OffsetFetchRequest['groups'][number];
 type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
-type QueryTopics = NonNullable<OffsetQuery['topics']>;
+type QueryTopics = NonNullable<GroupOffsetFetchQuery['topics']>;
 
 const groupErrorFrom = 2;
 const severalGroupsFrom = 8;
@@ -82,7 +82,7 @@ async function fetchById(
     return groupResponse(groupId, fetched, named);
   }
   const known: QueryTopics[number][] = [];
-  const unknown: FetchedTopic[] = [];
+  const unknown: OffsetFetchTopicResult[] = [];
   for (const topic of requested) {
     const name = image().topics.byId.get(topic.topicId)?.name;
     if (name === undefined) unknown.push(failedTopic(topic, ErrorCode.UNKNOWN_TOPIC_ID));
@@ -93,11 +93,15 @@ async function fetchById(
   return groupResponse(groupId, fetched, isFine ? [...fetched.topics, ...unknown] : []);
 }
 
-function groupResponse(groupId: string, { errorCode }: FetchedOffsets, topics: readonly FetchedTopic[]): GroupResponse {
+function groupResponse(
+  groupId: string,
+  { errorCode }: FetchedOffsets,
+  topics: readonly OffsetFetchTopicResult[],
+): GroupResponse {
   return { groupId, errorCode, topics };
 }
 
-function failedTopic(topic: QueryTopics[number], errorCode: number): FetchedTopic {
+function failedTopic(topic: QueryTopics[number], errorCode: number): OffsetFetchTopicResult {
   const { name, topicId, partitionIndexes } = topic;
   const nothing = { committedOffset: -1, committedLeaderEpoch: -1, metadata: '', errorCode };
   return { name, topicId, partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...nothing })) };

@@ -10,7 +10,7 @@ import {
   type PartitionRegistration,
 } from '../metadata/topics-image.ts';
 
-export type NodeView = {
+export type BrokerMetadataEntry = {
   readonly nodeId: number;
   readonly host: string;
   readonly port: number;
@@ -18,8 +18,8 @@ export type NodeView = {
 };
 
 /** Returns the unfenced brokers that have the given listener. */
-export function aliveNodes(image: MetadataImage, listenerName: string): NodeView[] {
-  const nodes: NodeView[] = [];
+export function listUnfencedBrokers(image: MetadataImage, listenerName: string): BrokerMetadataEntry[] {
+  const nodes: BrokerMetadataEntry[] = [];
   for (const broker of image.cluster.brokers.values()) {
     const endpoint = broker.endpoints.find((each) => each.name === listenerName);
     if (broker.isFenced || endpoint === undefined) continue;
@@ -39,7 +39,7 @@ function isOffline(image: MetadataImage, listenerName: string, partition: Partit
   return !isDirectoryOnline(replicaDirectoryId(partition, id) ?? directoryUnassigned, broker?.directories ?? []);
 }
 
-export type PartitionView = {
+export type PartitionMetadataEntry = {
   readonly errorCode: number;
   readonly partitionIndex: number;
   readonly leaderId: number;
@@ -49,7 +49,7 @@ export type PartitionView = {
   readonly offlineReplicas: readonly number[];
 };
 
-export type PartitionViewOptions = {
+export type PartitionMetadataOptions = {
   readonly listenerName: string;
   /** Whether to omit unavailable replicas and report REPLICA_NOT_AVAILABLE, as Metadata version 0 does. */
   readonly hidesUnavailable: boolean;
@@ -57,12 +57,12 @@ export type PartitionViewOptions = {
   readonly knowsListenerError: boolean;
 };
 
-export function partitionView(
+export function buildPartitionMetadata(
   image: MetadataImage,
   partitionIndex: number,
   partition: PartitionRegistration,
-  { listenerName, hidesUnavailable, knowsListenerError }: PartitionViewOptions,
-): PartitionView {
+  { listenerName, hidesUnavailable, knowsListenerError }: PartitionMetadataOptions,
+): PartitionMetadataEntry {
   const shown = (ids: readonly number[]): readonly number[] =>
     hidesUnavailable ? ids.filter((id) => isAlive(image, listenerName, id)) : ids;
   const replicaNodes = shown(partition.replicas);

@@ -8,7 +8,7 @@ import type { ProduceRequest } from '../../wire/protocol/messages/produce.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch, recordBatchOverheadBytes, wholeBatchSize } from '../../wire/records/record-batch.ts';
-import { checkProduceRecords, requiredCodec } from '../../wire/records/validation.ts';
+import { checkProduceRecords, findCodecToLoad } from '../../wire/records/validation.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { failedAppendOutcome, type AppendOutcome, type AppendTarget } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
@@ -131,7 +131,7 @@ export function needsCodecLoad(replicas: ReplicaManager, context: RequestContext
       if (records === null) return false;
       const found = findPartition(replicas, context, name, topicId, index);
       const ofTopic = typeof found === 'number' ? 'producer' : found.log.config.compressionType;
-      return requiredCodec(records, ofTopic) !== null;
+      return findCodecToLoad(records, ofTopic) !== null;
     }),
   );
 }

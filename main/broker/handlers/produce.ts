@@ -17,7 +17,7 @@ import { prepareCompression } from '../../wire/records/compression/compression.t
 import type { AppendOutcome, AppendTarget, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
-import { AppendOrder, flattenStartedAppend, type StartedAppend } from './append-order.ts';
+import { ProduceAppendSequencer, flattenStartedAppend, type StartedAppend } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
 import { needsCodecLoad, splitProduceRequest, type TopicAppends } from './produce-parts.ts';
 import { verifyTransaction } from './produce-transaction.ts';
@@ -49,7 +49,7 @@ export function createProduceHandler(
 ): Handler<ProduceRequest, Writable<ProduceResponse>> {
   const { replicas } = dependencies;
   const requests = new ProduceRequests(dependencies);
-  const order = new AppendOrder<Response>();
+  const order = new ProduceAppendSequencer<Response>();
   const serve = (context: RequestContext, request: ProduceRequest) =>
     order.take(context.connectionId, () => requests.begin(context, request));
   /**

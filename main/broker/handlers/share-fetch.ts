@@ -1,7 +1,7 @@
 // ShareFetch, versions 1 to 2 (KIP-932, KIP-1206, KIP-1222). Acquires records for a share group member and processes
 // the acknowledgements that the request carries.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
 import { toTopicId } from '../../core/ids.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -20,7 +20,7 @@ export type ShareFetchDependencies = {
   readonly replicas: ReplicaManager;
   readonly image: () => MetadataImage;
   /** Null if no authorizer is configured. */
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
 };
 
 export function createShareFetchHandler({
@@ -37,7 +37,7 @@ export function createShareFetchHandler({
 }
 
 /** Builds the check for which topics a share group member may read and acknowledge. */
-export function createShareAccessCheck(access: Access | null, context: RequestContext): ShareAccessCheck {
+export function createShareAccessCheck(access: AccessControl | null, context: RequestContext): ShareAccessCheck {
   if (access === null) return () => ErrorCode.NONE;
   return (topic) =>
     access.topic(context, AclOperation.READ, topic) ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED;

@@ -1,7 +1,7 @@
 // Routes for share groups (KIP-932): membership, records and acknowledgements, offsets, and the share state APIs used
 // between brokers.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { ShareGroups } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -21,14 +21,14 @@ import { shareGroupHeartbeatApi } from '../../wire/protocol/messages/share-group
 import { writeShareGroupStateApi } from '../../wire/protocol/messages/write-share-group-state.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { ShareServices } from '../share-services.ts';
-import { clientIdentity } from './client-identity.ts';
+import { getClientIdentity } from './client-identity.ts';
 import { servesShareGroups } from './group-protocols.ts';
 import { createShareAcknowledgeHandler } from './share-acknowledge.ts';
 import { createShareFetchHandler } from './share-fetch.ts';
 import { createShareGroupDescribeHandler } from './share-group-describe.ts';
 
 export type ShareRoutesDependencies = {
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
   readonly shares: ShareServices;
   readonly replicas: ReplicaManager;
@@ -62,7 +62,7 @@ function memberRoutes({ groups, image }: ShareRoutesDependencies): Route[] {
   return [
     route(shareGroupHeartbeatApi, onClient, (context, request) => {
       const shares = shareGroupsOrError();
-      return 'errorCode' in shares ? shares : shares.heartbeat(clientIdentity(context), request);
+      return 'errorCode' in shares ? shares : shares.heartbeat(getClientIdentity(context), request);
     }),
     route(shareGroupDescribeApi, onClient, createShareGroupDescribeHandler(shareGroupsOrError)),
     route(describeShareGroupOffsetsApi, onClient, async (_context, request) => {

@@ -1,7 +1,7 @@
 // StreamsGroupHeartbeat, version 0 (KIP-1071). Validates the topology's topic names, calls the group coordinator, and
 // starts creating any missing internal topics.
 
-import type { Access } from '../access/access.ts';
+import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { StreamsHeartbeatOutcome } from '../coordinators/group/streams/streams-heartbeat.ts';
@@ -15,13 +15,13 @@ import type {
 } from '../../wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { StreamsTopicCreation } from '../topic-creation/streams-topic-creation.ts';
-import { clientIdentity } from './client-identity.ts';
+import { getClientIdentity } from './client-identity.ts';
 import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 
 export type StreamsGroupHeartbeatDependencies = GroupProtocolSettings & {
   /** Null if no authorizer is configured. */
-  readonly access: Access | null;
+  readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
   readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;
 };
@@ -45,7 +45,7 @@ export function createStreamsGroupHeartbeatHandler({
     if (mistake !== null) return { errorCode: ErrorCode.STREAMS_INVALID_TOPOLOGY, errorMessage: mistake };
     const { streams } = groups;
     if (streams === null) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
-    const outcome = await streams.heartbeat(clientIdentity(context), request);
+    const outcome = await streams.heartbeat(getClientIdentity(context), request);
     if (outcome.missingTopics.length === 0) return outcome.response;
     const refused = access === null ? [] : notCreatable(access, context, outcome);
     return refused.length === 0 ? withFailures(outcome, streamsTopics) : withRefusals(outcome, refused);
@@ -68,7 +68,11 @@ function topicNamesError({ subtopologies }: Topology): string | null {
   return invalid.length === 0 ? null : `Topic names ${invalid.join(',')} are not valid topic names.`;
 }
 
-function notCreatable(access: Access, context: RequestContext, { missingTopics }: StreamsHeartbeatOutcome): string[] {
+function notCreatable(
+  access: AccessControl,
+  context: RequestContext,
+  { missingTopics }: StreamsHeartbeatOutcome,
+): string[] {
   if (access.cluster(context, AclOperation.CREATE)) return [];
   return missingTopics.map(({ name }) => name).filter((name) => !access.topic(context, AclOperation.CREATE, name));
 }

@@ -1,7 +1,11 @@
 // TxnOffsetCommit, versions 0 to 5 (KIP-98), with leader epochs (KIP-320) and member validation (KIP-447). From version
 // 5 on, the broker adds the offsets partition to the transaction itself (KIP-890).
 
-import { failedTxnOffsetCommit, offsetsTopic, type GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
+import {
+  buildTxnOffsetCommitErrorResponse,
+  offsetsTopic,
+  type GroupCoordinator,
+} from '../coordinators/group/group-coordinator.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -34,7 +38,8 @@ export function createTxnOffsetCommitHandler(
 ): Handler<TxnOffsetCommitRequest, Response> {
   return async ({ apiVersion }, request) => {
     const { known, missing } = splitByExistence(request.topics, dependencies.image());
-    const refused = failedTxnOffsetCommit({ topics: missing }, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION).topics ?? [];
+    const refused =
+      buildTxnOffsetCommitErrorResponse({ topics: missing }, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION).topics ?? [];
     if (known.length === 0) return { topics: refused };
     const { topics } = await commit(dependencies, { ...request, topics: known }, apiVersion);
     const committed = (topics ?? []).map((topic) => ({
@@ -53,17 +58,17 @@ async function commit(
   request: TxnOffsetCommitRequest,
   apiVersion: number,
 ): Promise<Response> {
-  if (request.groupId === '') return failedTxnOffsetCommit(request, ErrorCode.INVALID_GROUP_ID);
+  if (request.groupId === '') return buildTxnOffsetCommitErrorResponse(request, ErrorCode.INVALID_GROUP_ID);
   const partition = replicas.findByName(offsetsTopic, groups.partitionFor(request.groupId));
   if (partition === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
     // The offsets topic has not been created yet.
-    return failedTxnOffsetCommit(request, ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    return buildTxnOffsetCommitErrorResponse(request, ErrorCode.COORDINATOR_NOT_AVAILABLE);
   }
-  if (typeof partition === 'number') return failedTxnOffsetCommit(request, ErrorCode.NOT_COORDINATOR);
+  if (typeof partition === 'number') return buildTxnOffsetCommitErrorResponse(request, ErrorCode.NOT_COORDINATOR);
   const target = { partition, baseSequence: noSequence };
   const [verification] = await transactionVerification.verify(request, operationOf(apiVersion), [target], false);
   const code = verification?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
-  if (code !== ErrorCode.NONE) return failedTxnOffsetCommit(request, coordinatorCode(code));
+  if (code !== ErrorCode.NONE) return buildTxnOffsetCommitErrorResponse(request, coordinatorCode(code));
   return groups.commitTransactionalOffsets(request, verification?.guard ?? null);
 }
 

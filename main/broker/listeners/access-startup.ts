@@ -1,6 +1,6 @@
 // Sets up access control at startup, and validates the settings it needs before any client connects.
 
-import { createAccess, parseSuperUsers, UnknownAuthorizerError, type Access } from '../access/access.ts';
+import { createAccessControl, parseSuperUsers, UnknownAuthorizerError, type AccessControl } from '../access/access.ts';
 import type { Logger } from '../../core/loggers.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -23,10 +23,10 @@ export function setUpAccessControl({
   whenReady,
   nodePrincipals,
   log,
-}: AccessControlSetupOptions): Access | null {
-  let access: Access | null;
+}: AccessControlSetupOptions): AccessControl | null {
+  let access: AccessControl | null;
   try {
-    access = createAccess({ settings, image, whenReady, log });
+    access = createAccessControl({ settings, image, whenReady, log });
   } catch (error) {
     if (!(error instanceof UnknownAuthorizerError)) throw error;
     throw new StartupError(error.message, 'remove the setting, or use the supported authorizer', error);

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { brokerProperties, type Topology } from '../../cluster/supervisor/topology.ts';
+import { buildBrokerProperties, type Topology } from '../../cluster/supervisor/topology.ts';
 import { parseJaasConfig } from './jaas-config.ts';
 import { resolveListeners } from './listener-config.ts';
 
@@ -106,7 +106,7 @@ describe('parseJaasConfig', () => {
       configs: {},
       secured: { users: { alice: 'a"b\\c;=', 'bob b': ' ' } },
     };
-    const properties = brokerProperties(topology, broker, ['/logs'], {
+    const properties = buildBrokerProperties(topology, broker, ['/logs'], {
       brokerFile: '/broker.pem',
       authorityFile: '/ca.pem',
     });

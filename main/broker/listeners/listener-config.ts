@@ -14,7 +14,7 @@ export type ListenerAddress = { readonly name: string; readonly host: string; re
 
 export type NodeListener = ListenerAddress & { readonly protocol: SecurityProtocol };
 
-export type Listeners = {
+export type ResolvedListeners = {
   readonly controller: NodeListener;
   /** The controller endpoint advertised to the other nodes. */
   readonly controllerEndpoint: Endpoint;
@@ -27,7 +27,7 @@ export type Listeners = {
 };
 
 /** Resolves the node's listeners from its settings. Throws StartupError if the listener settings are inconsistent. */
-export function resolveListeners(settings: BrokerSettings): Listeners {
+export function resolveListeners(settings: BrokerSettings): ResolvedListeners {
   const advertised = parseListeners(settings.text('advertised.listeners') ?? '');
   const protocolOf = protocolMap(settings);
   const listeners = parseListeners(settings.text('listeners') ?? '').map((each) => ({
@@ -122,12 +122,12 @@ function isSecurityProtocol(text: string): text is SecurityProtocol {
 export type SettingSource = { text(name: string): string | null };
 
 /** Reads a setting for one listener. `listener.name.<name>.<setting>` takes precedence over `<setting>`. */
-export function listenerSetting(settings: SettingSource, listener: ListenerAddress, name: string): string | null {
-  return listenerPrefixedSetting(settings, listener, name) ?? settings.text(name);
+export function readListenerSetting(settings: SettingSource, listener: ListenerAddress, name: string): string | null {
+  return readListenerPrefixedSetting(settings, listener, name) ?? settings.text(name);
 }
 
 /** Reads only the listener-specific form of a setting. Returns null if that form is not set. */
-export function listenerPrefixedSetting(
+export function readListenerPrefixedSetting(
   settings: SettingSource,
   { name }: ListenerAddress,
   setting: string,

@@ -9,13 +9,13 @@ import type { PeerSecurity } from '../../wire/net/peer-security.ts';
 import { logIn } from '../../wire/net/sasl/sasl-client.ts';
 import type { ListenerTls } from '../../wire/net/tls/listener-tls.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { Listeners, NodeListener } from './listener-config.ts';
-import { peerCredentials, saslAuthentication, type PeerMechanismSetting } from './sasl-startup.ts';
+import type { ResolvedListeners, NodeListener } from './listener-config.ts';
+import { readPeerCredentials, createSaslAuthentication, type PeerMechanismSetting } from './sasl-startup.ts';
 import { TlsStores } from './tls-stores.ts';
 
 export type NodeSecurityOptions = {
   readonly settings: BrokerSettings;
-  readonly listeners: Listeners;
+  readonly listeners: ResolvedListeners;
   readonly runtime: Runtime;
   readonly image: () => MetadataImage;
   readonly log: (text: string) => void;
@@ -48,7 +48,7 @@ export class NodeSecurity {
   /** Returns the server-side security of a listener. Throws StartupError if its SASL settings are invalid. */
   of(listener: NodeListener): ServerSecurity {
     return {
-      authentication: usesSasl(listener) ? saslAuthentication({ ...this.#options, listener }) : null,
+      authentication: usesSasl(listener) ? createSaslAuthentication({ ...this.#options, listener }) : null,
       tls: this.stores.of(listener)?.server ?? null,
     };
   }
@@ -57,7 +57,7 @@ export class NodeSecurity {
     const { settings, runtime } = this.#options;
     const tls = () => this.stores.of(listener)?.client ?? null;
     if (!usesSasl(listener)) return { security: { tls, logIn: null }, principal: this.#nameByCertificate(listener) };
-    const credentials = peerCredentials({ settings, listener }, mechanismSetting);
+    const credentials = readPeerCredentials({ settings, listener }, mechanismSetting);
     return {
       security: { tls, logIn: (line) => logIn(line, credentials, runtime.random) },
       principal: `User:${credentials.user}`,

@@ -11,8 +11,8 @@ import type { ConnectionProblem } from '../../wire/net/server-connection.ts';
 import { defaultServerLimits, RpcServer, type ServerOptions } from '../../wire/net/server.ts';
 import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';
-import { serverLimits } from '../broker-config.ts';
-import type { Listeners, NodeListener, SecurityProtocol } from './listener-config.ts';
+import { readServerLimits } from '../broker-config.ts';
+import type { ResolvedListeners, NodeListener, SecurityProtocol } from './listener-config.ts';
 import type { NodeSecurity } from './node-security.ts';
 import { StartupError } from '../startup-error.ts';
 
@@ -20,7 +20,7 @@ export type NodeServersOptions = Pick<ServerOptions, 'mutedUntilMs' | 'onConnect
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly nodeId: BrokerId;
   readonly settings: BrokerSettings;
-  readonly listeners: Listeners;
+  readonly listeners: ResolvedListeners;
   readonly security: NodeSecurity;
   readonly controllerRoutes: readonly Route[];
   readonly clientRoutes: readonly Route[];
@@ -42,7 +42,7 @@ export class NodeServers {
       listener: 'controller',
       routes: options.controllerRoutes,
     });
-    const limits = { ...defaultServerLimits, ...serverLimits(settings, interBroker) };
+    const limits = { ...defaultServerLimits, ...readServerLimits(settings, interBroker) };
     const shared = {
       listener: 'client' as const,
       routes: options.clientRoutes,
@@ -88,7 +88,7 @@ export class NodeServers {
         if (changedConfigs.size === 0 && image.clientQuotas === quotas) return;
         quotas = image.clientQuotas;
         for (const listener of [listeners.controller, ...listeners.clients]) {
-          this.#serverOf(listener)?.updateLimits(serverLimits(settings, listener, image));
+          this.#serverOf(listener)?.updateLimits(readServerLimits(settings, listener, image));
         }
       },
     };
@@ -115,7 +115,7 @@ export class NodeServers {
       network: runtime.network,
       ...listener,
       ...security.of(listener),
-      limits: serverLimits(settings, listener),
+      limits: readServerLimits(settings, listener),
       onProblem: (problem: ConnectionProblem) => onProblem(listener, problem),
     };
   }

@@ -1,7 +1,11 @@
 // Sets up SASL/OAUTHBEARER for a listener. The configured callback handler class selects the kind of token: unsecured
 // tokens by default (KIP-255), or signed tokens with Kafka's OAuthBearerValidatorCallbackHandler (KIP-768).
 
-import { oauthbearerMechanism, TokenRefused, type BearerToken } from '../../wire/net/sasl/oauthbearer-mechanism.ts';
+import {
+  createOauthbearerSaslMechanism,
+  TokenRefused,
+  type BearerToken,
+} from '../../wire/net/sasl/oauthbearer-mechanism.ts';
 import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
 import {
   readSignedToken,
@@ -35,7 +39,7 @@ export function createOauthbearerMechanism(startup: OauthbearerSetupOptions): Sa
     throw new StartupError(`sasl.server.callback.handler.class: ${handler} is not supported`, advice);
   }
   const validate = handler === '' ? unsecured(startup) : signed(startup);
-  return oauthbearerMechanism({ validate, sessionMsMax, log });
+  return createOauthbearerSaslMechanism({ validate, sessionMsMax, log });
 }
 
 type Validate = (token: string) => BearerToken;

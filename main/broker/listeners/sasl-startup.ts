@@ -8,19 +8,19 @@ import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting } from '../metadata/configs/config-definition.ts';
 import type { Authentication } from '../../wire/net/authentication.ts';
 import type { PasswordCredentials } from '../../wire/net/sasl/sasl-client.ts';
-import { plainMechanism } from '../../wire/net/sasl/plain-mechanism.ts';
+import { createPlainSaslMechanism } from '../../wire/net/sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from '../../wire/net/sasl/sasl-authenticator.ts';
 import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
 import {
   deriveScramCredential,
   findScramMechanism,
-  tokenHmac,
+  computeDelegationTokenHmac,
   type ScramMechanism,
 } from '../../wire/net/sasl/scram-keys.ts';
-import { scramMechanism, type DelegationTokenLogin } from '../../wire/net/sasl/scram-mechanism.ts';
+import { createScramSaslMechanism, type DelegationTokenLogin } from '../../wire/net/sasl/scram-mechanism.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { JaasConfigError, parseJaasConfig } from './jaas-config.ts';
-import { listenerSetting, type ListenerAddress } from './listener-config.ts';
+import { readListenerSetting, type ListenerAddress } from './listener-config.ts';
 import { createOauthbearerMechanism } from './oauthbearer-startup.ts';
 import { StartupError } from '../startup-error.ts';
 
@@ -40,7 +40,7 @@ const nonceBytes = 18;
 const tokenSaltBytes = 20;
 
 /** Builds a listener's SASL authentication. Throws StartupError for unsupported mechanisms and malformed settings. */
-export function saslAuthentication(startup: SaslSetupOptions): Authentication {
+export function createSaslAuthentication(startup: SaslSetupOptions): Authentication {
   const { settings, listener, runtime } = startup;
   const { clock } = runtime;
   const enabled = enabledMechanisms(startup);
@@ -49,22 +49,22 @@ export function saslAuthentication(startup: SaslSetupOptions): Authentication {
   return {
     begin: () => new SaslAuthenticator({ clock, mechanisms }),
     failureDelayMs: settings.number('connection.failed.authentication.delay.ms'),
-    tokenBytesMax: Number(listenerSetting(settings, listener, 'sasl.server.max.receive.size')),
+    tokenBytesMax: Number(readListenerSetting(settings, listener, 'sasl.server.max.receive.size')),
   };
 }
 
 function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism {
   const { settings, listener, runtime, image, log } = startup;
-  const ofMechanism = listenerSetting(settings, listener, `${name.toLowerCase()}.connections.max.reauth.ms`);
-  const sessionMsMax = Number(ofMechanism ?? listenerSetting(settings, listener, 'connections.max.reauth.ms'));
-  if (name === 'PLAIN') return plainMechanism({ users: plainUsers(settings, listener), sessionMsMax });
+  const ofMechanism = readListenerSetting(settings, listener, `${name.toLowerCase()}.connections.max.reauth.ms`);
+  const sessionMsMax = Number(ofMechanism ?? readListenerSetting(settings, listener, 'connections.max.reauth.ms'));
+  if (name === 'PLAIN') return createPlainSaslMechanism({ users: plainUsers(settings, listener), sessionMsMax });
   if (name === 'OAUTHBEARER') {
     const advice = `set it to: ${bearerLoginModule} required;`;
     const options = new Map(
       loginOptions(settings, listener, { mechanism: name, className: bearerLoginModule, advice }),
     );
     const setting = (each: string): string | null =>
-      listenerSetting(settings, listener, `oauthbearer.${each}`) ?? listenerSetting(settings, listener, each);
+      readListenerSetting(settings, listener, `oauthbearer.${each}`) ?? readListenerSetting(settings, listener, each);
     return createOauthbearerMechanism({ runtime, setting, options, sessionMsMax, log });
   }
   const mechanism = findScramMechanism(name);
@@ -74,7 +74,7 @@ function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism 
       'set sasl.enabled.mechanisms to one or more of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and OAUTHBEARER',
     );
   }
-  return scramMechanism({
+  return createScramSaslMechanism({
     mechanism,
     credentialOf: (user) => image().scram.get(scramKey(mechanism.type, user)) ?? null,
     tokenOf: (tokenId) => tokenLogin(tokenId, mechanism, startup),
@@ -96,7 +96,7 @@ function tokenLogin(
   const secret = readDelegationTokenSecret(settings);
   const token = secret === null ? undefined : image().delegationTokens.get(tokenId);
   if (secret === null || token === undefined) return null;
-  const password = tokenHmac(secret, tokenId).toString('base64');
+  const password = computeDelegationTokenHmac(secret, tokenId).toString('base64');
   const credential = deriveScramCredential(mechanism, password, Buffer.from(runtime.random.bytes(tokenSaltBytes)));
   return { owner: principalName(token.owner), credential, endsMs: token.expirationTimestamp };
 }
@@ -122,7 +122,7 @@ export type PeerMechanismSetting = 'sasl.mechanism.inter.broker.protocol' | 'sas
  * Reads `username` and `password` from the listener's login module for the mechanism, as Kafka does. Throws
  * StartupError.
  */
-export function peerCredentials(
+export function readPeerCredentials(
   startup: Pick<SaslSetupOptions, 'settings' | 'listener'>,
   setting: PeerMechanismSetting,
 ): PasswordCredentials {
@@ -154,7 +154,7 @@ function isClientMechanism(name: string): name is PasswordCredentials['mechanism
 }
 
 function enabledMechanisms({ settings, listener }: Pick<SaslSetupOptions, 'settings' | 'listener'>): string[] {
-  const names = parseListSetting(listenerSetting(settings, listener, 'sasl.enabled.mechanisms') ?? '');
+  const names = parseListSetting(readListenerSetting(settings, listener, 'sasl.enabled.mechanisms') ?? '');
   return [...new Set(names.filter((each) => each !== ''))];
 }
 

@@ -1,21 +1,21 @@
 // Reads the TLS settings that servers and clients share. Keys and certificates may be inline PEM, PEM files (KIP-651)
 // or Java key stores. An unusable setting throws a StartupError that names it and suggests a fix.
 
-import { openKeyStore, encodePem, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
+import { openKeyStore, encodePem, listTrustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError, type KeyStore } from '../../wire/net/tls/key-stores/stored.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { TlsError, TlsIdentity, TlsSettings, TlsVersion } from '../../runtime/tls.ts';
 import {
-  listenerSetting,
+  readListenerSetting,
   listenerSettingName,
-  listenerPrefixedSetting,
+  readListenerPrefixedSetting,
   type NodeListener,
   type SettingSource,
 } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
 
 /** Reads a listener's identity and trust settings. Throws StartupError if a setting is invalid. */
-export function tlsSettings(reader: SettingReader): TlsSettings & { readonly identity: TlsIdentity } {
+export function readTlsSettings(reader: ListenerSettingReader): TlsSettings & { readonly identity: TlsIdentity } {
   return {
     identity: identityOf(reader),
     trusted: trustedOf(reader),
@@ -25,9 +25,9 @@ export function tlsSettings(reader: SettingReader): TlsSettings & { readonly ide
 }
 
 /** Converts an error from the runtime's TLS implementation into a StartupError that names the responsible setting. */
-export function tlsStartupError(
+export function toTlsStartupError(
   error: TlsError,
-  reader: SettingReader,
+  reader: ListenerSettingReader,
   { identity }: { readonly identity: TlsIdentity },
 ): StartupError {
   const isFile = reader.text('ssl.keystore.location') !== null;
@@ -51,7 +51,7 @@ export function tlsStartupError(
 
 const privateKeyText = /-----BEGIN ([A-Z ]*)PRIVATE KEY-----[\s\S]+?-----END \1PRIVATE KEY-----/g;
 
-function identityOf(reader: SettingReader): TlsIdentity {
+function identityOf(reader: ListenerSettingReader): TlsIdentity {
   const key = reader.text('ssl.keystore.key');
   const chain = reader.text('ssl.keystore.certificate.chain');
   const location = reader.text('ssl.keystore.location');
@@ -89,7 +89,7 @@ function identityOf(reader: SettingReader): TlsIdentity {
 }
 
 /** Reads the first key in the key store. Its password is `ssl.key.password`, or else the store password. */
-function storedIdentity(reader: SettingReader, storePassword: string): TlsIdentity {
+function storedIdentity(reader: ListenerSettingReader, storePassword: string): TlsIdentity {
   const [key] = keyStore(reader, 'ssl.keystore').keys;
   if (key === undefined) {
     reader.fail(
@@ -108,7 +108,7 @@ function storedIdentity(reader: SettingReader, storePassword: string): TlsIdenti
   }
 }
 
-function keyStore(reader: SettingReader, store: 'ssl.keystore' | 'ssl.truststore'): KeyStore {
+function keyStore(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.truststore'): KeyStore {
   const bytes = reader.file(`${store}.location`);
   try {
     return openKeyStore(bytes, reader.text(`${store}.password`));
@@ -118,7 +118,12 @@ function keyStore(reader: SettingReader, store: 'ssl.keystore' | 'ssl.truststore
   }
 }
 
-function pemIdentity(reader: SettingReader, setting: string, keyText: string, certificateChain: string): TlsIdentity {
+function pemIdentity(
+  reader: ListenerSettingReader,
+  setting: string,
+  keyText: string,
+  certificateChain: string,
+): TlsIdentity {
   const keyPassword = reader.text('ssl.key.password');
   const keys = [...keyText.matchAll(privateKeyText)];
   const [found] = keys;
@@ -140,7 +145,7 @@ function pemIdentity(reader: SettingReader, setting: string, keyText: string, ce
 }
 
 /** Returns the trusted certificates as PEM, or null to use the platform's trust store. */
-function trustedOf(reader: SettingReader): string | null {
+function trustedOf(reader: ListenerSettingReader): string | null {
   const certificates = reader.text('ssl.truststore.certificates');
   const location = reader.text('ssl.truststore.location');
   const password = reader.text('ssl.truststore.password');
@@ -155,7 +160,7 @@ function trustedOf(reader: SettingReader): string | null {
       const message = `SSL trust store certs can be specified only for PEM, but trust store type is ${type}.`;
       reader.fail('ssl.truststore.type', message, 'set it to PEM');
     }
-    const trusted = trustedCertificates(keyStore(reader, 'ssl.truststore'));
+    const trusted = listTrustedCertificates(keyStore(reader, 'ssl.truststore'));
     if (trusted.length > 0) return trusted.map((each) => encodePem('CERTIFICATE', each)).join('');
     const advice = 'add one with keytool -importcert; a PKCS12 store needs ssl.truststore.password';
     reader.fail('ssl.truststore.location', 'holds no trusted certificate', advice);
@@ -172,7 +177,7 @@ function trustedOf(reader: SettingReader): string | null {
 }
 
 /** JKS is Kafka's default. Like Java, this accepts either store format under either type name. */
-function storeType(reader: SettingReader, store: 'ssl.keystore' | 'ssl.truststore'): 'PEM' | 'PKCS12' | 'JKS' {
+function storeType(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.truststore'): 'PEM' | 'PKCS12' | 'JKS' {
   const setting = `${store}.type`;
   const type = reader.text(setting) ?? '';
   if (type === 'PEM') return type;
@@ -188,7 +193,7 @@ const oldVersions: readonly string[] = ['SSLv2Hello', 'SSLv3', 'TLSv1', 'TLSv1.1
 /** Valid SSLContext names for `ssl.protocol`. The enabled versions come from `ssl.enabled.protocols` instead. */
 const contextProtocols: readonly string[] = [...versions, ...oldVersions, 'TLS', 'SSL', 'SSLv2', 'Default'];
 
-function versionsOf(reader: SettingReader): Pick<TlsSettings, 'oldestVersion' | 'newestVersion'> {
+function versionsOf(reader: ListenerSettingReader): Pick<TlsSettings, 'oldestVersion' | 'newestVersion'> {
   const protocol = reader.text('ssl.protocol') ?? '';
   if (!contextProtocols.includes(protocol)) {
     reader.fail('ssl.protocol', `${protocol} SSLContext not available`, 'leave it out, or set it to TLSv1.3');
@@ -203,7 +208,7 @@ function versionsOf(reader: SettingReader): Pick<TlsSettings, 'oldestVersion' | 
   return { oldestVersion, newestVersion: served.at(-1) ?? oldestVersion };
 }
 
-function ciphersOf(reader: SettingReader): string[] | null {
+function ciphersOf(reader: ListenerSettingReader): string[] | null {
   const suites = reader.list('ssl.cipher.suites');
   return suites.length === 0 ? null : suites.map(openSslName);
 }
@@ -223,7 +228,7 @@ function openSslName(suite: string): string {
 }
 
 /** Reads the settings of one listener, preferring listener-specific values. */
-export class SettingReader {
+export class ListenerSettingReader {
   readonly #settings: SettingSource;
   readonly #listener: NodeListener;
   readonly #disk: Disk;
@@ -236,11 +241,11 @@ export class SettingReader {
 
   /** Returns null if the setting is absent or empty. */
   text(setting: string): string | null {
-    return listenerSetting(this.#settings, this.#listener, setting) || null;
+    return readListenerSetting(this.#settings, this.#listener, setting) || null;
   }
 
   own(setting: string): string | null {
-    return listenerPrefixedSetting(this.#settings, this.#listener, setting) || null;
+    return readListenerPrefixedSetting(this.#settings, this.#listener, setting) || null;
   }
 
   list(setting: string): string[] {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { certificateSubject } from '../../wire/net/tls/distinguished-name.ts';
+import { readCertificateSubject } from '../../wire/net/tls/distinguished-name.ts';
 import type { ListenerTls } from '../../wire/net/tls/listener-tls.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import type { NodeListener } from './listener-config.ts';
@@ -97,7 +97,7 @@ describe('starting a TLS listener', () => {
       'ssl.truststore.location': store('trust.p12'),
       'ssl.truststore.password': 'secret',
     });
-    expect(certificateSubject(context.certificate)).toBe('CN=broker');
+    expect(readCertificateSubject(context.certificate)).toBe('CN=broker');
     expect(context.isTrustedBy(context)).toBe(true);
   });
 

@@ -1,11 +1,11 @@
 // Sets up TLS for a listener, and for outgoing connections to the listener of the same name on other nodes.
 
-import { certificatePrincipalMapper, type ListenerTls } from '../../wire/net/tls/listener-tls.ts';
-import { MappingRuleError, principalMapping } from '../../wire/net/tls/principal-mapping.ts';
+import { createCertificatePrincipalMapper, type ListenerTls } from '../../wire/net/tls/listener-tls.ts';
+import { MappingRuleError, compilePrincipalMappingRules } from '../../wire/net/tls/principal-mapping.ts';
 import type { Clock, Disk, Network } from '../../runtime/runtime.ts';
 import { TlsError, type ClientTlsContext, type ServerTls } from '../../runtime/tls.ts';
 import type { NodeListener, SettingSource } from './listener-config.ts';
-import { SettingReader, tlsSettings, tlsStartupError } from './tls-settings.ts';
+import { ListenerSettingReader, readTlsSettings, toTlsStartupError } from './tls-settings.ts';
 
 const dayMs = 86_400_000;
 
@@ -24,9 +24,9 @@ export function createNodeTls(
   { disk, network, clock }: Machine,
   log: (text: string) => void,
 ): NodeTls {
-  const reader = new SettingReader(settings, listener, disk);
-  const both = tlsSettings(reader);
-  const principalOf = certificatePrincipalMapper(mappingOf(reader));
+  const reader = new ListenerSettingReader(settings, listener, disk);
+  const both = readTlsSettings(reader);
+  const principalOf = createCertificatePrincipalMapper(mappingOf(reader));
   const checksHost = reader.text('ssl.endpoint.identification.algorithm')?.toLowerCase() === 'https';
   const context = checked(reader, both, () =>
     network.tlsContext({ ...both, clientAuth: clientAuthOf(reader, listener) }),
@@ -40,12 +40,16 @@ export function createNodeTls(
   return { server: { context, principalOf }, client };
 }
 
-function checked<Context>(reader: SettingReader, tls: ReturnType<typeof tlsSettings>, make: () => Context): Context {
+function checked<Context>(
+  reader: ListenerSettingReader,
+  tls: ReturnType<typeof readTlsSettings>,
+  make: () => Context,
+): Context {
   try {
     return make();
   } catch (error) {
     if (!(error instanceof TlsError)) throw error;
-    throw tlsStartupError(error, reader, tls);
+    throw toTlsStartupError(error, reader, tls);
   }
 }
 
@@ -53,17 +57,17 @@ function checked<Context>(reader: SettingReader, tls: ReturnType<typeof tlsSetti
  * As in Kafka, a SASL_SSL listener honors only the listener-specific `ssl.client.auth`, because SASL already identifies
  * its clients.
  */
-function clientAuthOf(reader: SettingReader, { protocol }: NodeListener): ServerTls['clientAuth'] {
+function clientAuthOf(reader: ListenerSettingReader, { protocol }: NodeListener): ServerTls['clientAuth'] {
   const setting = 'ssl.client.auth';
   const value = ((protocol === 'SASL_SSL' ? reader.own(setting) : reader.text(setting)) ?? 'none').toLowerCase();
   if (value === 'none' || value === 'requested' || value === 'required') return value;
   return reader.fail(setting, `Invalid value ${value}`, 'it is one of none, requested and required');
 }
 
-function mappingOf(reader: SettingReader): (distinguishedName: string) => string {
+function mappingOf(reader: ListenerSettingReader): (distinguishedName: string) => string {
   const setting = 'ssl.principal.mapping.rules';
   try {
-    return principalMapping(reader.text(setting) ?? 'DEFAULT');
+    return compilePrincipalMappingRules(reader.text(setting) ?? 'DEFAULT');
   } catch (error) {
     if (!(error instanceof MappingRuleError)) throw error;
     return reader.fail(setting, error.message, 'rules are RULE:pattern/replacement/[L|U] and DEFAULT');

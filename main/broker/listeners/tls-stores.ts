@@ -4,16 +4,22 @@
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
-import { certificateSubject } from '../../wire/net/tls/distinguished-name.ts';
+import { readCertificateSubject } from '../../wire/net/tls/distinguished-name.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
-import { usesTls, listenerSetting, type Listeners, type NodeListener, type SettingSource } from './listener-config.ts';
+import {
+  usesTls,
+  readListenerSetting,
+  type ResolvedListeners,
+  type NodeListener,
+  type SettingSource,
+} from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
 import { createNodeTls, type NodeTls } from './tls-startup.ts';
 
 export type TlsStoresOptions = {
   readonly settings: BrokerSettings;
-  readonly listeners: Listeners;
+  readonly listeners: ResolvedListeners;
   readonly runtime: Runtime;
   readonly log: (text: string) => void;
 };
@@ -95,8 +101,8 @@ export class TlsStores {
     before: TlsContext,
     after: TlsContext,
   ): string | null {
-    const allows = (setting: string): boolean => listenerSetting(settings, listener, setting) === 'true';
-    const [old, next] = [before, after].map(({ certificate }) => certificateSubject(certificate));
+    const allows = (setting: string): boolean => readListenerSetting(settings, listener, setting) === 'true';
+    const [old, next] = [before, after].map(({ certificate }) => readCertificateSubject(certificate));
     if (!allows('ssl.allow.dn.changes') && old?.toLowerCase() !== next?.toLowerCase()) {
       return `Keystore DistinguishedName does not match:  existing={alias=kafka, DN=${old}}, new={alias=kafka, DN=${next}}`;
     }

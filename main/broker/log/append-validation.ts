@@ -6,7 +6,7 @@ import { forEachBatch } from '../../wire/records/record-batch.ts';
 import {
   validateForFollower,
   validateForLeader,
-  type AppendValidation,
+  type AppendValidationResult,
   type ValidatedAppend,
 } from '../../wire/records/validation.ts';
 import type { LogConfig } from './log-config.ts';
@@ -104,7 +104,7 @@ export function emptyAppendResult(logEndOffset: Offset, logStartOffset: Offset):
   };
 }
 
-function accepted(validation: AppendValidation): ValidatedAppend {
+function accepted(validation: AppendValidationResult): ValidatedAppend {
   if (validation.ok) return validation;
   throw new LogError(validation.errorCode, validation.message, validation.recordErrors);
 }

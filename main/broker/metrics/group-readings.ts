@@ -2,10 +2,10 @@
 // `kafka.server:type=group-coordinator-metrics` MBeans.
 
 import type { GroupCounts } from '../coordinators/group/group-counts.ts';
-import type { BeanType, MBeanReadings } from './mbean-readings.ts';
+import type { MBeanDomainAndType, MBeanReadings } from './mbean-readings.ts';
 
-const manager: BeanType = ['kafka.coordinator.group', 'GroupMetadataManager'];
-const coordinator: BeanType = ['kafka.server', 'group-coordinator-metrics'];
+const manager: MBeanDomainAndType = ['kafka.coordinator.group', 'GroupMetadataManager'];
+const coordinator: MBeanDomainAndType = ['kafka.server', 'group-coordinator-metrics'];
 
 const classicStates = ['PreparingRebalance', 'CompletingRebalance', 'Stable', 'Empty', 'Dead'];
 const statesOf = {

@@ -4,14 +4,14 @@
 
 export type SampleType = 'counter' | 'gauge';
 
-export type Labels = Readonly<Record<string, string>>;
+export type MetricLabels = Readonly<Record<string, string>>;
 
 export type SampleFamily = {
   readonly name: string;
   readonly type: SampleType;
   /** The name of the MBean and its attribute. */
   readonly help: string;
-  readonly samples: { readonly labels: Labels; readonly value: number }[];
+  readonly samples: { readonly labels: MetricLabels; readonly value: number }[];
 };
 
 /** The exported histogram attributes, `50thPercentile` to `999thPercentile`, as label and quantile. */
@@ -25,7 +25,7 @@ export const histogramQuantiles: readonly (readonly [label: string, quantile: nu
 ];
 
 /** An MBean's domain and type, such as `kafka.server` and `BrokerTopicMetrics`. */
-export type BeanType = readonly [domain: string, type: string];
+export type MBeanDomainAndType = readonly [domain: string, type: string];
 
 export class MBeanReadings {
   readonly #families = new Map<string, SampleFamily>();
@@ -41,7 +41,7 @@ export class MBeanReadings {
   }
 
   /** Adds the Count of a Yammer meter (`…PerSec`). */
-  meter(bean: BeanType, name: string, count: number, keys: Labels = {}): void {
+  meter(bean: MBeanDomainAndType, name: string, count: number, keys: MetricLabels = {}): void {
     this.#add(
       'counter',
       `${prefix(bean)}_${name.replace(/PerSec$/, '')}_total`,
@@ -52,12 +52,18 @@ export class MBeanReadings {
   }
 
   /** Adds the Value of a Yammer gauge. */
-  gauge(bean: BeanType, name: string, value: number, keys: Labels = {}): void {
+  gauge(bean: MBeanDomainAndType, name: string, value: number, keys: MetricLabels = {}): void {
     this.#add('gauge', `${prefix(bean)}_${name}`, () => beanHelp(bean, name, 'Value'), keys, value);
   }
 
   /** Adds the Count and percentiles of a Yammer histogram. `values` must be in the order of `histogramQuantiles`. */
-  histogram(bean: BeanType, name: string, count: number, values: readonly number[], keys: Labels = {}): void {
+  histogram(
+    bean: MBeanDomainAndType,
+    name: string,
+    count: number,
+    values: readonly number[],
+    keys: MetricLabels = {},
+  ): void {
     const base = `${prefix(bean)}_${name}`;
     this.#add('counter', `${base}_count`, () => beanHelp(bean, name, 'Count'), keys, count);
     for (const [index, [quantile]] of histogramQuantiles.entries()) {
@@ -70,18 +76,18 @@ export class MBeanReadings {
    * Adds an attribute from Kafka's own metrics library. Names that end in `-total` are counters, and all others are
    * gauges.
    */
-  attribute(bean: BeanType, attribute: string, value: number, keys: Labels = {}): void {
+  attribute(bean: MBeanDomainAndType, attribute: string, value: number, keys: MetricLabels = {}): void {
     const type = attribute.endsWith('-total') ? 'counter' : 'gauge';
     const help = (): string => `${bean[0]}:type=${bean[1]} attribute ${attribute}`;
     this.#add(type, `${prefix(bean)}_${attribute}`, help, keys, value);
   }
 
   /** Adds a sample that has no MBean. It is dropped if its name is already used with a different type. */
-  other(type: SampleType, name: string, help: string, value: number, labels: Labels = {}): void {
+  other(type: SampleType, name: string, help: string, value: number, labels: MetricLabels = {}): void {
     this.#add(type, name, () => help, labels, value);
   }
 
-  #add(type: SampleType, spelling: string, help: () => string, labels: Labels, value: number): void {
+  #add(type: SampleType, spelling: string, help: () => string, labels: MetricLabels, value: number): void {
     const family = this.#bySpelling.get(spelling) ?? this.#familyOf(type, spelling, help);
     if (family.type === type) family.samples.push({ labels, value });
   }
@@ -96,10 +102,10 @@ export class MBeanReadings {
 }
 
 /** The metric name prefix of an MBean. After normalization, it looks like `kafka_server_brokertopicmetrics`. */
-function prefix([domain, type]: BeanType): string {
+function prefix([domain, type]: MBeanDomainAndType): string {
   return `${domain}_${type}`;
 }
 
-function beanHelp([domain, type]: BeanType, name: string, attribute: string): string {
+function beanHelp([domain, type]: MBeanDomainAndType, name: string, attribute: string): string {
   return `${domain}:type=${type},name=${name} attribute ${attribute}`;
 }

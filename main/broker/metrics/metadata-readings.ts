@@ -5,11 +5,11 @@ import { isActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { hasPreferredLeader, noLeader } from '../metadata/topics-image.ts';
 import type { QuorumReport } from '../contract.ts';
-import type { BeanType, MBeanReadings } from './mbean-readings.ts';
+import type { MBeanDomainAndType, MBeanReadings } from './mbean-readings.ts';
 
-const controller: BeanType = ['kafka.controller', 'KafkaController'];
-const raft: BeanType = ['kafka.server', 'raft-metrics'];
-const brokerMetadata: BeanType = ['kafka.server', 'broker-metadata-metrics'];
+const controller: MBeanDomainAndType = ['kafka.controller', 'KafkaController'];
+const raft: MBeanDomainAndType = ['kafka.server', 'raft-metrics'];
+const brokerMetadata: MBeanDomainAndType = ['kafka.server', 'broker-metadata-metrics'];
 
 export type MetadataMetricSources = {
   readonly nodeId: number;

@@ -7,7 +7,7 @@ import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts
 import { HttpServer, type HttpPage } from '../../wire/net/http-server.ts';
 import { collectMetadataMetrics, type MetadataMetricSources } from './metadata-readings.ts';
 import { MBeanReadings } from './mbean-readings.ts';
-import { prometheusContentType, prometheusText } from './prometheus-text.ts';
+import { prometheusContentType, formatPrometheusText } from './prometheus-text.ts';
 import { collectServerMetrics, type ServerMetricSources } from './server-readings.ts';
 
 export type MetricsSources = {
@@ -23,7 +23,7 @@ export type MetricsSources = {
 /**
  * Starts the metrics server. If the port cannot be opened, logs that and returns null instead of failing the broker.
  */
-export async function serveMetrics(
+export async function startMetricsServer(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,
   port: number,
   sources: MetricsSources,
@@ -46,6 +46,6 @@ async function metricsPage(sources: MetricsSources, clock: Clock): Promise<HttpP
   collectMetadataMetrics(readings, sources.metadata());
   collectServerMetrics(readings, sources.servers());
   const text: string[] = [];
-  await runInTimeSlices(clock, prometheusText(readings.families, text));
+  await runInTimeSlices(clock, formatPrometheusText(readings.families, text));
   return { contentType: prometheusContentType, body: text.join('') };
 }

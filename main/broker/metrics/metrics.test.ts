@@ -11,7 +11,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 import { MBeanReadings } from './mbean-readings.ts';
-import { prometheusText } from './prometheus-text.ts';
+import { formatPrometheusText } from './prometheus-text.ts';
 
 type Families = ReadonlyMap<string, ParsedFamily>;
 
@@ -174,7 +174,7 @@ describe('prometheusText', () => {
     const topic = 'a"b\\c\nd';
     readings.gauge(['kafka.log', 'Log'], 'Size', Infinity, { topic });
     const text: string[] = [];
-    Array.from(prometheusText(readings.families, text));
+    Array.from(formatPrometheusText(readings.families, text));
     const families = parsePrometheusText(text.join(''));
     expect(families.get('kafka_log_log_size')?.samples).toEqual([{ labels: { topic }, value: Infinity }]);
   });

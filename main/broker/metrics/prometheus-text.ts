@@ -1,12 +1,12 @@
 // Formats samples in the Prometheus text exposition format, version 0.0.4.
 
-import type { Labels, SampleFamily } from './mbean-readings.ts';
+import type { MetricLabels, SampleFamily } from './mbean-readings.ts';
 
 export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8';
 const samplesPerStep = 256;
 
 /** Appends the text to `into`, yielding after each chunk of samples. */
-export function* prometheusText(families: Iterable<SampleFamily>, into: string[]): Generator<void> {
+export function* formatPrometheusText(families: Iterable<SampleFamily>, into: string[]): Generator<void> {
   for (const { name, help, type, samples } of families) {
     into.push(`# HELP ${name} ${help.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')}\n# TYPE ${name} ${type}\n`);
     for (let start = 0; start < samples.length; start += samplesPerStep) {
@@ -20,7 +20,7 @@ export function* prometheusText(families: Iterable<SampleFamily>, into: string[]
   }
 }
 
-function labelsText(labels: Labels): string {
+function labelsText(labels: MetricLabels): string {
   const pairs = Object.entries(labels);
   if (pairs.length === 0) return '';
   return `{${pairs.map(([name, value]) => `${name}="${escapeLabel(value)}"`).join(',')}}`;

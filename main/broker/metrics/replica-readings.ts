@@ -6,14 +6,14 @@ import { isReassigning } from '../metadata/topics-image.ts';
 import type { Partition } from '../replication/partition.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TopicCounters } from '../replication/replication-counters.ts';
-import type { BeanType, Labels, MBeanReadings } from './mbean-readings.ts';
+import type { MBeanDomainAndType, MetricLabels, MBeanReadings } from './mbean-readings.ts';
 
-const topicMetrics: BeanType = ['kafka.server', 'BrokerTopicMetrics'];
-const replicaManager: BeanType = ['kafka.server', 'ReplicaManager'];
-const partitionBean: BeanType = ['kafka.cluster', 'Partition'];
-const logBean: BeanType = ['kafka.log', 'Log'];
+const topicMetrics: MBeanDomainAndType = ['kafka.server', 'BrokerTopicMetrics'];
+const replicaManager: MBeanDomainAndType = ['kafka.server', 'ReplicaManager'];
+const partitionBean: MBeanDomainAndType = ['kafka.cluster', 'Partition'];
+const logBean: MBeanDomainAndType = ['kafka.log', 'Log'];
 
-const logManager: BeanType = ['kafka.log', 'LogManager'];
+const logManager: MBeanDomainAndType = ['kafka.log', 'LogManager'];
 
 /**
  * Adds all replica metrics to `readings`. The generator yields after each partition, so that the caller can let other
@@ -44,7 +44,7 @@ export function* collectReplicaMetrics(
   }
 }
 
-function readTopic(readings: MBeanReadings, counters: TopicCounters, keys: Labels): void {
+function readTopic(readings: MBeanReadings, counters: TopicCounters, keys: MetricLabels): void {
   const meter = (name: string, count: number): void => readings.meter(topicMetrics, name, count, keys);
   meter('MessagesInPerSec', counters.messagesIn);
   meter('BytesInPerSec', counters.bytesIn);

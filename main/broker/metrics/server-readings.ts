@@ -6,11 +6,11 @@ import { findApi } from '../../wire/protocol/api-keys.ts';
 import type { ApiCounters, ServerCounters } from '../../wire/net/server-counters.ts';
 import type { ProcessUsage } from '../../runtime/runtime.ts';
 import type { LifecyclePhase } from '../registration/lifecycle.ts';
-import { histogramQuantiles, type BeanType, type MBeanReadings } from './mbean-readings.ts';
+import { histogramQuantiles, type MBeanDomainAndType, type MBeanReadings } from './mbean-readings.ts';
 
-const requestMetrics: BeanType = ['kafka.network', 'RequestMetrics'];
-const socketServer: BeanType = ['kafka.server', 'socket-server-metrics'];
-const kafkaServer: BeanType = ['kafka.server', 'KafkaServer'];
+const requestMetrics: MBeanDomainAndType = ['kafka.network', 'RequestMetrics'];
+const socketServer: MBeanDomainAndType = ['kafka.server', 'socket-server-metrics'];
+const kafkaServer: MBeanDomainAndType = ['kafka.server', 'KafkaServer'];
 
 export type ServerMetricSources = {
   /** The counters of each listener. */

@@ -10,7 +10,7 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ClientQuotas } from './client-quotas.ts';
-import { throttledRoutes } from './throttled-routes.ts';
+import { wrapRoutesWithQuotas } from './throttled-routes.ts';
 
 type Quota = readonly [entity: QuotaEntity, key: string, value: number];
 
@@ -67,7 +67,7 @@ describe('throttledRoutes', () => {
 
   it('returns the throttle time to a producer and mutes its connection for that long', async () => {
     const { world, clock, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
-    const [produce] = throttledRoutes([route(produceApi, {}, () => ({ responses: [] }))], quotas, clock);
+    const [produce] = wrapRoutesWithQuotas([route(produceApi, {}, () => ({ responses: [] }))], quotas, clock);
     expect(await produce?.handler(context, {})).toEqual({ responses: [], throttleTimeMs: 5000 });
     expect(quotas.mutedUntilMs('c-1')).toBe(clock.monotonicMs() + 5000);
     await world.runFor(5000);
@@ -78,7 +78,7 @@ describe('throttledRoutes', () => {
     const { clock, quotas } = withQuotas([[client('app')], 'consumer_byte_rate', 1000]);
     const partitions = [{ partitionIndex: 0, records: Buffer.alloc(20_000) }];
     const answer = { responses: [{ topic: 't', partitions }], sessionId: 7 };
-    const [fetch] = throttledRoutes([route(fetchApi, {}, () => answer)], quotas, clock);
+    const [fetch] = wrapRoutesWithQuotas([route(fetchApi, {}, () => answer)], quotas, clock);
     const request = { replicaId: -1, replicaState: { replicaId: -1 }, maxBytes: 1e6, minBytes: 1, sessionEpoch: 3 };
     const throttled = { errorCode: 0, sessionId: 7, responses: [], throttleTimeMs: 10_000 };
     expect(await fetch?.handler(context, request)).toEqual(throttled);

@@ -15,7 +15,7 @@ const settingName = 'replica.alter.log.dirs.io.max.bytes.per.second';
  */
 const waitMsMax = 1000;
 
-export class MoveThrottle {
+export class LogDirMoveThrottle {
   readonly #clock: Clock;
   readonly #settings: BrokerSettings;
   readonly #image: () => MetadataImage;

@@ -24,7 +24,7 @@ const noReplica = -1;
 /** Converts milliseconds of handler time into a percentage of one thread-second. */
 const percentOfThread = 0.1;
 
-export function throttledRoutes(routes: readonly Route[], quotas: ClientQuotas, clock: Clock): Route[] {
+export function wrapRoutesWithQuotas(routes: readonly Route[], quotas: ClientQuotas, clock: Clock): Route[] {
   return routes.map((route) => {
     if (exemptApis.has(route.api.name)) return route;
     const { handler } = route;

@@ -9,7 +9,7 @@ import type { LeaderAndEpoch, RaftListener } from '../raft/contract.ts';
  * A raft listener that must be registered after the metadata loader. `whenCaughtUp` resolves the first time that the
  * node catches up.
  */
-export class MetadataCatchUp<R> implements RaftListener<R> {
+export class MetadataCatchUpListener<R> implements RaftListener<R> {
   readonly whenCaughtUp: Promise<void>;
   readonly #highWatermark: () => number | null;
   readonly #loader: MetadataLoader;

@@ -10,7 +10,7 @@ const defaultTimeoutMs = 5000;
 
 type Block = { next: number; readonly end: number; readonly size: number };
 
-export class ProducerIds {
+export class ProducerIdAllocator {
   readonly #channel: ControllerChannel;
   readonly #nodeId: number;
   readonly #brokerEpoch: () => number | null;

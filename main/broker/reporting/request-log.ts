@@ -5,7 +5,7 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Route } from '../../wire/net/route.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
-export function loggedRoutes(routes: readonly Route[], logger: Logger, clock: Clock): Route[] {
+export function wrapRoutesWithRequestLog(routes: readonly Route[], logger: Logger, clock: Clock): Route[] {
   return routes.map((route) => {
     const { handler, api } = route;
     return {

@@ -7,7 +7,7 @@ import { captureFetchResponse } from './fetch-response.ts';
 import { capturePartialFrame } from './frame-capture.ts';
 import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
 
-export function heldMessageReport(caught: InterceptedMessage): BrokerReport {
+export function buildHeldMessageReport(caught: InterceptedMessage): BrokerReport {
   const { holdId, from, request, frameBytes } = caught;
   const { apiVersion, clientId } = request;
   return {

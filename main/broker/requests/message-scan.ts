@@ -1,6 +1,6 @@
 // Scans a decoded message for error codes and record sets, at any depth.
 
-export type MessageScan = {
+export type MessageScanResult = {
   /** The distinct non-zero error codes. */
   readonly errors: number[];
   readonly records: Buffer[];
@@ -9,8 +9,8 @@ export type MessageScan = {
 /** The maximum number of objects to visit, which bounds the cost for a response with thousands of partitions. */
 const objectsMax = 2000;
 
-export function scanMessage(message: object): MessageScan {
-  const found: MessageScan = { errors: [], records: [] };
+export function scanMessage(message: object): MessageScanResult {
+  const found: MessageScanResult = { errors: [], records: [] };
   const toDo: object[] = [message];
   for (let looked = 0; looked < toDo.length && looked < objectsMax; looked++) {
     const each = toDo[looked] as Readonly<Record<string, unknown>>;

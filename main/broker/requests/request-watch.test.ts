@@ -19,7 +19,7 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { BrokerReport, ConnectionReport, RequestReport } from '../contract.ts';
-import { heldMessageReport } from './held-message.ts';
+import { buildHeldMessageReport } from './held-message.ts';
 import { RequestWatch } from './request-watch.ts';
 
 const clock = nodeClock();
@@ -147,7 +147,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
   const [frame = Buffer.alloc(0)] = await client.frames(1);
   expect(frame.includes('a SCRAM key')).toBe(true);
   await until(() => requests.length === 1);
-  const held = heldMessageReport({
+  const held = buildHeldMessageReport({
     holdId: 'one',
     from: 2,
     request: { apiKey: ApiKey.Fetch, apiVersion: version, correlationId: 1, clientId },

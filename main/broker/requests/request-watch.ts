@@ -14,7 +14,7 @@ import type { BrokerReport, ConnectionReport, CapturedBytes, RequestReport } fro
 import { captureFetchResponse } from './fetch-response.ts';
 import { captureResponse, captureFrame } from './frame-capture.ts';
 import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
-import { scanMessage, type MessageScan } from './message-scan.ts';
+import { scanMessage, type MessageScanResult } from './message-scan.ts';
 
 const intervalMs = 100;
 /**
@@ -38,7 +38,7 @@ type Watched = {
 const headerBytesMin = 8;
 const lengthPrefixBytes = 4;
 
-const nothing: MessageScan = { errors: [], records: [] };
+const nothing: MessageScanResult = { errors: [], records: [] };
 
 export class RequestWatch implements RequestTap {
   readonly #clock: Clock;

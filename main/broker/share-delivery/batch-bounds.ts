@@ -4,12 +4,12 @@
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
 
-export type BatchBounds = { readonly firstOffset: number; readonly lastOffset: number };
+export type BatchOffsetRange = { readonly firstOffset: number; readonly lastOffset: number };
 
 type AbortedTransaction = { readonly producerId: number; readonly firstOffset: number };
 
-export function batchBounds(records: readonly Buffer[]): BatchBounds[] {
-  const bounds: BatchBounds[] = [];
+export function readBatchOffsetRanges(records: readonly Buffer[]): BatchOffsetRange[] {
+  const bounds: BatchOffsetRange[] = [];
   for (const batch of eachBatch(records)) {
     bounds.push({ firstOffset: batch.baseOffset, lastOffset: batch.lastOffset });
   }
@@ -17,11 +17,14 @@ export function batchBounds(records: readonly Buffer[]): BatchBounds[] {
 }
 
 /** Returns the batches of aborted transactions, in log order. */
-export function abortedBatches(records: readonly Buffer[], aborted: readonly AbortedTransaction[]): BatchBounds[] {
+export function findAbortedBatches(
+  records: readonly Buffer[],
+  aborted: readonly AbortedTransaction[],
+): BatchOffsetRange[] {
   if (aborted.length === 0) return [];
   const waiting = [...aborted].sort((a, b) => a.firstOffset - b.firstOffset);
   const open = new Set<number>();
-  const found: BatchBounds[] = [];
+  const found: BatchOffsetRange[] = [];
   for (const batch of eachBatch(records)) {
     const { producerId } = batch;
     if (producerId < 0) continue;
@@ -39,7 +42,7 @@ export function abortedBatches(records: readonly Buffer[], aborted: readonly Abo
 }
 
 /** Returns the batches that overlap the offsets from `first` to `last`. */
-export function batchesBetween(records: readonly Buffer[], first: number, last: number): Buffer[] {
+export function selectBatchesInOffsetRange(records: readonly Buffer[], first: number, last: number): Buffer[] {
   const needed: Buffer[] = [];
   for (const batch of eachBatch(records)) {
     if (batch.lastOffset >= first && batch.baseOffset <= last) needed.push(batch.bytes);

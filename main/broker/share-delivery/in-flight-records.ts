@@ -36,14 +36,14 @@ type Range = RangeState & {
 /** Identifies a change that is being written to the share coordinator. The affected ranges refer to this token. */
 export type PendingShareStateWrite = { readonly id: symbol };
 
-export type DeliveredRange = {
+export type DeliveredOffsetRange = {
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly deliveryCount: number;
 };
 
 /** A range as it is persisted. `deliveryState` uses the ids of Kafka's `RecordState`. */
-export type StoredRange = DeliveredRange & { readonly deliveryState: number };
+export type PersistedOffsetRange = DeliveredOffsetRange & { readonly deliveryState: number };
 
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
 
@@ -105,7 +105,7 @@ export class InFlightRecords {
   #ranges: Range[] = [];
 
   /** Restores the state persisted by the share coordinator. Gaps between stored ranges become available ranges. */
-  load(startOffset: number, stored: readonly StoredRange[]): void {
+  load(startOffset: number, stored: readonly PersistedOffsetRange[]): void {
     this.startOffset = startOffset;
     this.nextOffset = startOffset;
     this.#ranges = [];
@@ -155,7 +155,7 @@ export class InFlightRecords {
   // ── delivery ──
 
   /** Acquires the available records within the batches that were read. */
-  acquire(wanted: AcquireRequest, limits: DeliveryLimits): DeliveredRange[] {
+  acquire(wanted: AcquireRequest, limits: DeliveryLimits): DeliveredOffsetRange[] {
     const { batches, fetchOffset } = wanted;
     const firstRead = batches[0]?.firstOffset;
     const lastRead = batches.at(-1)?.lastOffset;
@@ -172,7 +172,7 @@ export class InFlightRecords {
     if (room <= 0) return [];
     // Archive offsets that compaction has removed from the log, since they cannot be delivered.
     this.#archiveFree(fetchOffset, firstRead - 1);
-    const given: DeliveredRange[] = [];
+    const given: DeliveredOffsetRange[] = [];
     const isThrottled = this.#acquireInFlight(wanted, limits, { first: firstRead, last, room }, given);
     const taken = countOf(given);
     if (!isThrottled && taken < room && last >= this.nextOffset) {
@@ -189,7 +189,7 @@ export class InFlightRecords {
     { memberId, lockedUntilMs, batches, isStrict }: AcquireRequest,
     { deliveryCountLimit }: DeliveryLimits,
     { first, last, room }: { readonly first: number; readonly last: number; readonly room: number },
-    given: DeliveredRange[],
+    given: DeliveredOffsetRange[],
   ): boolean {
     const throttledFrom = Math.max(throttledDeliveriesMin, Math.ceil(deliveryCountLimit / 2));
     const before = this.#ranges;
@@ -225,7 +225,13 @@ export class InFlightRecords {
     return isThrottled;
   }
 
-  #acquireNew(wanted: AcquireRequest, first: number, lastRead: number, room: number, given: DeliveredRange[]): void {
+  #acquireNew(
+    wanted: AcquireRequest,
+    first: number,
+    lastRead: number,
+    room: number,
+    given: DeliveredOffsetRange[],
+  ): void {
     const { batches, memberId, lockedUntilMs, isStrict, recordsPerRange: rowRecords } = wanted;
     if (this.#ranges.length === 0) {
       // Skip the offsets that compaction removed before the first record.
@@ -270,9 +276,9 @@ export class InFlightRecords {
     batches: readonly AcknowledgedBatch[],
     change: PendingShareStateWrite,
     { deliveryCountLimit, renewedUntilMs }: { readonly deliveryCountLimit: number; readonly renewedUntilMs: number },
-  ): AcknowledgeRejection | StoredRange[] {
+  ): AcknowledgeRejection | PersistedOffsetRange[] {
     const before = this.#ranges;
-    const stored: StoredRange[] = [];
+    const stored: PersistedOffsetRange[] = [];
     for (const batch of batches) {
       if (batch.lastOffset < this.startOffset) continue;
       const refused = this.#refusal(memberId, batch);
@@ -307,12 +313,12 @@ export class InFlightRecords {
   }
 
   /** Releases all records of a departed member. Records that have reached the delivery count limit are archived. */
-  release(memberId: string, change: PendingShareStateWrite, deliveryCountLimit: number): StoredRange[] {
+  release(memberId: string, change: PendingShareStateWrite, deliveryCountLimit: number): PersistedOffsetRange[] {
     return this.#releaseMatching(deliveryCountLimit, change, (range) => range.memberId === memberId);
   }
 
   /** Releases the records whose lock has expired. This takes effect immediately, even if it cannot be persisted. */
-  expire(nowMs: number, deliveryCountLimit: number): StoredRange[] {
+  expire(nowMs: number, deliveryCountLimit: number): PersistedOffsetRange[] {
     return this.#releaseMatching(deliveryCountLimit, null, ({ lockedUntilMs }) => lockedUntilMs <= nowMs);
   }
 
@@ -320,8 +326,8 @@ export class InFlightRecords {
     limit: number,
     change: PendingShareStateWrite | null,
     shouldRelease: (range: Range) => boolean,
-  ): StoredRange[] {
-    const stored: StoredRange[] = [];
+  ): PersistedOffsetRange[] {
+    const stored: PersistedOffsetRange[] = [];
     this.#ranges = this.#ranges.map((range) => {
       if (range.state !== 'acquired' || range.change !== null || !shouldRelease(range)) return range;
       const condition = afterType('release', range, limit);
@@ -460,7 +466,7 @@ function runsOf({ firstOffset, lastOffset, types }: AcknowledgedBatch, startOffs
   return runs;
 }
 
-function addDelivered(given: DeliveredRange[], added: DeliveredRange): void {
+function addDelivered(given: DeliveredOffsetRange[], added: DeliveredOffsetRange): void {
   const before = given.at(-1);
   const joins = before !== undefined && before.lastOffset + 1 === added.firstOffset;
   if (joins && before.deliveryCount === added.deliveryCount) {
@@ -468,11 +474,11 @@ function addDelivered(given: DeliveredRange[], added: DeliveredRange): void {
   } else given.push(added);
 }
 
-function countOf(given: readonly DeliveredRange[]): number {
+function countOf(given: readonly DeliveredOffsetRange[]): number {
   return given.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
 }
 
-function storedOf({ firstOffset, lastOffset, state, deliveryCount }: Range): StoredRange {
+function storedOf({ firstOffset, lastOffset, state, deliveryCount }: Range): PersistedOffsetRange {
   return { firstOffset, lastOffset, deliveryState: stateCodes[state], deliveryCount };
 }
 

@@ -4,7 +4,7 @@ const pattern = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$
 const unitsMs = [86_400_000, 3_600_000, 60_000, 1000];
 
 /** Returns the duration in milliseconds, or null if the text is not a valid duration. */
-export function isoDurationMs(text: string): number | null {
+export function parseIsoDurationMs(text: string): number | null {
   const match = pattern.exec(text);
   if (match === null) return null;
   const parts = match.slice(1);

@@ -10,9 +10,9 @@ import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 import { emptyMetadataImage } from '../metadata/metadata-image.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { shareGroupConfig } from '../coordinators/group/share/share-group-config.ts';
+import { readShareGroupConfig } from '../coordinators/group/share/share-group-config.ts';
 import type { ShareStateStore } from '../coordinators/share/share-state-store.ts';
-import { ShareLeader } from './share-leader.ts';
+import { SharePartitionManager } from './share-leader.ts';
 
 const groupId = 'workers';
 const asked = { topicId: testTopicId, partition: 0 };
@@ -44,10 +44,10 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
     .apply(emptyMetadataImage.provenance);
   const { world } = cluster;
   await cluster.createTopic();
-  const leader = new ShareLeader({
+  const leader = new SharePartitionManager({
     clock: world.runtimeFor(1).clock,
     image: () => image,
-    config: () => shareGroupConfig(new BrokerSettings({})),
+    config: () => readShareGroupConfig(new BrokerSettings({})),
     state: agreeable,
     find: (topicId: TopicId, partition) => cluster.node(1).replicas.find(topicId, '', partition),
     onBytesOut: () => undefined,

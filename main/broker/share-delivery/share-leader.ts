@@ -2,7 +2,7 @@
 // share partitions and waiting fetches. Request validation is in share-requests.ts.
 
 import { partitionName, type TopicId } from '../../core/ids.ts';
-import { shareGroupSettings, type ShareGroupConfig } from '../coordinators/group/share/share-group-config.ts';
+import { resolveShareGroupSettings, type ShareGroupConfig } from '../coordinators/group/share/share-group-config.ts';
 import type { ShareStateStore } from '../coordinators/share/share-state-store.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -12,12 +12,17 @@ import { LogError } from '../log/log-error.ts';
 import type { Partition, PartitionChange, PartitionWatcher } from '../replication/partition.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgedBatch } from './in-flight-records.ts';
-import { isoDurationMs } from './iso-duration.ts';
+import { parseIsoDurationMs } from './iso-duration.ts';
 import { SharePartition, type ShareError } from './share-partition.ts';
 import { ShareReads, type ShareReadResult, type ShareReadRequest } from './share-reads.ts';
-import { initialEpoch, ShareSessions, type SessionPartition, type SessionRequest } from './share-sessions.ts';
+import {
+  initialShareSessionEpoch,
+  ShareSessions,
+  type SessionPartition,
+  type SessionRequest,
+} from './share-sessions.ts';
 
-export type ShareLeaderOptions = {
+export type SharePartitionManagerOptions = {
   readonly clock: Clock;
   readonly image: () => MetadataImage;
   readonly config: () => ShareGroupConfig;
@@ -39,13 +44,13 @@ export type MemberFetchRequest = Omit<ShareReadRequest, 'partitions' | 'isReadCo
 
 const durationPrefix = 'by_duration:';
 
-export class ShareLeader {
+export class SharePartitionManager {
   readonly sessions: ShareSessions;
-  readonly #options: ShareLeaderOptions;
+  readonly #options: SharePartitionManagerOptions;
   readonly #reads: ShareReads;
   readonly #cached = new Map<string, Cached>();
 
-  constructor(options: ShareLeaderOptions) {
+  constructor(options: SharePartitionManagerOptions) {
     this.#options = options;
     this.sessions = new ShareSessions(() => options.config().maxShareSessions);
     this.#reads = new ShareReads({
@@ -56,7 +61,7 @@ export class ShareLeader {
   }
 
   settings(groupId: string) {
-    return shareGroupSettings(this.#options.config(), this.#options.image(), groupId);
+    return resolveShareGroupSettings(this.#options.config(), this.#options.image(), groupId);
   }
 
   // ── sessions ──
@@ -65,7 +70,7 @@ export class ShareLeader {
     const { groupId, memberId, epoch } = request;
     // A member that opens a new share session has lost its old connection, even if this broker has not noticed yet.
     // Cancel the member's fetches that are still waiting under the old session.
-    const former = epoch === initialEpoch ? this.sessions.partitionsOf(groupId, memberId) : [];
+    const former = epoch === initialShareSessionEpoch ? this.sessions.partitionsOf(groupId, memberId) : [];
     for (const share of this.#sharesOf(groupId, former)) this.#reads.cancelFetches(share, memberId);
     return this.sessions.fetch(request);
   }
@@ -210,7 +215,7 @@ export class ShareLeader {
   #resetOffset(autoOffsetReset: string, { log, name }: Partition): number | ShareError {
     if (autoOffsetReset === 'latest') return log.highWatermark;
     if (autoOffsetReset === 'earliest') return log.logStartOffset;
-    const agoMs = isoDurationMs(autoOffsetReset.slice(durationPrefix.length));
+    const agoMs = parseIsoDurationMs(autoOffsetReset.slice(durationPrefix.length));
     const timestamp = this.#options.clock.wallMs() - (agoMs ?? 0);
     const found = log.offsetForTimestamp(timestamp);
     if (found !== null) return found.offset;

@@ -13,9 +13,9 @@ import {
   type AcknowledgedBatch,
   type AcquireRequest,
   type PendingShareStateWrite,
-  type DeliveredRange,
+  type DeliveredOffsetRange,
   type AcknowledgeRejection,
-  type StoredRange,
+  type PersistedOffsetRange,
 } from './in-flight-records.ts';
 
 export type SharePartitionOptions = {
@@ -59,7 +59,8 @@ export class SharePartition {
    * State changes queued behind the write in flight. Writing one request at a time ensures that the share coordinator
    * never sees the start offset decrease.
    */
-  #unwritten: { readonly stored: readonly StoredRange[]; readonly settle: (outcome: ShareError) => void }[] = [];
+  #unwritten: { readonly stored: readonly PersistedOffsetRange[]; readonly settle: (outcome: ShareError) => void }[] =
+    [];
   #isWriting = false;
 
   constructor(options: SharePartitionOptions) {
@@ -127,7 +128,7 @@ export class SharePartition {
     return { deliveryCountLimit, recordLocksMax: partitionMaxRecordLocks };
   }
 
-  acquire(wanted: Omit<AcquireRequest, 'lockedUntilMs'>): DeliveredRange[] {
+  acquire(wanted: Omit<AcquireRequest, 'lockedUntilMs'>): DeliveredOffsetRange[] {
     const { clock, settings } = this.#options;
     const lockedUntilMs = clock.monotonicMs() + settings().recordLockDurationMs;
     const given = this.#records.acquire({ ...wanted, lockedUntilMs }, this.#limits);
@@ -170,7 +171,7 @@ export class SharePartition {
     return this.#store(change, this.#records.release(memberId, change, this.#limits.deliveryCountLimit));
   }
 
-  async #store(change: PendingShareStateWrite, stored: readonly StoredRange[]): Promise<ShareError> {
+  async #store(change: PendingShareStateWrite, stored: readonly PersistedOffsetRange[]): Promise<ShareError> {
     if (stored.length === 0) return noError;
     const failure = await this.#write(stored);
     const { clock, onProgress, onUnusable } = this.#options;
@@ -185,7 +186,7 @@ export class SharePartition {
     return failure;
   }
 
-  #write(stored: readonly StoredRange[]): Promise<ShareError> {
+  #write(stored: readonly PersistedOffsetRange[]): Promise<ShareError> {
     return new Promise((settle) => {
       this.#unwritten.push({ stored, settle });
       if (!this.#isWriting) void this.#writeAll();
@@ -203,7 +204,7 @@ export class SharePartition {
     this.#isWriting = false;
   }
 
-  async #send(stateBatches: readonly StoredRange[]): Promise<ShareError> {
+  async #send(stateBatches: readonly PersistedOffsetRange[]): Promise<ShareError> {
     const { groupId, topicId, partition, leaderEpoch, state } = this.#options;
     const { startOffset, deliveryCompleteCount } = this.#records;
     const stateEpoch = this.#stateEpoch;

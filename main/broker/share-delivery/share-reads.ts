@@ -6,8 +6,13 @@ import { OffsetOutOfRange } from '../log/log-error.ts';
 import type { ReadLimit, ReadResult } from '../log/log-types.ts';
 import type { Partition } from '../replication/partition.ts';
 import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
-import { abortedBatches, batchesBetween, batchBounds, type BatchBounds } from './batch-bounds.ts';
-import type { DeliveredRange } from './in-flight-records.ts';
+import {
+  findAbortedBatches,
+  selectBatchesInOffsetRange,
+  readBatchOffsetRanges,
+  type BatchOffsetRange,
+} from './batch-bounds.ts';
+import type { DeliveredOffsetRange } from './in-flight-records.ts';
 import type { SharePartition } from './share-partition.ts';
 
 export type ShareReadRequest = {
@@ -29,7 +34,7 @@ export type ShareReadResult = {
   readonly errorCode: number;
   readonly errorMessage: string | null;
   readonly records: readonly Buffer[];
-  readonly acquired: readonly DeliveredRange[];
+  readonly acquired: readonly DeliveredOffsetRange[];
 };
 
 type Waiting = {
@@ -180,7 +185,7 @@ export class ShareReads {
     recordsMax: number,
   ): ShareReadResult | null {
     const { memberId, recordsPerRange: rowRecords, isStrict } = read;
-    const batches = batchBounds(records);
+    const batches = readBatchOffsetRanges(records);
     if (batches.length === 0) return null;
     const given = partition.acquire({
       memberId,
@@ -190,8 +195,8 @@ export class ShareReads {
       recordsPerRange: rowRecords,
       isStrict,
     });
-    let acquired: readonly DeliveredRange[] = given;
-    for (const { firstOffset, lastOffset } of abortedBatches(records, abortedTransactions ?? [])) {
+    let acquired: readonly DeliveredOffsetRange[] = given;
+    for (const { firstOffset, lastOffset } of findAbortedBatches(records, abortedTransactions ?? [])) {
       partition.archiveAcquired(firstOffset, lastOffset);
       acquired = without(acquired, { firstOffset, lastOffset });
     }
@@ -203,7 +208,7 @@ export class ShareReads {
       if (given.length > 0) this.#options.clock.soon(() => this.wake(partition));
       return null;
     }
-    const needed = batchesBetween(records, first, last);
+    const needed = selectBatchesInOffsetRange(records, first, last);
     this.#options.onBytesOut(needed.reduce((sum, { length }) => sum + length, 0));
     return { partition, errorCode: ErrorCode.NONE, errorMessage: null, records: needed, acquired };
   }
@@ -215,11 +220,11 @@ function failureOf({ phase, failure }: SharePartition): { errorCode: number; err
   return phase === 'failed' ? failure : { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, errorMessage: null };
 }
 
-function without(ranges: readonly DeliveredRange[], gone: BatchBounds): readonly DeliveredRange[] {
+function without(ranges: readonly DeliveredOffsetRange[], gone: BatchOffsetRange): readonly DeliveredOffsetRange[] {
   return ranges.flatMap((range) => {
     const { firstOffset, lastOffset } = range;
     if (lastOffset < gone.firstOffset || firstOffset > gone.lastOffset) return [range];
-    const rest: DeliveredRange[] = [];
+    const rest: DeliveredOffsetRange[] = [];
     if (firstOffset < gone.firstOffset) rest.push({ ...range, lastOffset: gone.firstOffset - 1 });
     if (lastOffset > gone.lastOffset) rest.push({ ...range, firstOffset: gone.lastOffset + 1 });
     return rest;

@@ -14,8 +14,8 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgedBatch, AcknowledgeType } from './in-flight-records.ts';
-import type { ShareLeader } from './share-leader.ts';
-import { finalEpoch, initialEpoch, type SessionPartition } from './share-sessions.ts';
+import type { SharePartitionManager } from './share-leader.ts';
+import { finalShareSessionEpoch, initialShareSessionEpoch, type SessionPartition } from './share-sessions.ts';
 
 type FetchRow = NonNullable<NonNullable<Writable<ShareFetchResponse>['responses']>[number]['partitions']>[number];
 type AcknowledgeRow = NonNullable<
@@ -29,7 +29,7 @@ type RequestedBatches = ShareAcknowledgeRequest['topics'][number]['partitions'][
 export type ShareRequestsOptions = {
   readonly clock: Clock;
   readonly image: () => MetadataImage;
-  readonly leader: ShareLeader;
+  readonly leader: SharePartitionManager;
   /** Returns the broker's `fetch.max.bytes`. */
   readonly fetchBytesMax: () => number;
 };
@@ -92,7 +92,7 @@ export class ShareRequests {
       const acknowledgeErrorMessage = acknowledgeErrorCode === ErrorCode.NONE ? null : errorMessage;
       rows.set(key, { topicId, row: { ...row, acknowledgeErrorCode, acknowledgeErrorMessage } });
     }
-    if (shareSessionEpoch === finalEpoch) void leader.closeSession(groupId, memberId);
+    if (shareSessionEpoch === finalShareSessionEpoch) void leader.closeSession(groupId, memberId);
     const acquisitionLockTimeoutMs = leader.settings(groupId).recordLockDurationMs;
     return { acquisitionLockTimeoutMs, responses: byTopic([...rows.values()]) };
   }
@@ -111,7 +111,7 @@ export class ShareRequests {
       partitions.map((each) => ({ topicId, partition: each.partitionIndex, batches: each.acknowledgementBatches })),
     );
     const outcomes = await this.#acknowledgeAll(requested, { groupId, memberId, source, isRenewAck, access });
-    if (shareSessionEpoch === finalEpoch) void leader.closeSession(groupId, memberId);
+    if (shareSessionEpoch === finalShareSessionEpoch) void leader.closeSession(groupId, memberId);
     const rows = outcomes.map(({ topicId, partition, outcome }): { topicId: string; row: AcknowledgeRow } => {
       const isFine = outcome.errorCode === ErrorCode.NONE;
       const { errorCode: code } = outcome;
@@ -139,7 +139,7 @@ export class ShareRequests {
       const records = row.records?.length === 0 ? 'nothing' : 'records';
       const outcome = row.errorCode === ErrorCode.NONE ? records : 'failure';
       const isIncluded = sessions.includesInResponse(groupId, memberId, { topicId, partition }, outcome);
-      if (!isIncluded && shareSessionEpoch !== initialEpoch) return;
+      if (!isIncluded && shareSessionEpoch !== initialShareSessionEpoch) return;
       rows.set(`${topicId}:${partition}`, { topicId, row: { partitionIndex: partition, ...row } });
     };
     const readable: SessionPartition[] = [];

@@ -29,8 +29,8 @@ export type SessionRequest = {
   readonly hasAcknowledgements: boolean;
 };
 
-export const initialEpoch = 0;
-export const finalEpoch = -1;
+export const initialShareSessionEpoch = 0;
+export const finalShareSessionEpoch = -1;
 const epochMax = 0x7fff_ffff;
 
 export class ShareSessions {
@@ -48,8 +48,8 @@ export class ShareSessions {
     const { groupId, memberId, epoch, connectionId, added, forgotten } = request;
     const key = keyOf(groupId, memberId);
     const known = this.#sessions.get(key);
-    if (epoch === finalEpoch) return known === undefined ? ErrorCode.SHARE_SESSION_NOT_FOUND : [];
-    if (epoch === initialEpoch) {
+    if (epoch === finalShareSessionEpoch) return known === undefined ? ErrorCode.SHARE_SESSION_NOT_FOUND : [];
+    if (epoch === initialShareSessionEpoch) {
       if (request.hasAcknowledgements) return ErrorCode.INVALID_REQUEST;
       if (known !== undefined) this.#remove(key, known);
       if (this.#sessions.size >= this.#sessionsMax()) return ErrorCode.SHARE_SESSION_LIMIT_REACHED;
@@ -59,7 +59,7 @@ export class ShareSessions {
         groupId,
         memberId,
         connectionId,
-        epoch: nextEpoch(initialEpoch),
+        epoch: nextEpoch(initialShareSessionEpoch),
         partitions,
         unreported: untold,
       });
@@ -83,10 +83,10 @@ export class ShareSessions {
 
   /** Validates and advances the session epoch for a ShareAcknowledge. Returns an error code, or NONE. */
   acknowledge(groupId: string, memberId: string, epoch: number): number {
-    if (epoch === initialEpoch) return ErrorCode.INVALID_SHARE_SESSION_EPOCH;
+    if (epoch === initialShareSessionEpoch) return ErrorCode.INVALID_SHARE_SESSION_EPOCH;
     const known = this.#sessions.get(keyOf(groupId, memberId));
     if (known === undefined) return ErrorCode.SHARE_SESSION_NOT_FOUND;
-    if (epoch === finalEpoch) return ErrorCode.NONE;
+    if (epoch === finalShareSessionEpoch) return ErrorCode.NONE;
     if (known.epoch !== epoch) return ErrorCode.INVALID_SHARE_SESSION_EPOCH;
     known.epoch = nextEpoch(epoch);
     return ErrorCode.NONE;

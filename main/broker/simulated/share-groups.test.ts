@@ -9,7 +9,7 @@ import { describeShareGroupOffsetsApi } from '../../wire/protocol/messages/descr
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
-import { ShareLedger } from './simulated-share-member.test-kit.ts';
+import { ShareDeliveryHistory } from './simulated-share-member.test-kit.ts';
 
 const topic = 'jobs';
 const partitionCount = 2;
@@ -47,7 +47,7 @@ async function coordinatorOf(cluster: SimulatedCluster): Promise<number> {
 }
 
 async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | null) {
-  const ledger = new ShareLedger();
+  const ledger = new ShareDeliveryHistory();
   const writer = cluster.writer(topic, partitionCount);
   const members = [1, 2, 3].map(() => cluster.shareMember({ group, topic, ledger }));
   writer.start();

@@ -24,7 +24,7 @@ const releaseOneIn = 8;
 type Held = { readonly key: string; readonly offset: number; readonly value: string; readonly isAccepted: boolean };
 
 /** The deliveries and acknowledgement outcomes of all members of a group. */
-export class ShareLedger {
+export class ShareDeliveryHistory {
   /** Values whose acceptance was confirmed. */
   readonly accepted = new Set<string>();
   /**
@@ -50,7 +50,7 @@ export class SimulatedShareMember {
   readonly #ids: readonly number[];
   readonly #group: string;
   readonly #topic: string;
-  readonly #ledger: ShareLedger;
+  readonly #ledger: ShareDeliveryHistory;
   readonly #sessions = new Map<number, Session>();
   readonly #released = new Set<string>();
   #memberEpoch = 0;
@@ -63,7 +63,7 @@ export class SimulatedShareMember {
     client: NodeConnections,
     { clock, random }: { readonly clock: Clock; readonly random: Random },
     ids: readonly number[],
-    options: { readonly group: string; readonly topic: string; readonly ledger: ShareLedger },
+    options: { readonly group: string; readonly topic: string; readonly ledger: ShareDeliveryHistory },
   ) {
     this.#client = client;
     this.#clock = clock;

@@ -4,7 +4,7 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { scramMechanisms } from '../../wire/net/sasl/scram-keys.ts';
 import { alterUserScramCredentialsApi } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
 import { AccessAdmin } from './access-admin.ts';
-import { scramUpsertion } from './scram-upsertion.ts';
+import { buildScramUpsertion } from './scram-upsertion.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 
 const authorizer = {
@@ -41,7 +41,7 @@ test('changing a password keeps the user’s existing SCRAM mechanisms, and crea
   const { handlers, settle, client, random } = await adminOf();
   const [, sha512] = scramMechanisms;
   if (sha512 === undefined) throw new Error('no such mechanism');
-  const upsertions = [scramUpsertion(sha512, { name: 'alice', password: 'old' }, random, 8192)];
+  const upsertions = [buildScramUpsertion(sha512, { name: 'alice', password: 'old' }, random, 8192)];
   await settle(client.sendToAny(alterUserScramCredentialsApi, { deletions: [], upsertions }));
   const added = settle(handlers['access.setPassword']({ user: 'alice', password: 'other', isNew: true }));
   await expect(added).rejects.toMatchObject({ code: 'USER_EXISTS' });

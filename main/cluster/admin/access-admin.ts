@@ -32,7 +32,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, requireOk } from '../cluster-error.ts';
-import { scramUpsertion } from './scram-upsertion.ts';
+import { buildScramUpsertion } from './scram-upsertion.ts';
 import { pollUntil } from '../client/poll-until.ts';
 
 const any = 1;
@@ -157,7 +157,7 @@ export class AccessAdmin {
     );
     for (const mechanism of chosen) {
       const iterations = before.find((one) => one.mechanism === mechanism.name)?.iterations;
-      const upsertions = [scramUpsertion(mechanism, { name, password }, this.#runtime.random, iterations)];
+      const upsertions = [buildScramUpsertion(mechanism, { name, password }, this.#runtime.random, iterations)];
       await this.#alterUser({ deletions: [], upsertions });
     }
     await pollUntil(this.#runtime.clock, async () => {

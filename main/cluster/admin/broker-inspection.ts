@@ -16,7 +16,7 @@ import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import { alterBrokerConfig, requireKnownBroker } from './alter-broker-config.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
-import { describeAllConfigsRequest, configView, configResourceType } from './config-views.ts';
+import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from './config-views.ts';
 import { pollUntil } from '../client/poll-until.ts';
 import { fetchBrokerLoggers, setLogLevel } from './logger-levels.ts';
 
@@ -62,11 +62,11 @@ export class BrokerInspection {
   /** Fetches a broker's configs from that broker itself, because no other broker knows its static configs. */
   async #configs(brokerId: number): Promise<readonly ConfigView[]> {
     await requireKnownBroker(this.#client, brokerId);
-    const question = describeAllConfigsRequest(configResourceType.broker, String(brokerId));
+    const question = buildDescribeAllConfigsRequest(configResourceType.broker, String(brokerId));
     const answer = await this.#client.send(brokerId, describeConfigsApi, question);
     const result = answer.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
-    return (result?.configs ?? []).map(configView).sort((a, b) => (a.name < b.name ? -1 : 1));
+    return (result?.configs ?? []).map(toConfigView).sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
   async #alterConfig(

@@ -25,7 +25,7 @@ const kinds: readonly ConfigKind[] = [
 const documentationFrom = 3;
 
 /** Builds a request for all configs of one topic or broker. */
-export function describeAllConfigsRequest(
+export function buildDescribeAllConfigsRequest(
   type: number,
   name: string,
 ): (version: number) => Writable<DescribeConfigsRequest> {
@@ -39,7 +39,7 @@ export function describeAllConfigsRequest(
 
 type DescribedConfig = DescribeConfigsResponse['results'][number]['configs'][number];
 
-export function configView(config: DescribedConfig): ConfigView {
+export function toConfigView(config: DescribedConfig): ConfigView {
   const { name, value, readOnly, isSensitive, documentation } = config;
   return {
     name,

@@ -9,14 +9,14 @@ import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/increme
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 import { requireKnownBroker } from './alter-broker-config.ts';
-import { describeAllConfigsRequest, configResourceType } from './config-views.ts';
+import { buildDescribeAllConfigsRequest, configResourceType } from './config-views.ts';
 
 const operation = { set: 0, delete: 1 } as const;
 
 /** Returns the broker's loggers sorted by name. Throws ClusterError. */
 export async function fetchBrokerLoggers(client: ClusterClient, brokerId: number): Promise<readonly LoggerView[]> {
   await requireKnownBroker(client, brokerId);
-  const question = describeAllConfigsRequest(configResourceType.brokerLogger, String(brokerId));
+  const question = buildDescribeAllConfigsRequest(configResourceType.brokerLogger, String(brokerId));
   const answer = await client.send(brokerId, describeConfigsApi, question);
   const result = answer.results[0];
   requireOk(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null);

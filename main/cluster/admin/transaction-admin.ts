@@ -3,7 +3,7 @@
 
 import {
   isOpenTransactionState,
-  transactionsMax,
+  transactionsListedMax,
   type HangingTransaction,
   type TransactionList,
   type TransactionOutputs,
@@ -65,7 +65,7 @@ export class TransactionAdmin {
         (a, b) =>
           Number(isOpenTransactionState(b.transactionState)) - Number(isOpenTransactionState(a.transactionState)),
       )
-      .slice(0, transactionsMax);
+      .slice(0, transactionsListedMax);
     const described = await describeListedTransactions(this.#client, chosen);
     return {
       transactions: described.transactions,

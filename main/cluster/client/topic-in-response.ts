@@ -6,7 +6,7 @@ type Named = { readonly name: string; readonly topicId: string };
  * Finds a topic in a response. The name is preferred over the topic id, because clusters without topic ids give every
  * topic the same zero id.
  */
-export function topicInResponse<Topic extends Named>(
+export function findTopicInResponse<Topic extends Named>(
   topics: readonly Topic[],
   wanted: { readonly name: string; readonly topicId: string | undefined },
 ): Topic | undefined {

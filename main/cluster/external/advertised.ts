@@ -8,7 +8,7 @@ import type { RpcClient } from '../../wire/net/rpc-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
-import { addressText } from './connection-settings.ts';
+import { formatHostAndPort } from './connection-settings.ts';
 import type { FailureExplanation } from './causes.ts';
 
 type Broker = MetadataResponse['brokers'][number];
@@ -38,7 +38,7 @@ export async function checkAdvertisedAddresses(
   return Promise.all(
     brokers.map(async (broker): Promise<AdvertisedAddressResult> => {
       const startedMs = nowMs();
-      const target = addressText(broker);
+      const target = formatHostAndPort(broker);
       const cause = await failureOf(broker, reach);
       const tookMs = nowMs() - startedMs;
       const about = `broker ${broker.nodeId}`;
@@ -79,9 +79,9 @@ async function fixesOf(
   const own = await advertisedListeners(client, broker.nodeId);
   // Only the broker that we are connected to reports its `advertised.listeners`. For other brokers, assume that the
   // listener is named after its security protocol.
-  const listeners = own ?? `${protocol}://${addressText(broker)}`;
-  const here = addressText({ host: where.host, port: own === null ? broker.port : where.port });
-  const line = `advertised.listeners=${listeners.replace(addressText(broker), here)}`;
+  const listeners = own ?? `${protocol}://${formatHostAndPort(broker)}`;
+  const here = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
+  const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), here)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
   // If the broker advertises a loopback address, it may belong to a Highwater cluster, so also suggest the --advertise
   // flag.

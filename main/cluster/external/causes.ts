@@ -4,12 +4,12 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { addressText } from './connection-settings.ts';
+import { formatHostAndPort } from './connection-settings.ts';
 import type { PeerCertificate } from './tls-handshake.ts';
 
 export type FailureExplanation = { readonly message: string; readonly advice: string };
 
-export function dnsFailure(host: string, code: string): FailureExplanation {
+export function explainDnsFailure(host: string, code: string): FailureExplanation {
   if (code === 'ENOTFOUND') {
     return {
       message: `DNS has no entry for ${host}`,
@@ -19,8 +19,8 @@ export function dnsFailure(host: string, code: string): FailureExplanation {
   return { message: `${host} could not be resolved: ${code}`, advice: 'check the network and the name servers' };
 }
 
-export function tcpFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
-  const address = addressText(where);
+export function explainTcpFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
+  const address = formatHostAndPort(where);
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'refused') {
     return {
@@ -37,7 +37,7 @@ export function tcpFailure(where: NodeEndpoint, error: unknown): FailureExplanat
   return { message: errorMessage(error), advice: 'check the route from this machine' };
 }
 
-export function tlsFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
+export function explainTlsFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
   const text = errorMessage(error);
   if (
     /wrong version number|(packet|encrypted) length too long|closed the connection|disconnected before|ECONNRESET/i.test(
@@ -45,7 +45,7 @@ export function tlsFailure(where: NodeEndpoint, error: unknown): FailureExplanat
     )
   ) {
     return {
-      message: `${addressText(where)} does not speak TLS`,
+      message: `${formatHostAndPort(where)} does not speak TLS`,
       advice: 'use PLAINTEXT or SASL_PLAINTEXT here, or the port of the TLS listener',
     };
   }
@@ -58,7 +58,7 @@ const certificateWanted: FailureExplanation = {
   advice: 'give a certificate with its key, signed by an authority that the broker trusts (ssl.client.auth=required)',
 };
 
-export function certificateFailure(
+export function explainCertificateFailure(
   host: string,
   problem: string,
   certificate: PeerCertificate | null,
@@ -89,10 +89,10 @@ export function certificateFailure(
  * Explains a failed ApiVersions request. `isTls` is true if the client connected in plaintext but the server expects
  * TLS.
  */
-export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
+export function explainApiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
   if (isTls) {
     return {
-      message: `${addressText(where)} requires TLS`,
+      message: `${formatHostAndPort(where)} requires TLS`,
       advice: 'use SSL, or SASL_SSL if it requires a login',
     };
   }
@@ -101,20 +101,20 @@ export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: b
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'timeout') {
     return {
-      message: `${addressText(where)} accepts the connection but does not respond`,
+      message: `${formatHostAndPort(where)} accepts the connection but does not respond`,
       advice: 'the broker is frozen or starting, or a proxy has no broker behind it',
     };
   }
   if (code === 'closed') {
     return {
-      message: `${addressText(where)} closes the connection after the ApiVersions request`,
+      message: `${formatHostAndPort(where)} closes the connection after the ApiVersions request`,
       advice: 'it is not a Kafka broker, is older than 0.10, or has reached its connection limit',
     };
   }
-  return { message: `${addressText(where)} does not speak Kafka: ${text}`, advice: 'check the port' };
+  return { message: `${formatHostAndPort(where)} does not speak Kafka: ${text}`, advice: 'check the port' };
 }
 
-export function loginFailure(error: unknown, mechanism: string): FailureExplanation {
+export function explainLoginFailure(error: unknown, mechanism: string): FailureExplanation {
   if (!(error instanceof LoginError)) {
     return {
       message: `the connection broke during the login: ${errorMessage(error)}`,
@@ -149,7 +149,7 @@ export function loginFailure(error: unknown, mechanism: string): FailureExplanat
  * Explains a failed Metadata request. `mechanisms` lists the listener's SASL mechanisms, or is null if it requires no
  * login.
  */
-export function metadataFailure(error: unknown, mechanisms: readonly string[] | null): FailureExplanation {
+export function explainMetadataFailure(error: unknown, mechanisms: readonly string[] | null): FailureExplanation {
   if (mechanisms !== null) {
     return {
       message: 'the broker requires a login',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addressText, parseBootstrap } from './connection-settings.ts';
+import { formatHostAndPort, parseBootstrap } from './connection-settings.ts';
 
 test.each([
   ['broker:9093', 'broker:9093'],
@@ -25,7 +25,7 @@ test.each([
   ['brokers:9092', 'brokers:9092'],
   ['kafka-bootstrap-server:9092', 'kafka-bootstrap-server:9092'],
 ])('%s is parsed as %s', (text, expected) => {
-  expect(parseBootstrap(text).map(addressText).join(',')).toBe(expected);
+  expect(parseBootstrap(text).map(formatHostAndPort).join(',')).toBe(expected);
 });
 
 test.each(['', ',', 'broker:0', 'broker:70000', 'a b:1', '::1', '9092', 'broker: 9092', 'user:secret@host:1'])(

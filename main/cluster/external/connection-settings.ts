@@ -135,8 +135,9 @@ function parseAddress(text: string): NodeEndpoint {
   return { host, port };
 }
 
-export const bootstrapText = (addresses: readonly NodeEndpoint[]): string => addresses.map(addressText).join(',');
+export const formatBootstrapServers = (addresses: readonly NodeEndpoint[]): string =>
+  addresses.map(formatHostAndPort).join(',');
 
-export function addressText({ host, port }: NodeEndpoint): string {
+export function formatHostAndPort({ host, port }: NodeEndpoint): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

@@ -13,8 +13,8 @@ import { describeConfigsApi } from '../../wire/protocol/messages/describe-config
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import type { ServerTls } from '../../runtime/tls.ts';
-import { certificatePrincipalMapper } from '../../wire/net/tls/listener-tls.ts';
-import { principalMapping } from '../../wire/net/tls/principal-mapping.ts';
+import { createCertificatePrincipalMapper } from '../../wire/net/tls/listener-tls.ts';
+import { compilePrincipalMappingRules } from '../../wire/net/tls/principal-mapping.ts';
 import type { ClientTls, ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
 import { speaksTls } from './tls-handshake.ts';
@@ -59,7 +59,7 @@ async function broker(
               ciphers: null,
               ...changes,
             }),
-            principalOf: certificatePrincipalMapper(principalMapping('DEFAULT')),
+            principalOf: createCertificatePrincipalMapper(compilePrincipalMappingRules('DEFAULT')),
           },
         }),
     onProblem: () => undefined,

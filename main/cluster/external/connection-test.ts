@@ -21,26 +21,26 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { NetworkError, type ConnectOptions, type Network, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { type AdvertisedAddressResult, checkAdvertisedAddresses } from './advertised.ts';
 import {
-  certificateFailure,
-  tcpFailure,
-  metadataFailure,
-  tlsFailure,
-  apiVersionsFailure,
-  loginFailure,
-  dnsFailure,
+  explainCertificateFailure,
+  explainTcpFailure,
+  explainMetadataFailure,
+  explainTlsFailure,
+  explainApiVersionsFailure,
+  explainLoginFailure,
+  explainDnsFailure,
   type FailureExplanation,
 } from './causes.ts';
-import { addressText, type ConnectionSettings } from './connection-settings.ts';
-import { encryptedNetwork, tlsHandshake, speaksTls } from './tls-handshake.ts';
+import { formatHostAndPort, type ConnectionSettings } from './connection-settings.ts';
+import { wrapNetworkWithTls, tlsHandshake, speaksTls } from './tls-handshake.ts';
 
 /** DNS lookup and TLS detection, which tests can replace. */
-export type HostLookups = {
+export type DnsAndTlsLookups = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
   speaksTls(where: ConnectOptions): Promise<boolean>;
 };
 
-const thisMachine: HostLookups = {
+const thisMachine: DnsAndTlsLookups = {
   resolve: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
   speaksTls,
 };
@@ -50,7 +50,7 @@ export type ConnectionTestOptions = {
   readonly settings: ConnectionSettings;
   /** Timeout of each network operation. */
   readonly timeoutMs?: number;
-  readonly surroundings?: HostLookups;
+  readonly surroundings?: DnsAndTlsLookups;
   /** Called as each step finishes. */
   readonly onStep?: (step: ConnectionStep) => void;
 };
@@ -97,7 +97,7 @@ class ConnectionTest {
   readonly #options: ConnectionTestOptions;
   readonly #timeoutMs: number;
   readonly #network: Network;
-  readonly #surroundings: HostLookups;
+  readonly #surroundings: DnsAndTlsLookups;
 
   constructor(options: ConnectionTestOptions) {
     this.#options = options;
@@ -105,13 +105,13 @@ class ConnectionTest {
     this.#surroundings = options.surroundings ?? thisMachine;
     const { network } = options.runtime;
     const { tls } = options.settings;
-    this.#network = tls === null ? network : encryptedNetwork(network, tls);
+    this.#network = tls === null ? network : wrapNetworkWithTls(network, tls);
   }
 
   /** Tests one bootstrap address. Throws StageFailed. */
   async run(where: NodeEndpoint): Promise<Pick<ConnectionReport, 'brokers' | 'clusterId'>> {
     const { settings } = this.#options;
-    const target = addressText(where);
+    const target = formatHostAndPort(where);
     const addresses = await this.#stage('resolve', target, async () => {
       const found = await this.#resolve(where.host);
       return { value: found, message: found.join(', ') };
@@ -124,7 +124,7 @@ class ConnectionTest {
       if (credentials !== null) {
         await this.#stage('sasl', target, async () => {
           const login = logIn(client, credentials, this.#options.runtime.random);
-          await login.catch((error: unknown) => fail(loginFailure(error, credentials.mechanism)));
+          await login.catch((error: unknown) => fail(explainLoginFailure(error, credentials.mechanism)));
           const { user, mechanism } = credentials;
           const warning = sendsSecretInPlaintext({ protocol: settings.protocol, mechanism })
             ? '. The password was sent unencrypted: use SASL_SSL, or SCRAM'
@@ -170,7 +170,7 @@ class ConnectionTest {
       return [...new Set(await Promise.race([this.#surroundings.resolve(host), tooLate]))];
     } catch (error) {
       const { code } = error as { code?: unknown };
-      return fail(dnsFailure(host, typeof code === 'string' ? code : errorMessage(error)));
+      return fail(explainDnsFailure(host, typeof code === 'string' ? code : errorMessage(error)));
     } finally {
       late.timer?.cancel();
     }
@@ -183,7 +183,7 @@ class ConnectionTest {
       connection.destroy();
       return { value: null, message };
     } catch (error) {
-      return fail(tcpFailure(where, error));
+      return fail(explainTcpFailure(where, error));
     }
   }
 
@@ -192,13 +192,15 @@ class ConnectionTest {
     if (tls === null) return { value: null, message: 'not encrypted' };
     const hands = await tlsHandshake({ ...where, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
       fail(
-        error instanceof NetworkError && error.code === 'refused' ? tcpFailure(where, error) : tlsFailure(where, error),
+        error instanceof NetworkError && error.code === 'refused'
+          ? explainTcpFailure(where, error)
+          : explainTlsFailure(where, error),
       ),
     );
     hands.socket.on('error', () => undefined);
     hands.socket.destroy();
     const { problem, certificate, version } = hands;
-    if (problem !== null) return fail(certificateFailure(where.host, problem, certificate));
+    if (problem !== null) return fail(explainCertificateFailure(where.host, problem, certificate));
     if (certificate === null) return { value: null, message: version };
     const days = Math.floor((certificate.endsMs - this.#options.runtime.clock.wallMs()) / dayMs);
     const until = new Date(certificate.endsMs).toISOString().slice(0, 10);
@@ -214,7 +216,7 @@ class ConnectionTest {
       const isTls =
         this.#options.settings.tls === null &&
         (await this.#surroundings.speaksTls({ ...where, timeoutMs: this.#timeoutMs }));
-      return fail(apiVersionsFailure(where, error, isTls));
+      return fail(explainApiVersionsFailure(where, error, isTls));
     }
   }
 
@@ -233,7 +235,7 @@ class ConnectionTest {
       };
     } catch (error) {
       const isAnonymous = this.#options.settings.credentials === null;
-      return fail(metadataFailure(error, isAnonymous ? await this.#mechanisms(where) : null));
+      return fail(explainMetadataFailure(error, isAnonymous ? await this.#mechanisms(where) : null));
     }
   }
 

@@ -3,7 +3,7 @@
 
 import { createPrivateKey } from 'node:crypto';
 import { fileToPem } from '../../serde/client-config/pem.ts';
-import { openKeyStore, encodePem, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
+import { openKeyStore, encodePem, listTrustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
 
@@ -27,7 +27,7 @@ export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwor
   try {
     const store = openKeyStore(bytes, password);
     const [own] = store.keys;
-    const trusted = trustedCertificates(store).map((each) => encodePem('CERTIFICATE', each));
+    const trusted = listTrustedCertificates(store).map((each) => encodePem('CERTIFICATE', each));
     return {
       trusted: trusted.join('') || null,
       chain: own?.chain.map((each) => encodePem('CERTIFICATE', each)).join('') || null,

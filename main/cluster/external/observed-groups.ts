@@ -5,11 +5,11 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
 import {
   extractCommittedOffsets,
-  offsetFetchRequest,
-  firstMultiGroupVersion,
+  buildOffsetFetchRequest,
+  firstMultiGroupOffsetFetchVersion,
   type GroupOffsets,
 } from '../groups/committed-offsets.ts';
-import { classicMemberDetail } from '../groups/group-description.ts';
+import { toClassicMemberDetail } from '../groups/group-description.ts';
 import { describeNonClassicGroups, nonClassicGroupTypes } from '../groups/non-classic-groups.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
@@ -118,7 +118,7 @@ async function describe(client: ClusterClient, coordinator: number, groups: read
   if (classic.length > 0) {
     const answer = await client.send(coordinator, describeGroupsApi, { groups: classic });
     for (const { groupId, errorCode, groupState: state, protocolType, members: each } of answer.groups) {
-      const members = each.map((member) => classicMemberDetail(member, protocolType));
+      const members = each.map((member) => toClassicMemberDetail(member, protocolType));
       described.set(groupId, { errorCode, detail: { protocolType, state, members } });
     }
   }
@@ -142,13 +142,13 @@ async function offsetsOf(
   if (first === undefined) return new Map();
   let together = true;
   const answer = await client.send(coordinator, offsetFetchApi, (version) => {
-    together = version >= firstMultiGroupVersion;
-    return offsetFetchRequest(first, false, others)(version);
+    together = version >= firstMultiGroupOffsetFetchVersion;
+    return buildOffsetFetchRequest(first, false, others)(version);
   });
   if (together) return new Map(answer.groups.map((group) => [group.groupId, group]));
   const rest = others.map(
     async (groupId) =>
-      [groupId, await client.send(coordinator, offsetFetchApi, offsetFetchRequest(groupId, false))] as const,
+      [groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false))] as const,
   );
   return new Map<string, GroupOffsets>([[first, answer], ...(await Promise.all(rest))]);
 }

@@ -7,7 +7,7 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { alterReassignments } from '../topics/reassignments.ts';
-import { topicView } from '../view/topic-view.ts';
+import { buildTopicView } from '../view/topic-view.ts';
 import { ClusterObserver } from './observer.ts';
 
 /** Creates a partition on brokers 1 and 2. Broker 4 is down, so a reassignment to it stays in progress. */
@@ -38,7 +38,7 @@ async function observed() {
     async poll() {
       const topic = present((await settle(observer.poll())).topics.get('orders'), 'the topic');
       const { replicas, move } = present(topic.partitions[0], 'its partition');
-      return { factor: topicView(topic).replicationFactor, replicas, move };
+      return { factor: buildTopicView(topic).replicationFactor, replicas, move };
     },
   };
 }

@@ -70,7 +70,7 @@ export async function speaksTls(where: ConnectOptions): Promise<boolean> {
 }
 
 /** Wraps a network so that outgoing connections use TLS and verify the server's certificate and host name. */
-export function encryptedNetwork(network: Network, tls: ClientTls): Network {
+export function wrapNetworkWithTls(network: Network, tls: ClientTls): Network {
   return {
     listen: (options, onConnection) => network.listen(options, onConnection),
     tlsContext: (options) => network.tlsContext(options),

@@ -5,7 +5,7 @@ import type { ActiveFault, Fault, HeldMessage } from '../../core/faults.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { brokerFaults, affectedBrokers, faultProblem } from './fault-plan.ts';
+import { faultsToApplyOnBroker, affectedBrokers, findFaultValidationError } from './fault-plan.ts';
 
 /** The maximum number of active faults, which guards against runaway scripts. */
 const activeFaultsMax = 200;
@@ -76,7 +76,7 @@ export class ActiveFaults {
   }
 
   of(brokerId: number): BrokerFaults {
-    return brokerFaults(brokerId, this.#faults, this.#brokerIds());
+    return faultsToApplyOnBroker(brokerId, this.#faults, this.#brokerIds());
   }
 
   concerned(fault: Fault): number[] {
@@ -92,5 +92,5 @@ function problemOf(fault: Fault, brokerIds: readonly number[]): string | null {
     if (fault.peer === fault.brokerId) return `broker ${fault.brokerId} has no link to itself`;
     if (!brokerIds.includes(fault.peer)) return `there is no broker ${fault.peer}: this cluster has ${known}`;
   }
-  return faultProblem(fault);
+  return findFaultValidationError(fault);
 }

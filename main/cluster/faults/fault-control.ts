@@ -9,7 +9,7 @@ import type { EventId, JournalEntry } from '../../core/journal.ts';
 import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ActiveFaults } from './active-faults.ts';
-import { heldMessageTree, heldMessageSubject, type HeldMessageReport } from './held-message.ts';
+import { decodeHeldMessage, summarizeHeldMessageTarget, type HeldMessageReport } from './held-message.ts';
 
 export type FaultControlOptions = {
   readonly clock: Clock;
@@ -113,7 +113,7 @@ export class FaultControl {
     const fault = this.#active.find(faultId)?.fault;
     const report = this.#messages.get(faultId);
     if (fault?.kind !== 'hold' || report === undefined) throw noMessage(faultId);
-    return heldMessageTree(fault, report, this.#options.topicNames());
+    return decodeHeldMessage(fault, report, this.#options.topicNames());
   }
 
   /** Handles a broker's report that a `hold` fault has caught a message. */
@@ -124,7 +124,7 @@ export class FaultControl {
     // fault update.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
-    const subject = heldMessageSubject(heldMessageTree(fault, report, topicNames()));
+    const subject = summarizeHeldMessageTarget(decodeHeldMessage(fault, report, topicNames()));
     const since = { sinceWallMs: clock.wallMs(), sinceMonotonicMs: clock.monotonicMs() };
     const held: HeldMessage = { ...since, from, clientId, apiVersion, bytes, subject, givenUpAfterMs: null };
     this.#messages.set(faultId, report);

@@ -3,13 +3,13 @@ import type { ActiveFault, Fault } from '../../core/faults.ts';
 import { noFaults } from '../../runtime/faulty/broker-faults.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { ActiveFaults } from './active-faults.ts';
-import { brokerFaults, affectedBrokers } from './fault-plan.ts';
+import { faultsToApplyOnBroker, affectedBrokers } from './fault-plan.ts';
 
 const brokerIds = [1, 2, 3];
 const active = (...faults: Fault[]): ActiveFault[] =>
   faults.map((fault, index) => ({ id: `fault-${index}`, fault, sinceWallMs: 0, sinceMonotonicMs: 5 }));
 const links = (brokerId: number, ...faults: Fault[]) =>
-  brokerFaults(brokerId, active(...faults), brokerIds).links.map(({ peer, out, in: incoming }) => [
+  faultsToApplyOnBroker(brokerId, active(...faults), brokerIds).links.map(({ peer, out, in: incoming }) => [
     peer,
     out.isCut,
     incoming.isCut,
@@ -37,7 +37,7 @@ test('a cut from "everyone" isolates one broker from all brokers and clients wit
 
 test('faults on the same link are combined', () => {
   const link = { brokerId: 1, peer: 2, direction: 'out' } as const;
-  const [found] = brokerFaults(
+  const [found] = faultsToApplyOnBroker(
     1,
     active(
       { kind: 'delay', ...link, delayMs: 10, jitterMs: 1 },
@@ -59,13 +59,13 @@ test('disk and clock faults affect only their own broker', () => {
     { kind: 'disk-error', brokerId: 1, operations: ['sync'], path: 'log' },
     { kind: 'clock-skew', brokerId: 1, offsetMs: -9, rate: 2 },
   );
-  expect(brokerFaults(1, faults, brokerIds)).toEqual({
+  expect(faultsToApplyOnBroker(1, faults, brokerIds)).toEqual({
     links: [],
     holds: [],
     disk: { ...noFaults.disk, freeBytes: 7, syncDelayMs: 3, errors: [{ operations: ['sync'], path: 'log' }] },
     clock: [{ offsetMs: -9, rate: 2, sinceMonotonicMs: 5 }],
   });
-  expect(brokerFaults(2, faults, brokerIds)).toEqual(noFaults);
+  expect(faultsToApplyOnBroker(2, faults, brokerIds)).toEqual(noFaults);
 });
 
 test('a hold fault is enforced by the broker that receives the message, even if another broker sent it', () => {
@@ -79,8 +79,8 @@ test('a hold fault is enforced by the broker that receives the message, even if 
     forMs: 1000,
   };
   const wanted = { holdId: 'fault-0', peer: 2, clientId: null, apiKey: 1, message: 'answer' };
-  expect(brokerFaults(1, active(hold), brokerIds)).toEqual({ ...noFaults, holds: [wanted] });
-  expect(brokerFaults(2, active(hold), brokerIds)).toEqual(noFaults);
+  expect(faultsToApplyOnBroker(1, active(hold), brokerIds)).toEqual({ ...noFaults, holds: [wanted] });
+  expect(faultsToApplyOnBroker(2, active(hold), brokerIds)).toEqual(noFaults);
   expect(affectedBrokers(hold, brokerIds)).toEqual([1]);
 });
 

@@ -1,11 +1,11 @@
 // Translates the cluster's faults into the faults that each broker applies to itself. Pure.
 
-import { faultParameterProblem } from '../../core/fault-kinds.ts';
+import { findFaultParameterError } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
 import {
   faultFreeLink,
   isNetworkFault,
-  linkCondition,
+  computeLinkCondition,
   type NetworkFault,
   peerIncludes,
 } from '../../core/link-conditions.ts';
@@ -15,7 +15,7 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { noFaults, type BrokerFaults, type DiskFaults, type LinkFaults } from '../../runtime/faulty/broker-faults.ts';
 
 /** Returns the faults that one broker must apply, given all active faults of the cluster. */
-export function brokerFaults(
+export function faultsToApplyOnBroker(
   brokerId: number,
   faults: readonly ActiveFault[],
   brokerIds: readonly number[],
@@ -32,8 +32,8 @@ export function affectedBrokers(fault: Fault, brokerIds: readonly number[]): num
 }
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
-export function faultProblem(fault: Fault): string | null {
-  if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return faultParameterProblem(fault);
+export function findFaultValidationError(fault: Fault): string | null {
+  if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return findFaultParameterError(fault);
   const names = apis.map(({ name }) => name);
   const near = closestName(fault.api, names);
   return `Kafka has no request ${fault.api}${near === null ? '' : `; did you mean ${near}?`}`;
@@ -49,8 +49,8 @@ function linksOf(brokerId: number, faults: readonly ActiveFault[], brokerIds: re
   return peers
     .map((peer) => ({
       peer,
-      out: linkCondition(faults, brokerId, peer),
-      in: linkCondition(faults, peer, brokerId),
+      out: computeLinkCondition(faults, brokerId, peer),
+      in: computeLinkCondition(faults, peer, brokerId),
     }))
     .filter((link) => link.out !== faultFreeLink || link.in !== faultFreeLink);
 }

@@ -4,7 +4,7 @@ import type { MessageTree } from '../../contract/request-views.ts';
 import type { BrokerReport } from '../../broker/contract.ts';
 import { summarizeRequestTarget } from '../requests/request-subject.ts';
 import type { MessageHold } from '../../core/faults.ts';
-import { responseTree, requestTree } from '../inspection/message-tree.ts';
+import { decodeResponseTree, decodeRequestTree } from '../inspection/message-tree.ts';
 import { findApiByName } from './fault-plan.ts';
 
 export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
@@ -13,17 +13,17 @@ export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
  * Decodes a held message. Returns null if the broker did not capture the bytes, which it omits for messages that may
  * contain secrets.
  */
-export function heldMessageTree(
+export function decodeHeldMessage(
   { api: name, message }: MessageHold,
   { apiVersion, frame }: HeldMessageReport,
   topicNames: ReadonlyMap<string, string>,
 ): MessageTree | null {
   const api = findApiByName(name);
   if (api === null || frame === null) return null;
-  const read = message === 'request' ? requestTree : responseTree;
+  const read = message === 'request' ? decodeRequestTree : decodeResponseTree;
   return read(api, apiVersion, frame, (field, value) => (field === 'topicId' ? (topicNames.get(value) ?? null) : null));
 }
 
-export function heldMessageSubject(tree: MessageTree | null): string {
+export function summarizeHeldMessageTarget(tree: MessageTree | null): string {
   return tree === null ? '' : summarizeRequestTarget(tree.fields);
 }

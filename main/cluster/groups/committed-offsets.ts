@@ -5,7 +5,7 @@ import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protoco
 import type { Writable } from '../../wire/protocol/schema.ts';
 
 /** First OffsetFetch version that takes several groups in one request. */
-export const firstMultiGroupVersion = 8;
+export const firstMultiGroupOffsetFetchVersion = 8;
 const stableFrom = 7;
 
 export type CommittedOffset = {
@@ -21,13 +21,13 @@ export type CommittedOffset = {
  * Builds an OffsetFetch request. With `requireStable`, brokers that support KIP-447 return an error for offsets with a
  * pending transactional commit.
  */
-export function offsetFetchRequest(
+export function buildOffsetFetchRequest(
   groupId: string,
   requireStable: boolean,
   others: readonly string[] = [],
 ): (version: number) => Writable<OffsetFetchRequest> {
   return (version) => ({
-    ...(version < firstMultiGroupVersion
+    ...(version < firstMultiGroupOffsetFetchVersion
       ? { groupId, topics: null }
       : { groups: [groupId, ...others].map((each) => ({ groupId: each, topics: null })) }),
     ...(version < stableFrom ? {} : { requireStable }),

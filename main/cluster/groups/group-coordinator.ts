@@ -11,9 +11,9 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
-import { topicInResponse } from '../client/topic-in-response.ts';
+import { findTopicInResponse } from '../client/topic-in-response.ts';
 import { ClusterError, isAuthorizationError, requireOk } from '../cluster-error.ts';
-import { extractCommittedOffsets, offsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
+import { extractCommittedOffsets, buildOffsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
 
 const tries = 8;
 const retryMs = 150;
@@ -69,7 +69,7 @@ export class GroupCoordinatorClient {
    * commit is pending.
    */
   async committed(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
-    const question = offsetFetchRequest(groupId, requireStable);
+    const question = buildOffsetFetchRequest(groupId, requireStable);
     const answer = await this.ask(groupId, offsetFetchApi, question, (each) => each.groups[0] ?? each);
     await this.#client.refresh(null);
     const nameOf = new Map(this.#client.topics().map(({ topicId, name }) => [topicId, name]));
@@ -99,7 +99,7 @@ export class GroupCoordinatorClient {
     const body = { groupId, ...noMember, topics };
     const answer = await this.ask(groupId, offsetCommitApi, body, (each) => each.topics[0]?.partitions[0]);
     return offsets.map(({ topic, partition }) => {
-      const answered = topicInResponse(answer.topics, { name: topic, topicId: topicIdOf(topic) });
+      const answered = findTopicInResponse(answer.topics, { name: topic, topicId: topicIdOf(topic) });
       return answered?.partitions.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
     });
   }

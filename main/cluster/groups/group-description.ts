@@ -34,11 +34,11 @@ export async function describeGroup(
     protocolType: group?.protocolType ?? '',
     protocol: group?.protocolData ?? '',
     coordinator: await client.coordinatorOf(groupId),
-    members: (group?.members ?? []).map((member) => classicMemberDetail(member, group?.protocolType ?? '')),
+    members: (group?.members ?? []).map((member) => toClassicMemberDetail(member, group?.protocolType ?? '')),
   };
 }
 
-export function classicMemberDetail(
+export function toClassicMemberDetail(
   member: DescribeGroupsResponse['groups'][number]['members'][number],
   protocolType: string,
 ): GroupMemberDetail {

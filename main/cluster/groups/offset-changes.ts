@@ -62,7 +62,7 @@ type UndoPlan = {
  * Determines which offsets an undo must restore. `topicIdOf` returns null for a deleted topic. The offsets of a deleted
  * topic are skipped, even if a new topic has the same name.
  */
-export function planUndo(
+export function planOffsetUndo(
   { offsets }: OffsetChange,
   committedAt: (topic: string, partition: number) => CommittedOffset | null,
   topicIdOf: (topic: string) => string | null,

@@ -9,7 +9,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { CommittedOffsets, GroupCoordinatorClient } from './group-coordinator.ts';
-import { planUndo, appendOffsetChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
+import { planOffsetUndo, appendOffsetChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
 
 /** Persists the changes across restarts. */
 export type OffsetChangeStore = {
@@ -130,7 +130,7 @@ export class OffsetUndo {
     members: number,
   ): { readonly offsets: readonly ChangedOffset[]; readonly problem: ClusterError | null } {
     const { groupId } = change;
-    const { offsets, moved } = planUndo(
+    const { offsets, moved } = planOffsetUndo(
       change,
       (topic, partition) => committed.get(topic)?.get(partition) ?? null,
       (topic) => this.#options.client.topic(topic)?.topicId ?? null,

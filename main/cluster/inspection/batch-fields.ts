@@ -7,7 +7,7 @@ import { attributeBits, type RecordBatch, recordBatchOverheadBytes } from '../..
 const textShownMax = 120;
 
 /** Returns the header fields of a format 2 batch. For older formats, only the offset and length are decoded. */
-export function batchFields(batch: RecordBatch): readonly FieldView[] {
+export function describeBatchFields(batch: RecordBatch): readonly FieldView[] {
   const { buffer, position } = batch;
   const field = (name: string, from: number, to: number, value: string | number, meaning: string): FieldView => ({
     name,
@@ -86,7 +86,7 @@ function attributeWords(batch: RecordBatch): string {
 /**
  * Returns the fields of the record whose length prefix begins at `start`. Throws RangeError if the record is malformed.
  */
-export function recordFields(
+export function describeRecordFields(
   bytes: Buffer,
   start: number,
   baseOffset: number,

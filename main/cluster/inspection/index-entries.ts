@@ -10,9 +10,9 @@ import {
 import { DiskError, type Disk, type File } from '../../runtime/runtime.ts';
 
 /** An entry is a 4-byte relative offset and a 4-byte file position. */
-export const offsetEntryBytes = 8;
+export const offsetIndexEntryBytes = 8;
 /** An entry is an 8-byte timestamp and a 4-byte relative offset. */
-export const timeEntryBytes = 12;
+export const timeIndexEntryBytes = 12;
 
 /** Returns the number of used entries in an index file, or 0 if the file is missing. */
 export function countIndexEntries(disk: Disk, path: string, entryBytes: number): number {
@@ -29,7 +29,7 @@ export function readOffsetIndex(
   baseOffset: number,
 ): { readonly entries: readonly IndexEntryView[]; readonly count: number } {
   return withFile(disk, path, { entries: [], count: 0 }, (file) => {
-    const count = countIn(file, offsetEntryBytes);
+    const count = countIn(file, offsetIndexEntryBytes);
     const entries = thinned(count).map((index) => offsetEntryAt(file, index, baseOffset));
     return { entries, count };
   });
@@ -41,10 +41,10 @@ export function readTimeIndex(
   baseOffset: number,
 ): { readonly entries: readonly TimeIndexEntryView[]; readonly count: number } {
   return withFile(disk, path, { entries: [], count: 0 }, (file) => {
-    const count = countIn(file, timeEntryBytes);
-    const buffer = Buffer.alloc(timeEntryBytes);
+    const count = countIn(file, timeIndexEntryBytes);
+    const buffer = Buffer.alloc(timeIndexEntryBytes);
     const entries = thinned(count).map((index) => {
-      file.read(buffer, 0, timeEntryBytes, index * timeEntryBytes);
+      file.read(buffer, 0, timeIndexEntryBytes, index * timeIndexEntryBytes);
       return { timestamp: int64At(buffer, 0), offset: baseOffset + buffer.readInt32BE(8) };
     });
     return { entries, count };
@@ -63,7 +63,7 @@ export function findIndexEntry(
 ): { readonly index: number; readonly entry: IndexEntryView | null } {
   return withFile(disk, path, { index: -1, entry: null }, (file) => {
     let low = 0;
-    let high = countIn(file, offsetEntryBytes);
+    let high = countIn(file, offsetIndexEntryBytes);
     while (low < high) {
       const middle = (low + high) >> 1;
       if (offsetEntryAt(file, middle, baseOffset).offset <= offset) low = middle + 1;
@@ -75,8 +75,8 @@ export function findIndexEntry(
 }
 
 function offsetEntryAt(file: File, index: number, baseOffset: number): IndexEntryView {
-  const buffer = Buffer.alloc(offsetEntryBytes);
-  file.read(buffer, 0, offsetEntryBytes, index * offsetEntryBytes);
+  const buffer = Buffer.alloc(offsetIndexEntryBytes);
+  file.read(buffer, 0, offsetIndexEntryBytes, index * offsetIndexEntryBytes);
   return { offset: baseOffset + buffer.readInt32BE(0), position: buffer.readInt32BE(4) };
 }
 

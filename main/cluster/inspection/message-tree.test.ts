@@ -10,7 +10,7 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { readRequestHeader } from '../../wire/protocol/headers.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { responseTree, requestTree } from './message-tree.ts';
+import { decodeResponseTree, decodeRequestTree } from './message-tree.ts';
 
 const batchOf = (count: number, valueBytes: number, baseOffset = 0): Buffer =>
   buildBatch(
@@ -48,7 +48,7 @@ test.each([3, 9, 13])('a Produce v%i request with large records is decoded to it
     ],
   });
   const explain = (name: string, value: string) => (name === 'topicId' && value === topicId ? 'orders' : null);
-  const { fields, endsEarly, recordCount } = requestTree(produceApi as Api, version, frame, explain);
+  const { fields, endsEarly, recordCount } = decodeRequestTree(produceApi as Api, version, frame, explain);
   expect(endsEarly).toBe(false);
   expect(recordCount).toBe(11);
   expect(at(fields, 'clientId')?.value).toBe('shop');
@@ -76,7 +76,7 @@ test('a Fetch response shows record counts and error names', () => {
   const answer = encodeResponse(fetchApi, 12, 5, body);
   const frame = captureResponse(answer, scanMessage(body).records);
   expect(Buffer.from(frame.bytes, 'base64').length).toBeLessThan(300);
-  const { fields, endsEarly } = responseTree(fetchApi as Api, 12, frame, () => null);
+  const { fields, endsEarly } = decodeResponseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
   expect(at(fields, 'responses/0/partitions/0/records')?.value).toBe('21 records');
   expect(at(fields, 'responses/0/partitions/0/records/0')?.value).toBe('20 at 10–29');
@@ -92,7 +92,7 @@ test('with many small batches, the first ones and all fields after the records a
   ];
   const body = { responses: [{ topic: 'orders', partitions }] };
   const frame = captureResponse(encodeResponse(fetchApi, 12, 5, body), scanMessage(body).records);
-  const { fields, endsEarly, recordCount } = responseTree(fetchApi as Api, 12, frame, () => null);
+  const { fields, endsEarly, recordCount } = decodeResponseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
   expect(recordCount).toBe(16);
   expect(at(fields, 'responses/0/partitions/0/records')?.value).toBe('at least 16 records');
@@ -103,7 +103,7 @@ test('with many small batches, the first ones and all fields after the records a
 
 test('a truncated frame is decoded as far as possible and marked endsEarly', () => {
   const topics = Array.from({ length: 3000 }, (_, index) => ({ name: `topic-${index}` }));
-  const { fields, endsEarly } = requestTree(
+  const { fields, endsEarly } = decodeRequestTree(
     metadataApi as Api,
     9,
     keptRequest(metadataApi as Api, 9, { topics }),

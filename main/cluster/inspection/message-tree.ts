@@ -22,12 +22,22 @@ export type FieldExplainer = (name: string, value: string) => string | null;
 
 type List = MessageField[];
 
-export function requestTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
+export function decodeRequestTree(
+  api: Api,
+  apiVersion: number,
+  frame: CapturedFrame,
+  explain: FieldExplainer,
+): MessageTree {
   const header = { message: requestHeaderMessage, version: requestHeaderVersion(api, apiVersion) };
   return treeOf(header, { message: api.request, version: apiVersion }, frame, explain);
 }
 
-export function responseTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
+export function decodeResponseTree(
+  api: Api,
+  apiVersion: number,
+  frame: CapturedFrame,
+  explain: FieldExplainer,
+): MessageTree {
   const header = { message: responseHeaderMessage, version: responseHeaderVersion(api, apiVersion) };
   return treeOf(header, { message: api.response, version: apiVersion }, frame, explain);
 }

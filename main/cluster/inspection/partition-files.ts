@@ -5,7 +5,7 @@ import { int64At } from '../../core/big-endian.ts';
 import type { LogFile, ReplicaLog, SegmentView } from '../../contract/endpoints/segments.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { countIndexEntries, offsetEntryBytes, timeEntryBytes } from './index-entries.ts';
+import { countIndexEntries, offsetIndexEntryBytes, timeIndexEntryBytes } from './index-entries.ts';
 
 const segmentName = /^(\d{20})\.log$/;
 const epochFile = 'leader-epoch-checkpoint';
@@ -93,14 +93,14 @@ export class PartitionFiles {
     return bases.map((baseOffset, index) => {
       const file = (kind: 'log' | 'index' | 'timeindex' | 'txnindex'): LogFile | undefined =>
         files.get(`${String(baseOffset).padStart(20, '0')}.${kind}`);
-      const timeEntries = countIndexEntries(this.#disk, this.path(baseOffset, 'timeindex'), timeEntryBytes);
+      const timeEntries = countIndexEntries(this.#disk, this.path(baseOffset, 'timeindex'), timeIndexEntryBytes);
       return {
         baseOffset,
         logBytes: file('log')?.bytes ?? 0,
         indexBytes: file('index')?.bytes ?? 0,
         timeIndexBytes: file('timeindex')?.bytes ?? 0,
         transactionIndexBytes: file('txnindex')?.bytes ?? 0,
-        indexEntries: countIndexEntries(this.#disk, this.path(baseOffset, 'index'), offsetEntryBytes),
+        indexEntries: countIndexEntries(this.#disk, this.path(baseOffset, 'index'), offsetIndexEntryBytes),
         timeIndexEntries: timeEntries,
         firstTimestamp: this.#firstTimestamp(baseOffset),
         largestTimestamp: this.#largestTimestamp(baseOffset, timeEntries),
@@ -165,8 +165,12 @@ export class PartitionFiles {
 
   #largestTimestamp(baseOffset: number, entries: number): number | null {
     if (entries === 0) return null;
-    const entry = this.#read(this.path(baseOffset, 'timeindex'), (entries - 1) * timeEntryBytes, timeEntryBytes);
-    return entry.length < timeEntryBytes ? null : int64At(entry, 0);
+    const entry = this.#read(
+      this.path(baseOffset, 'timeindex'),
+      (entries - 1) * timeIndexEntryBytes,
+      timeIndexEntryBytes,
+    );
+    return entry.length < timeIndexEntryBytes ? null : int64At(entry, 0);
   }
 
   #sizeOf(path: string): number {

@@ -13,7 +13,7 @@ import { RecordCursor } from '../../wire/records/record.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { present } from '../../core/assert.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { batchFields, previewBytesAsText, recordFields } from './batch-fields.ts';
+import { describeBatchFields, previewBytesAsText, describeRecordFields } from './batch-fields.ts';
 import { previewCompaction } from './compaction-preview.ts';
 import { findIndexEntry, readOffsetIndex, readTimeIndex } from './index-entries.ts';
 import { PartitionFiles } from './partition-files.ts';
@@ -114,7 +114,7 @@ export class SegmentInspector {
     return {
       batch: toBatchView(batch, place.position, batch.isValid),
       bytes: batch.bytes.subarray(0, batchBytesShownMax).toString('base64'),
-      fields: batchFields(batch),
+      fields: describeBatchFields(batch),
       records: batch.isCompressed ? listed.bytes.subarray(0, batchBytesShownMax).toString('base64') : null,
       uncompressedBytes: batch.isCompressed ? listed.bytes.length + (batch.recordsPosition - batch.position) : size,
       list: listed.list,
@@ -130,7 +130,7 @@ export class SegmentInspector {
     if (record === undefined) {
       throw new InspectionError('NO_RECORD', `the batch at ${place.position} has no record ${index} to show`, null);
     }
-    return { fields: recordFields(bytes, record.from, batch.baseOffset, batch.baseTimestamp) };
+    return { fields: describeRecordFields(bytes, record.from, batch.baseOffset, batch.baseTimestamp) };
   }
 
   async #batchAt(place: BatchPlace): Promise<RecordBatch> {

@@ -6,14 +6,14 @@ import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { requestsKeptMax, type ClientView, type RequestsPush, type RequestView } from '../../contract/request-views.ts';
 import type { BrokerReport, CapturedBytes, RequestOutcome, RequestReport } from '../../broker/contract.ts';
-import { responseTree, requestTree, type FieldExplainer } from '../inspection/message-tree.ts';
+import { decodeResponseTree, decodeRequestTree, type FieldExplainer } from '../inspection/message-tree.ts';
 import { ApiKey, findApi } from '../../wire/protocol/api-keys.ts';
 import { errorName, invalidatesMetadata, isRetriable } from '../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClientTraffic } from './client-traffic.ts';
-import { batchFingerprints, summarizeRequestTarget } from './request-subject.ts';
-import { RetryLinks } from './retry-links.ts';
+import { extractBatchFingerprints, summarizeRequestTarget } from './request-subject.ts';
+import { RequestRetryLinker } from './retry-links.ts';
 
 export type RequestSubscriptions = {
   /** Whether client requests and inter-broker requests have subscribers. */
@@ -50,7 +50,7 @@ type Stored = {
 export class RequestMonitor {
   readonly #options: RequestMonitorOptions;
   readonly #traffic = new ClientTraffic();
-  readonly #retries = new RetryLinks();
+  readonly #retries = new RequestRetryLinker();
   /** Oldest first. */
   readonly #stored = new Map<number, Stored>();
   readonly #inFlight = new Map<string, Stored>();
@@ -139,9 +139,9 @@ export class RequestMonitor {
     if (client === null || api === null) return null;
     const { clock } = this.#options;
     const { apiKey, apiVersion, correlationId, request } = report;
-    const fields = request === null ? [] : requestTree(api, apiVersion, request, this.#explain).fields;
+    const fields = request === null ? [] : decodeRequestTree(api, apiVersion, request, this.#explain).fields;
     const subject = summarizeRequestTarget(fields);
-    const batches = apiKey === ApiKey.Produce ? batchFingerprints(fields) : [];
+    const batches = apiKey === ApiKey.Produce ? extractBatchFingerprints(fields) : [];
     const asked = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
     const wallMs = clock.wallMs() - (clock.monotonicMs() - report.receivedMs);
@@ -205,8 +205,8 @@ export class RequestMonitor {
     const { view, request, answer, correlationId } = stored;
     return {
       correlationId,
-      request: request && requestTree(api, view.apiVersion, request, this.#explain),
-      answer: answer && responseTree(api, view.apiVersion, answer, this.#explain),
+      request: request && decodeRequestTree(api, view.apiVersion, request, this.#explain),
+      answer: answer && decodeResponseTree(api, view.apiVersion, answer, this.#explain),
     };
   }
 

@@ -21,7 +21,7 @@ export function summarizeRequestTarget(fields: readonly MessageField[]): string 
 }
 
 /** Returns a fingerprint for each batch of a Produce request. A resent batch has the same fingerprint. */
-export function batchFingerprints(fields: readonly MessageField[]): readonly string[] {
+export function extractBatchFingerprints(fields: readonly MessageField[]): readonly string[] {
   const topics = fields.find(({ name }) => name === 'topicData')?.fields ?? [];
   return topics.flatMap((topic) =>
     (topic.fields.find(({ name }) => name === 'partitionData')?.fields ?? []).flatMap(({ fields: own }) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import {
   issueClientCertificates,
-  conflictingFiles,
+  findConflictingCertificateFiles,
   createCertificates,
   ensureCertificates,
   TlsDirectory,
@@ -44,7 +44,7 @@ test('an existing ca.pem is reported as a conflicting file', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/certs');
   disk.makeDirectory(directory.path);
-  expect(conflictingFiles({ disk, directory })).toEqual([]);
+  expect(findConflictingCertificateFiles({ disk, directory })).toEqual([]);
   disk.writeFileAtomic('/certs/ca.pem', Buffer.from('of our company'));
-  expect(conflictingFiles({ disk, directory })).toEqual(['/certs/ca.pem']);
+  expect(findConflictingCertificateFiles({ disk, directory })).toEqual(['/certs/ca.pem']);
 });

@@ -119,7 +119,7 @@ function authorityOf(disk: Disk, directory: TlsDirectory): Certificate {
 }
 
 /** Returns the existing files that `createCertificates` would overwrite. */
-export function conflictingFiles({
+export function findConflictingCertificateFiles({
   disk,
   directory,
   clients = [],

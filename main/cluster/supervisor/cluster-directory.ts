@@ -10,16 +10,16 @@ import type { Processes } from '../../runtime/processes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { offsetChangesSchema, type OffsetChange } from '../groups/offset-changes.ts';
 import {
-  readMarker,
+  readEphemeralMarker,
   removeEphemeralCluster,
-  removeMarker,
+  removeEphemeralMarker,
   planEphemeralMarker,
-  writeMarker,
+  writeEphemeralMarker,
 } from './ephemeral-marker.ts';
-import { brokerLogs, logDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
-import type { CordonRecord } from './fleet/leaving-cordon.ts';
-import type { ThrottleRecord } from '../topics/move-throttle.ts';
-import { profiles, type ProfileName } from './profiles.ts';
+import { listBrokerApplicationLogs, listLogDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
+import type { OriginalCordonedLogDirs } from './fleet/leaving-cordon.ts';
+import type { SavedReassignmentThrottles } from '../topics/move-throttle.ts';
+import { brokerConfigProfiles, type ProfileName } from './profiles.ts';
 import { TlsDirectory } from '../security/tls-material.ts';
 import { brokersMax, logDirsMax, type Topology } from './topology.ts';
 
@@ -40,7 +40,7 @@ const runningSchema = v.object({
 const topologySchema = v.object({
   formatVersion: v.literal(1),
   clusterId: v.pipe(v.string(), v.minLength(1)),
-  profile: v.picklist(Object.keys(profiles) as ProfileName[]),
+  profile: v.picklist(Object.keys(brokerConfigProfiles) as ProfileName[]),
   host: v.pipe(v.string(), v.minLength(1)),
   brokers: v.pipe(
     v.array(
@@ -136,8 +136,8 @@ export class ClusterDirectory {
     this.#prepare();
     this.#lock = this.#takeLock();
     await this.#endOrphanedBrokers(processes, clock);
-    if (marker !== null) writeMarker(this.#disk, this.path, marker);
-    else removeMarker(this.#disk, this.path);
+    if (marker !== null) writeEphemeralMarker(this.#disk, this.path, marker);
+    else removeEphemeralMarker(this.#disk, this.path);
   }
 
   /**
@@ -187,7 +187,7 @@ export class ClusterDirectory {
 
   /** Whether the cluster is deleted when the directory is released. */
   get isEphemeral(): boolean {
-    return readMarker(this.#disk, this.path) !== null;
+    return readEphemeralMarker(this.#disk, this.path) !== null;
   }
 
   #prepare(): void {
@@ -252,24 +252,24 @@ export class ClusterDirectory {
   }
 
   /** Reads the replication throttles that were set for reassignments and have not been removed yet. */
-  readThrottles(): ThrottleRecord {
+  readThrottles(): SavedReassignmentThrottles {
     const stored = this.#readJson('throttles.json');
     if (stored === undefined) return { topics: {}, rates: {} };
     const record = this.#checked('throttles.json', throttleSchema, stored);
     return Array.isArray(record) ? { topics: Object.fromEntries(record.map((topic) => [topic, []])) } : record;
   }
 
-  writeThrottles(record: ThrottleRecord): void {
+  writeThrottles(record: SavedReassignmentThrottles): void {
     this.#writeJson('throttles.json', record);
   }
 
   /** Reads the saved `cordoned.log.dirs` values of brokers that are being removed. */
-  readCordons(): CordonRecord {
+  readCordons(): OriginalCordonedLogDirs {
     const stored = this.#readJson('cordons.json');
     return stored === undefined ? {} : this.#checked('cordons.json', cordonSchema, stored);
   }
 
-  writeCordons(record: CordonRecord): void {
+  writeCordons(record: OriginalCordonedLogDirs): void {
     if (Object.keys(record).length === 0) this.#disk.remove(this.file('cordons.json'));
     else this.#writeJson('cordons.json', record);
   }
@@ -294,11 +294,11 @@ export class ClusterDirectory {
 
   /** Returns the paths that a reset deletes: log directories and the brokers' log files. */
   dataPaths(): string[] {
-    return [...this.#logDirectories(), ...brokerLogs(this.#disk, this.path)];
+    return [...this.#logDirectories(), ...listBrokerApplicationLogs(this.#disk, this.path)];
   }
 
   #logDirectories(): string[] {
-    return logDirectories(this.#disk, this.path).map((name) => `${this.path}/${name}`);
+    return listLogDirectories(this.#disk, this.path).map((name) => `${this.path}/${name}`);
   }
 
   /** Permanently deletes the cluster, and the directory too if it contains no other files. */
@@ -314,7 +314,7 @@ export class ClusterDirectory {
   /** Unlocks the directory, and deletes the cluster if it is ephemeral. */
   release(): void {
     if (this.#lock === null) return;
-    const marker = readMarker(this.#disk, this.path);
+    const marker = readEphemeralMarker(this.#disk, this.path);
     this.#disk.remove(this.file('running.json'));
     this.#lock.release();
     this.#lock = null;

@@ -5,7 +5,13 @@ import type { Bridge, HostMessage } from '../../contract/contract.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, refusalToClusterError } from '../cluster-error.ts';
-import { controlProtocol, readLines, writeLine, type Hello, type HelloReply } from './control-protocol.ts';
+import {
+  controlProtocolVersion,
+  readJsonLines,
+  writeJsonLine,
+  type ControlHandshakeRequest,
+  type ControlHandshakeResponse,
+} from './control-protocol.ts';
 
 /**
  * A connection to the control port. Its requests have no deadline, because a replica move may take minutes, but pending
@@ -24,7 +30,7 @@ const helloTimeoutMs = 15_000;
  * Connects to a supervisor's control port. Throws ClusterError, as do the connection's requests. `dataDir` names the
  * cluster in error messages.
  */
-export async function connectControl(
+export async function connectToControlServer(
   { network, clock }: Runtime,
   { controlPort, token, dataDir }: { readonly controlPort: number; readonly token: string; readonly dataDir: string },
 ): Promise<ControlConnection> {
@@ -39,7 +45,7 @@ export async function connectControl(
     connection.destroy();
   };
   const client = new ContractClient((message) => {
-    if (failure === null) writeLine(connection, message);
+    if (failure === null) writeJsonLine(connection, message);
     else if (message.type === 'request') throw failure;
   }, refusalToClusterError);
   const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () =>
@@ -48,12 +54,12 @@ export async function connectControl(
   return new Promise((resolve, reject) => {
     let isOpen = false;
     const closed = new Promise<ClusterError>((onClosed) =>
-      readLines(connection, {
+      readJsonLines(connection, {
         bytesMax: () => Number.POSITIVE_INFINITY,
         onValue(value) {
           if (isOpen) return client.receive(value as HostMessage);
           deadline.cancel();
-          const reply = value as HelloReply | null;
+          const reply = value as ControlHandshakeResponse | null;
           if (reply?.protocol === undefined) return fail(olderVersion(dataDir));
           if (!reply.ok) return fail(refusalToClusterError(reply));
           isOpen = true;
@@ -68,7 +74,7 @@ export async function connectControl(
         },
       }),
     );
-    writeLine(connection, { token, protocol: controlProtocol } satisfies Hello);
+    writeJsonLine(connection, { token, protocol: controlProtocolVersion } satisfies ControlHandshakeRequest);
   });
 }
 

@@ -8,17 +8,19 @@ import type { Connection } from '../../runtime/runtime.ts';
  * The version of the control protocol. A version 1 client sends no `protocol` field, but can still read the error in a
  * HelloReply.
  */
-export const controlProtocol = 2;
+export const controlProtocolVersion = 2;
 
-export type Hello = { readonly token: string; readonly protocol: number };
-export type HelloReply = { readonly protocol?: number } & ({ readonly ok: true } | ({ readonly ok: false } & Refusal));
+export type ControlHandshakeRequest = { readonly token: string; readonly protocol: number };
+export type ControlHandshakeResponse = { readonly protocol?: number } & (
+  { readonly ok: true } | ({ readonly ok: false } & Refusal)
+);
 
-export function writeLine(connection: Connection, value: unknown): void {
+export function writeJsonLine(connection: Connection, value: unknown): void {
   connection.write([Buffer.from(`${JSON.stringify(value)}\n`)]);
 }
 
 /** Reads one JSON value per line. Closes the connection if a line is not JSON or exceeds `bytesMax`. */
-export function readLines(
+export function readJsonLines(
   connection: Connection,
   receiver: { bytesMax(): number; onValue(value: unknown): void; onClose(reason: Error | null): void },
 ): void {

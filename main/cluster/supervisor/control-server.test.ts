@@ -4,9 +4,9 @@ import { PushDispatcher } from '../../contract/pushes.ts';
 import type { ClusterSample } from '../../contract/sample-views.ts';
 import type { Connection } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { connectControl } from './control-client.ts';
-import { readLines, writeLine } from './control-protocol.ts';
-import { serveControl } from './control-server.ts';
+import { connectToControlServer } from './control-client.ts';
+import { readJsonLines, writeJsonLine } from './control-protocol.ts';
+import { startControlServer } from './control-server.ts';
 
 const token = 'a-token-of-the-owner';
 
@@ -20,18 +20,18 @@ async function served() {
     'broker.stop': () => new Promise(() => undefined),
     'messages.checkExpression': ({ expression }) => ({ problem: expression }),
   };
-  const listener = await serveControl(runtime, token, {
+  const listener = await startControlServer(runtime, token, {
     handlers: handlers as EndpointHandlers,
     subscribe: (channel, receive) => pushes.subscribe(channel, receive),
   });
   const connect = (controlPort = listener.port) =>
-    world.settle(connectControl(runtime, { controlPort, token, dataDir: 'DIR' }));
+    world.settle(connectToControlServer(runtime, { controlPort, token, dataDir: 'DIR' }));
   /** Opens a raw connection to the control port, and records everything that it receives. */
   const connectRaw = async (): Promise<{ connection: Connection; heard: unknown[] }> => {
     const address = { host: '127.0.0.1', port: listener.port, timeoutMs: 1000 };
     const connection = await world.settle(runtime.network.connect(address));
     const heard: unknown[] = [];
-    readLines(connection, {
+    readJsonLines(connection, {
       bytesMax: () => 1000,
       onValue: (value) => heard.push(value),
       onClose: () => heard.push('closed'),
@@ -80,7 +80,7 @@ test.each([
   const { world, killed, connectRaw } = await served();
   const { connection, heard } = await connectRaw();
   const kill = { type: 'request', id: 1, endpoint: 'broker.kill', input: { brokerId: 1 } };
-  for (const line of [hello, { token, protocol: 2 }, kill]) writeLine(connection, line);
+  for (const line of [hello, { token, protocol: 2 }, kill]) writeJsonLine(connection, line);
   await world.runUntil(() => heard.includes('closed'));
   expect(heard).toMatchObject([{ ok: false, code }, 'closed']);
   expect(killed).toEqual([]);
@@ -104,8 +104,8 @@ test.each([
 ])('connecting to a supervisor %s fails with the reason', async (_name, replies, message) => {
   const { runtime, connect } = await served();
   const { port } = await runtime.network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
-    const onValue = () => replies.forEach((reply) => writeLine(connection, reply));
-    readLines(connection, { bytesMax: () => 1000, onValue, onClose() {} });
+    const onValue = () => replies.forEach((reply) => writeJsonLine(connection, reply));
+    readJsonLines(connection, { bytesMax: () => 1000, onValue, onClose() {} });
   });
   await expect(connect(port)).rejects.toThrow(message);
 });

@@ -5,7 +5,12 @@ import { timingSafeEqual } from 'node:crypto';
 import { clientMessageBytesMax, type Refusal } from '../../contract/contract.ts';
 import { openSession, singleClusterAppApi, type EngineApi, type HostSession } from '../../contract/host.ts';
 import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
-import { controlProtocol, readLines, writeLine, type Hello } from './control-protocol.ts';
+import {
+  controlProtocolVersion,
+  readJsonLines,
+  writeJsonLine,
+  type ControlHandshakeRequest,
+} from './control-protocol.ts';
 
 /**
  * The size and time limits for a client that has not presented the token yet. Any account on this machine can connect
@@ -16,24 +21,28 @@ const helloTimeoutMs = 5000;
 /** A subscriber that has stopped reading is disconnected once this many bytes are queued for it. */
 const unreadBytesMax = clientMessageBytesMax;
 
-export async function serveControl({ network, clock }: Runtime, token: string, api: EngineApi): Promise<Listener> {
+export async function startControlServer(
+  { network, clock }: Runtime,
+  token: string,
+  api: EngineApi,
+): Promise<Listener> {
   const connections = new Set<Connection>();
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
     connections.add(connection);
     const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () => connection.destroy());
     let session: HostSession | null = null;
     let isGreeted = false;
-    readLines(connection, {
+    readJsonLines(connection, {
       bytesMax: () => (session === null ? helloBytesMax : clientMessageBytesMax),
       onValue(value) {
         if (isGreeted) return session?.receive(value);
         isGreeted = true;
-        const refusal = checkHello(value as Partial<Hello> | null, token);
-        writeLine(connection, { protocol: controlProtocol, ok: refusal === null, ...refusal });
+        const refusal = checkHello(value as Partial<ControlHandshakeRequest> | null, token);
+        writeJsonLine(connection, { protocol: controlProtocolVersion, ok: refusal === null, ...refusal });
         if (refusal !== null) return connection.end();
         deadline.cancel();
         session = openSession(singleClusterAppApi(api), (message) =>
-          connection.bufferedBytes > unreadBytesMax ? connection.destroy() : writeLine(connection, message),
+          connection.bufferedBytes > unreadBytesMax ? connection.destroy() : writeJsonLine(connection, message),
         );
       },
       onClose() {
@@ -52,9 +61,9 @@ export async function serveControl({ network, clock }: Runtime, token: string, a
   };
 }
 
-function checkHello(hello: Partial<Hello> | null, token: string): Refusal | null {
+function checkHello(hello: Partial<ControlHandshakeRequest> | null, token: string): Refusal | null {
   if (!isToken(hello?.token, token)) return { code: 'REFUSED', message: 'wrong control token', advice: null };
-  if (hello?.protocol === controlProtocol) return null;
+  if (hello?.protocol === controlProtocolVersion) return null;
   const message = 'this cluster was started by a different version of Highwater';
   return { code: 'VERSION_MISMATCH', message, advice: 'use the command line of that version' };
 }

@@ -8,10 +8,10 @@ import * as v from 'valibot';
 import { nodeDisk } from '../../runtime/node/node-disk.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import {
-  highwaterFiles,
+  listHighwaterFiles,
   isFormatted,
-  logDirectories,
-  candidateLogDirectories,
+  listLogDirectories,
+  listCandidateLogDirectories,
   removeHighwaterFolder,
   removeIfEmpty,
 } from './own-files.ts';
@@ -36,12 +36,12 @@ const ownDirectory: EphemeralMarker = { formatVersion: 1, isDirectoryOwn: true, 
 /** Creates a temporary directory that is already marked as ephemeral. */
 export function makeTemporaryDirectory(prefix: string): string {
   const path = mkdtempSync(join(tmpdir(), prefix));
-  writeMarker(nodeDisk(), path, ownDirectory);
+  writeEphemeralMarker(nodeDisk(), path, ownDirectory);
   return path;
 }
 
 /** Reads the ephemeral marker. Returns null if it is missing or invalid, in which case nothing is deleted. */
-export function readMarker(disk: Disk, path: string): EphemeralMarker | null {
+export function readEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
   if (!disk.exists(markerPath(path))) return null;
   try {
     const parsed = v.safeParse(markerSchema, JSON.parse(Buffer.from(disk.readFile(markerPath(path))).toString('utf8')));
@@ -57,23 +57,23 @@ export function readMarker(disk: Disk, path: string): EphemeralMarker | null {
  * directory already holds a Highwater or Kafka cluster, which must not be deleted.
  */
 export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
-  const marker = readMarker(disk, path);
+  const marker = readEphemeralMarker(disk, path);
   if (marker !== null) return marker;
   if (!disk.isDirectory(path)) return ownDirectory;
-  const named = candidateLogDirectories(disk, path);
+  const named = listCandidateLogDirectories(disk, path);
   const isCluster = named.some((name) => isFormatted(disk, `${path}/${name}`));
   if (isCluster || disk.exists(`${path}/highwater/cluster.json`)) return null;
   const found = Object.fromEntries(named.map((name) => [name, disk.list(`${path}/${name}`)]));
-  return { formatVersion: 1, isDirectoryOwn: false, found, files: highwaterFiles(disk, path) };
+  return { formatVersion: 1, isDirectoryOwn: false, found, files: listHighwaterFiles(disk, path) };
 }
 
-export function writeMarker(disk: Disk, path: string, marker: EphemeralMarker): void {
+export function writeEphemeralMarker(disk: Disk, path: string, marker: EphemeralMarker): void {
   disk.makeDirectory(`${path}/highwater`);
   disk.writeFileAtomic(markerPath(path), Buffer.from(`${JSON.stringify(marker, null, 2)}\n`));
 }
 
 /** Removes the ephemeral marker, so that the cluster is kept when it stops. */
-export function removeMarker(disk: Disk, path: string): void {
+export function removeEphemeralMarker(disk: Disk, path: string): void {
   disk.remove(markerPath(path));
 }
 
@@ -83,7 +83,7 @@ export function removeEphemeralCluster(
   path: string,
   { isDirectoryOwn, found, files }: EphemeralMarker,
 ): void {
-  for (const name of logDirectories(disk, path)) {
+  for (const name of listLogDirectories(disk, path)) {
     const before = found[name];
     if (before === undefined) disk.removeTree(`${path}/${name}`);
     else {

@@ -11,7 +11,7 @@ type FaultVerbs = Pick<ClusterControl, 'addFault' | 'clearFault' | 'clearFaults'
   heldMessage(faultId: string): MessageTree | null;
 };
 
-export function faultHandlers(control: FaultVerbs): Pick<EndpointHandlers, keyof FaultOutputs> {
+export function createFaultHandlers(control: FaultVerbs): Pick<EndpointHandlers, keyof FaultOutputs> {
   return {
     'fault.add': ({ fault }) => control.addFault(fault),
     'fault.clear': async ({ faultId }) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { NetworkError, type Clock, type Network } from '../../runtime/runtime.ts';
-import { FreePorts } from './free-ports.ts';
+import { FreePortAllocator } from './free-ports.ts';
 import { assignBrokerPorts, assignRegistryPort, assignSecuredPorts } from './port-assignment.ts';
 import type { Topology } from './topology.ts';
 
@@ -16,7 +16,7 @@ function machine(listening = new Set<number>()) {
     },
   } as unknown as Network;
   const clock = { wallMs: () => time.wallMs } as unknown as Clock;
-  return { time, listening, network, open: () => new FreePorts({ network, clock }) };
+  return { time, listening, network, open: () => new FreePortAllocator({ network, clock }) };
 }
 
 function shared(one: readonly number[], other: readonly number[]): number[] {

@@ -21,7 +21,7 @@ const turnMs = 1000;
 const stride = 287;
 const attemptsMax = 100;
 
-export class FreePorts {
+export class FreePortAllocator {
   readonly #runtime: Pick<Runtime, 'network' | 'clock'>;
   readonly #listeners: Listener[] = [];
   /** The first port of each port group that this cluster used in an earlier run. */

@@ -12,7 +12,7 @@ import { rejectManagedSettings } from './managed-settings.ts';
 import { removeAbandonedClusters } from './leftovers.ts';
 import { Supervisor, type UnexpectedBrokerExit } from './supervisor.ts';
 import { ensureCertificates } from '../security/tls-material.ts';
-import { FreePorts } from './free-ports.ts';
+import { FreePortAllocator } from './free-ports.ts';
 import {
   loopbackHost,
   assignBrokerPorts,
@@ -73,7 +73,7 @@ export async function prepareCluster(
   if (options.ephemeral === true) await removeAbandonedClusters(runtime, processes);
   const directory = new ClusterDirectory(options.dataDir, runtime.disk);
   await directory.take(processes, runtime.clock, { ephemeral: options.ephemeral === true });
-  const freePorts = new FreePorts(runtime);
+  const freePorts = new FreePortAllocator(runtime);
   try {
     rejectManagedSettings(options.configs ?? {});
     const topology = await decideTopology(runtime, freePorts, directory, options);
@@ -107,7 +107,7 @@ export async function prepareCluster(
 
 async function decideTopology(
   runtime: Runtime,
-  free: FreePorts,
+  free: FreePortAllocator,
   directory: ClusterDirectory,
   options: LaunchOptions,
 ): Promise<Topology> {

@@ -7,7 +7,7 @@ import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
-import { readMarker } from './ephemeral-marker.ts';
+import { readEphemeralMarker } from './ephemeral-marker.ts';
 
 /** Matches the names created by `makeTemporaryDirectory`. */
 const temporaryName = /^highwater-(?:[a-z]+-)?[A-Za-z0-9]{6}$/;
@@ -17,7 +17,7 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
     const path = join(tmpdir(), name);
     try {
       // Skip a directory without a lock file, because another process has just created it and is about to use it.
-      if (!disk.exists(`${path}/highwater/lock`) || readMarker(disk, path)?.isDirectoryOwn !== true) continue;
+      if (!disk.exists(`${path}/highwater/lock`) || readEphemeralMarker(disk, path)?.isDirectoryOwn !== true) continue;
       const directory = new ClusterDirectory(path, disk);
       await directory.take(processes, clock, { ephemeral: true });
       directory.release();

@@ -24,14 +24,14 @@ const ownNames = [
 ] as const;
 
 /** Lists the directories named like log directories, regardless of their contents. */
-export function candidateLogDirectories(disk: Disk, path: string): string[] {
+export function listCandidateLogDirectories(disk: Disk, path: string): string[] {
   if (!disk.isDirectory(path)) return [];
   return disk.list(path).filter((name) => logDirectoryName.test(name) && disk.isDirectory(`${path}/${name}`));
 }
 
 /** Lists the names of all log directories in `path`, including those of removed brokers. */
-export function logDirectories(disk: Disk, path: string): string[] {
-  return candidateLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
+export function listLogDirectories(disk: Disk, path: string): string[] {
+  return listCandidateLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
 }
 
 export const isFormatted = (disk: Disk, path: string): boolean => disk.exists(`${path}/meta.properties`);
@@ -42,21 +42,21 @@ function isLogDirectory(disk: Disk, path: string): boolean {
 }
 
 /** Returns the paths of the brokers' application log files. */
-export function brokerLogs(disk: Disk, path: string): string[] {
+export function listBrokerApplicationLogs(disk: Disk, path: string): string[] {
   return ownFiles(disk, path, ownNames[0]);
 }
 
 /** Lists Highwater's files under `highwater/` (settings, logs, certificates and runs), relative to `path`. */
-export function highwaterFiles(disk: Disk, path: string): string[] {
+export function listHighwaterFiles(disk: Disk, path: string): string[] {
   return ownNames.flatMap((each) => ownFiles(disk, path, each)).map((file) => file.slice(path.length + 1));
 }
 
 /**
- * Deletes Highwater's files except those in `kept`, whose paths are relative to `path`, as `highwaterFiles` returns
+ * Deletes Highwater's files except those in `kept`, whose paths are relative to `path`, as `listHighwaterFiles` returns
  * them.
  */
 export function removeHighwaterFolder(disk: Disk, path: string, kept: readonly string[] = []): void {
-  for (const file of highwaterFiles(disk, path)) if (!kept.includes(file)) disk.remove(`${path}/${file}`);
+  for (const file of listHighwaterFiles(disk, path)) if (!kept.includes(file)) disk.remove(`${path}/${file}`);
   for (const { folder } of ownNames) removeIfEmpty(disk, `${path}/${folder}`);
 }
 

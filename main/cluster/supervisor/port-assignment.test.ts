@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Network } from '../../runtime/runtime.ts';
-import type { FreePorts } from './free-ports.ts';
+import type { FreePortAllocator } from './free-ports.ts';
 import { assignBrokerPorts, assignExternalPorts, assignSecuredPorts } from './port-assignment.ts';
 import type { Topology } from './topology.ts';
 
@@ -28,7 +28,7 @@ test('changing the first port changes the ports of every listener, and omitting 
   const listen = ({ port }: { port: number }) => Promise.resolve({ port, close: () => Promise.resolve() });
   const surroundings = {
     network: { listen } as unknown as Network,
-    free: { keep: () => Promise.resolve() } as unknown as FreePorts,
+    free: { keep: () => Promise.resolve() } as unknown as FreePortAllocator,
   };
   const placed = async (port: number | undefined) => {
     const brokers = await assignBrokerPorts(surroundings, 1, port, stored);

@@ -2,7 +2,7 @@
 
 import { NetworkError, type Network } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { FreePorts } from './free-ports.ts';
+import type { FreePortAllocator } from './free-ports.ts';
 import {
   brokersMax,
   controllerPortOffset,
@@ -18,7 +18,7 @@ import {
 
 export const loopbackHost = '127.0.0.1';
 
-export type PortSources = { readonly network: Network; readonly free: FreePorts };
+export type PortSources = { readonly network: Network; readonly free: FreePortAllocator };
 
 /**
  * Assigns ports to all brokers. `port` is broker 1's port: 0 picks free ports, and undefined keeps the stored ones.

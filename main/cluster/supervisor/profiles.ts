@@ -35,7 +35,10 @@ const laptop: Readonly<Record<string, string>> = {
   'group.streams.initial.rebalance.delay.ms': '200',
 };
 
-export const profiles: Readonly<Record<ProfileName, Readonly<Record<string, string>>>> = { laptop, kafka: {} };
+export const brokerConfigProfiles: Readonly<Record<ProfileName, Readonly<Record<string, string>>>> = {
+  laptop,
+  kafka: {},
+};
 
 export function isProfileName(name: string): name is ProfileName {
   return name === 'laptop' || name === 'kafka';

@@ -7,7 +7,7 @@ import { alterUserScramCredentialsApi } from '../../wire/protocol/messages/alter
 import { describeUserScramCredentialsApi } from '../../wire/protocol/messages/describe-user-scram-credentials.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { scramUpsertion } from '../admin/scram-upsertion.ts';
+import { buildScramUpsertion } from '../admin/scram-upsertion.ts';
 import type { Topology } from './topology.ts';
 
 const requestTimeoutMs = 10_000;
@@ -37,7 +37,7 @@ export async function ensureScramUsers(
         );
       const upsertions = users
         .filter(([user]) => mustRenew.has(user) || !has(user))
-        .map(([name, password]) => scramUpsertion(mechanism, { name, password }, random));
+        .map(([name, password]) => buildScramUpsertion(mechanism, { name, password }, random));
       if (upsertions.length === 0) continue;
       const { results } = await client.send(alterUserScramCredentialsApi, { deletions: [], upsertions });
       const failed = results.find(({ errorCode }) => errorCode !== ErrorCode.NONE);

@@ -9,7 +9,7 @@ import { securedBootstrapServers, type Topology } from './topology.ts';
  * Describes the secured listener, or returns null if there is none. `certificateEndsMs` is the expiry of the generated
  * certificates.
  */
-export function securedView(
+export function buildSecuredListenerView(
   topology: Topology,
   tlsDirectory: TlsDirectory,
   certificateEndsMs: number | null,

@@ -17,11 +17,11 @@ import { ClusterError } from '../cluster-error.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
-import { securedView } from './secured-view.ts';
-import type { FreePorts } from './free-ports.ts';
+import { buildSecuredListenerView } from './secured-view.ts';
+import type { FreePortAllocator } from './free-ports.ts';
 import { assignAddedBrokerPorts } from './port-assignment.ts';
 import {
-  brokerProperties,
+  buildBrokerProperties,
   clientBootstrapServers,
   otherBrokerPorts,
   schemaRegistryUrlOf,
@@ -37,7 +37,7 @@ export type SupervisorOptions = {
   readonly directory: ClusterDirectory;
   readonly topology: Topology;
   /** The port reservations, which are released after all brokers have stopped. */
-  readonly freePorts: FreePorts;
+  readonly freePorts: FreePortAllocator;
   /** Expiry of the generated certificates. Null without TLS or with user-supplied certificates. */
   readonly certificateEndsMs: number | null;
   readonly ephemeral: boolean;
@@ -85,7 +85,7 @@ export class Supervisor implements ClusterControl {
     this.view = new ClusterViewState({
       clusterId: options.topology.clusterId,
       bootstrap: clientBootstrapServers(options.topology),
-      secured: securedView(options.topology, options.directory.tls, options.certificateEndsMs),
+      secured: buildSecuredListenerView(options.topology, options.directory.tls, options.certificateEndsMs),
       schemaRegistryUrl: schemaRegistryUrlOf(options.topology),
       securedSchemaRegistryUrl: securedSchemaRegistryUrlOf(options.topology),
       dataDir: options.directory.path,
@@ -371,7 +371,12 @@ export class Supervisor implements ClusterControl {
     const topology = this.#topology;
     const { place } = broker;
     const config: BrokerProcessConfig = {
-      properties: brokerProperties(topology, place, directory.logDirs(place.id, topology.logDirs ?? 1), directory.tls),
+      properties: buildBrokerProperties(
+        topology,
+        place,
+        directory.logDirs(place.id, topology.logDirs ?? 1),
+        directory.tls,
+      ),
       clusterId: topology.clusterId,
       logFile: this.#logFile(place),
       lockFile: directory.file(`node-${place.id}.lock`),

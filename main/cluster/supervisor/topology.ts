@@ -8,7 +8,7 @@ import {
   type SecuredAccess,
   type TlsFiles,
 } from '../security/secured-access.ts';
-import { profiles, type ProfileName } from './profiles.ts';
+import { brokerConfigProfiles, type ProfileName } from './profiles.ts';
 
 export type TopologyBroker = {
   readonly id: number;
@@ -64,7 +64,7 @@ export const brokersMax = 32;
 export const logDirsMax = 16;
 
 /** Returns one broker's Kafka properties, as in server.properties. Later entries override earlier ones. */
-export function brokerProperties(
+export function buildBrokerProperties(
   topology: Topology,
   broker: TopologyBroker,
   logDirs: readonly string[],
@@ -90,7 +90,7 @@ export function brokerProperties(
     'transaction.state.log.min.isr': minInSync,
     'share.coordinator.state.topic.replication.factor': replicationFactor,
     'share.coordinator.state.topic.min.isr': minInSync,
-    ...profiles[topology.profile],
+    ...brokerConfigProfiles[topology.profile],
     // With an authorizer, Highwater's own client and the nodes must be super users. If --config overrides
     // `super.users`, main/broker/listeners/access-startup.ts checks that they are still included.
     ...('authorizer.class.name' in topology.configs ? { 'super.users': defaultSuperUsers(topology.secured) } : {}),

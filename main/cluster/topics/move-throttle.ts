@@ -13,7 +13,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 
 /** The throttles that Highwater has set, persisted so that they can be removed after a restart. */
-export type ThrottleRecord = {
+export type SavedReassignmentThrottles = {
   /** Each topic's previous values of the two throttled-replicas configs. Null means that a config was not set. */
   readonly topics: Readonly<Record<string, readonly (string | null)[]>>;
   /**
@@ -24,8 +24,8 @@ export type ThrottleRecord = {
 };
 
 export type ThrottleStore = {
-  read(): ThrottleRecord;
-  write(record: ThrottleRecord): void;
+  read(): SavedReassignmentThrottles;
+  write(record: SavedReassignmentThrottles): void;
 };
 
 type Resource = { readonly type: number; readonly name: string };
@@ -42,7 +42,7 @@ const every = '*';
 export class ReassignmentThrottle {
   readonly #client: ClusterClient;
   readonly #memory: ThrottleStore;
-  #record: ThrottleRecord;
+  #record: SavedReassignmentThrottles;
 
   constructor(client: ClusterClient, memory: ThrottleStore) {
     this.#client = client;
@@ -123,7 +123,7 @@ export class ReassignmentThrottle {
     }
   }
 
-  #remember(record: ThrottleRecord): void {
+  #remember(record: SavedReassignmentThrottles): void {
     this.#record = record;
     this.#memory.write(record);
   }

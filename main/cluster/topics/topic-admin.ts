@@ -14,7 +14,7 @@ import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/increme
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
-import { describeAllConfigsRequest, configView, configResourceType } from '../admin/config-views.ts';
+import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from '../admin/config-views.ts';
 import { brokerFailureText } from '../client/open-producers.ts';
 import { sendToLeaders, listOffsets, fetchPartitionNumbers } from '../client/partition-leaders.ts';
 import { estimateUncleanElectionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
@@ -100,12 +100,12 @@ export class TopicAdmin {
   async #configs(topic: string): Promise<TopicOutputs['topic.configs']> {
     const answer = await this.#client.sendToAny(
       describeConfigsApi,
-      describeAllConfigsRequest(configResourceType.topic, topic),
+      buildDescribeAllConfigsRequest(configResourceType.topic, topic),
       timeoutMs,
     );
     const result = answer.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
-    return { configs: (result?.configs ?? []).map(configView) };
+    return { configs: (result?.configs ?? []).map(toConfigView) };
   }
 
   /** A validate-only CreateTopics request returns the configs that a new topic would get. */
@@ -119,7 +119,7 @@ export class TopicAdmin {
     const result = answer.topics[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     const configs = (result?.configs ?? []).map((config) =>
-      configView({ ...config, configType: 0, documentation: null, synonyms: [] }),
+      toConfigView({ ...config, configType: 0, documentation: null, synonyms: [] }),
     );
     return { configs };
   }

@@ -18,16 +18,21 @@ import type {
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 import { packPartitionMetrics } from '../../contract/partition-metrics.ts';
 import { partitionName } from '../../core/ids.ts';
-import { groupView } from './group-view.ts';
+import { buildGroupView } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ClusterReport, ObservedGroup, ObservedReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerStatus } from './known-broker.ts';
-import { lastKnownHighWatermark, partitionView, leaderHighWatermark, type KnownPartition } from './partition-view.ts';
-import { activeControllerOf, quorumView } from './quorum-view.ts';
+import {
+  lastKnownHighWatermark,
+  buildPartitionView,
+  leaderHighWatermark,
+  type KnownPartition,
+} from './partition-view.ts';
+import { activeControllerOf, buildQuorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
-import { topicView } from './topic-view.ts';
+import { buildTopicView } from './topic-view.ts';
 
 type ClusterFacts = Omit<
   ClusterView,
@@ -112,7 +117,7 @@ export class ClusterViewState {
     for (const key of this.#flowing) {
       const partition = this.#partitions.get(key);
       if (partition?.topic.internal !== false) continue;
-      messagesInPerSecond += partitionView(partition, this.#brokers).messagesInPerSecond ?? 0;
+      messagesInPerSecond += buildPartitionView(partition, this.#brokers).messagesInPerSecond ?? 0;
     }
     const topicCount = [...this.#topics.values()].filter(({ internal }) => !internal).length;
     return { topicCount, messagesInPerSecond, ...(this.#hasSilentLeader ? { isRatePartial: true } : {}) };
@@ -312,8 +317,8 @@ export class ClusterViewState {
       monotonicMs: this.#monotonicMs,
       wallMs: this.#wallMs,
       ...this.samplingView(),
-      topics: [...this.#topics.values()].map(topicView),
-      partitions: [...this.#partitions.values()].map((partition) => partitionView(partition, this.#brokers)),
+      topics: [...this.#topics.values()].map(buildTopicView),
+      partitions: [...this.#partitions.values()].map((partition) => buildPartitionView(partition, this.#brokers)),
       quorum: this.#quorumView(),
       events: [...this.#events.newest],
     };
@@ -353,9 +358,9 @@ export class ClusterViewState {
     const lists = {
       brokers: this.#brokerViews(brokers.changed),
       removedBrokers: [...brokers.gone],
-      topics: known(this.#topics, topics.changed).map(topicView),
+      topics: known(this.#topics, topics.changed).map(buildTopicView),
       removedTopics: [...topics.gone],
-      partitions: known(this.#partitions, partitions.changed).map((each) => partitionView(each, this.#brokers)),
+      partitions: known(this.#partitions, partitions.changed).map((each) => buildPartitionView(each, this.#brokers)),
       figures: this.#takeFigures(),
       removedPartitions: [...partitions.gone],
       groups: known(this.#groups, groups.changed).map((each) => this.#groupView(each)),
@@ -389,7 +394,7 @@ export class ClusterViewState {
       if (partition === undefined) continue;
       const rows = byTopic.get(partition.topic.topic) ?? [];
       byTopic.set(partition.topic.topic, rows);
-      rows.push([partition.report.partition, packPartitionMetrics(partitionView(partition, this.#brokers))]);
+      rows.push([partition.report.partition, packPartitionMetrics(buildPartitionView(partition, this.#brokers))]);
     }
     this.#movedPartitions.clear();
     return [...byTopic].map(([topic, partitions]) => ({ topic, partitions }));
@@ -406,11 +411,11 @@ export class ClusterViewState {
   }
 
   #quorumView(): QuorumView {
-    return this.#describedQuorum ?? quorumView(this.#brokers, this.#monotonicMs);
+    return this.#describedQuorum ?? buildQuorumView(this.#brokers, this.#monotonicMs);
   }
 
   #groupView({ report, coordinator }: KnownGroup): GroupView {
-    return groupView(report, coordinator, (key) => {
+    return buildGroupView(report, coordinator, (key) => {
       const partition = this.#partitions.get(key);
       if (partition === undefined) return null;
       // Without a leader, use the last known high watermark. The lag is still right, because a leaderless partition

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { eventsMax, type JournalEvent } from '../../contract/views.ts';
+import { journalEventsKeptMax, type JournalEvent } from '../../contract/views.ts';
 import { EventBuffer } from './event-buffer.ts';
 
 const ready = (sequence: number): JournalEvent => ({
@@ -19,8 +19,8 @@ test('an election event is retained after it drops out of the recent events', ()
     entry: { kind: 'quorum.leaderElected', epoch: 4, leader: 2 },
   };
   events.add([election]);
-  events.add(Array.from({ length: eventsMax }, (_, index) => ready(2 + index)));
-  expect(events.newest).toHaveLength(eventsMax);
+  events.add(Array.from({ length: journalEventsKeptMax }, (_, index) => ready(2 + index)));
+  expect(events.newest).toHaveLength(journalEventsKeptMax);
   expect(events.newest[0]?.sequence).toBe(2);
   expect(events.rare('quorum')).toEqual([election]);
   expect(events.rare('group')).toEqual([]);

@@ -1,6 +1,6 @@
 // Buffers journal events for the screens: the most recent events, plus older election and rebalance events.
 
-import { eventsMax, type JournalEvent } from '../../contract/views.ts';
+import { journalEventsKeptMax, type JournalEvent } from '../../contract/views.ts';
 
 /** Election and rebalance events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
@@ -29,7 +29,7 @@ export class EventBuffer {
       if (event.entry.kind.startsWith('quorum.')) this.#rare.quorum.push(event);
       else if (event.entry.kind.startsWith('group.')) this.#rare.group.push(event);
     }
-    keepLast(this.#newest, eventsMax);
+    keepLast(this.#newest, journalEventsKeptMax);
     keepLast(this.#pending, pendingEventsMax);
     keepLast(this.#rare.quorum, rareEventsMax.quorum);
     keepLast(this.#rare.group, rareEventsMax.group);

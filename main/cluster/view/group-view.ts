@@ -5,7 +5,7 @@ import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
 
 /** Builds a group's view. `endOf` returns the high watermark of a `topic-partition`, or null if it is unknown. */
-export function groupView(
+export function buildGroupView(
   report: ObservedGroup,
   coordinator: number,
   endOf: (partition: string) => number | null,

@@ -17,7 +17,7 @@ export type KnownPartition = {
 };
 type Brokers = ReadonlyMap<number, KnownBroker>;
 
-export function partitionView({ key, topic, report, rate }: KnownPartition, brokers: Brokers): PartitionView {
+export function buildPartitionView({ key, topic, report, rate }: KnownPartition, brokers: Brokers): PartitionView {
   const leader = brokers.get(report.leader);
   const leaderReplica = leader?.replica(key, topic.topicId);
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { QuorumReport } from '../../broker/contract.ts';
-import { quorumView } from './quorum-view.ts';
+import { buildQuorumView } from './quorum-view.ts';
 
 function node(role: QuorumReport['role'], leaderId: number | null, epoch: number, isAlive = true) {
   const quorum = { role, leaderId, epoch, votedFor: null, logEndOffset: 5, highWatermark: 5, deadlineMs: 1200 };
@@ -11,13 +11,13 @@ test('the active controller is the leader of the highest epoch, provided that it
   const former = node('leader', 1, 4);
   const follower = node('follower', 1, 4);
   const nodes = (...all: ReturnType<typeof node>[]) => new Map(all.map((each, index) => [index + 1, each]));
-  expect(quorumView(nodes(former, follower), 0)).toMatchObject({ leaderId: 1, epoch: 4 });
-  expect(quorumView(nodes({ ...former, isAlive: false }, follower), 0).leaderId).toBeNull();
-  expect(quorumView(nodes(former, node('leader', 2, 5)), 0)).toMatchObject({ leaderId: 2, epoch: 5 });
+  expect(buildQuorumView(nodes(former, follower), 0)).toMatchObject({ leaderId: 1, epoch: 4 });
+  expect(buildQuorumView(nodes({ ...former, isAlive: false }, follower), 0).leaderId).toBeNull();
+  expect(buildQuorumView(nodes(former, node('leader', 2, 5)), 0)).toMatchObject({ leaderId: 2, epoch: 5 });
 });
 
 test('deadlines are reported as the remaining time, clamped to zero', () => {
   const leftAt = (monotonicMs: number) =>
-    quorumView(new Map([[1, node('follower', 1, 4)]]), monotonicMs).nodes[0]?.deadlineInMs;
+    buildQuorumView(new Map([[1, node('follower', 1, 4)]]), monotonicMs).nodes[0]?.deadlineInMs;
   expect([leftAt(1000), leftAt(1300)]).toEqual([200, 0]);
 });

@@ -19,7 +19,7 @@ export function activeControllerOf(brokers: Brokers): number | null {
   return leaderId !== null && brokers.get(leaderId)?.isAlive === true ? leaderId : null;
 }
 
-export function quorumView(brokers: Brokers, monotonicMs: number): QuorumView {
+export function buildQuorumView(brokers: Brokers, monotonicMs: number): QuorumView {
   let epoch = 0;
   let highWatermark: number | null = null;
   const nodes = [];

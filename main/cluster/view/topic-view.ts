@@ -3,7 +3,7 @@
 import type { TopicReport } from '../../broker/contract.ts';
 import type { TopicView } from '../../contract/views.ts';
 
-export function topicView(topic: TopicReport): TopicView {
+export function buildTopicView(topic: TopicReport): TopicView {
   return {
     topic: topic.topic,
     topicId: topic.topicId,

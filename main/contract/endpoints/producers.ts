@@ -1,7 +1,7 @@
 // Endpoints of the Producers screen: producer presets and their measurements on this cluster.
 
 import * as v from 'valibot';
-import type { MeasurementView, PresetView } from '../producer-views.ts';
+import type { PresetBenchmarkView, ProducerPresetView } from '../producer-views.ts';
 
 export const producerInputs = {
   'producers.presets': v.object({}),
@@ -17,8 +17,8 @@ export const producerInputs = {
 } as const;
 
 export type ProducerOutputs = {
-  'producers.presets': readonly PresetView[];
-  'producers.measurements': MeasurementView;
+  'producers.presets': readonly ProducerPresetView[];
+  'producers.measurements': PresetBenchmarkView;
   'producers.measure': null;
   'producers.cancel': null;
 };

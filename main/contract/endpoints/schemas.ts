@@ -104,7 +104,7 @@ export type SchemaVersionView = {
   readonly usedBy: readonly string[];
 };
 
-export type SchemaCheck = {
+export type SchemaCheckResult = {
   /** Why the text is not a valid schema, or null if it is valid. */
   readonly problem: string | null;
   /** The existing version that is identical to this schema, if any. */
@@ -142,7 +142,7 @@ export type SchemaOutputs = {
    * report it.
    */
   'schemas.subject': { readonly level: string | null; readonly versions: readonly SchemaVersionView[] };
-  'schemas.check': SchemaCheck;
+  'schemas.check': SchemaCheckResult;
   'schemas.register': { readonly id: number; readonly version: number };
   'schemas.setLevel': null;
   'schemas.delete': null;

@@ -44,14 +44,14 @@ export function isOpenTransactionState(state: TransactionView['state']): boolean
 }
 
 export type TransactionList = {
-  /** At most `transactionsMax` transactions, with open ones first. */
+  /** At most `transactionsListedMax` transactions, with open ones first. */
   readonly transactions: readonly TransactionView[];
   readonly total: number;
   /** Brokers that did not respond. The transactions that they coordinate are missing from the list. */
   readonly silentBrokers: readonly number[];
 };
 
-export const transactionsMax = 1000;
+export const transactionsListedMax = 1000;
 
 export type TransactionPartition = {
   readonly topic: string;

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
-import { registryLogins } from '../registry-settings.ts';
+import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
 import { workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
 
@@ -63,7 +63,7 @@ const externalSchema = v.object({
     v.object({
       name: v.optional(v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60))),
       url: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is needed'), v.maxLength(4096)),
-      login: v.picklist(registryLogins),
+      login: v.picklist(registryAuthMethods),
       user: v.pipe(v.string(), v.maxLength(256)),
       readOnly: v.boolean(),
       token: v.optional(

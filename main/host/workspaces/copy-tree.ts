@@ -5,7 +5,7 @@ import type { Clock, Disk } from '../../runtime/runtime.ts';
 const pieceBytes = 4 * 1024 * 1024;
 
 /** Copies a directory tree. `throwIfCancelled` runs after each chunk, and can abort the copy. */
-export async function copyTree(
+export async function copyDirectoryTree(
   disk: Disk,
   clock: Clock,
   from: string,
@@ -15,7 +15,7 @@ export async function copyTree(
   disk.makeDirectory(to);
   for (const name of disk.list(from)) {
     const [source, target] = [`${from}/${name}`, `${to}/${name}`];
-    if (disk.isDirectory(source)) await copyTree(disk, clock, source, target, throwIfCancelled);
+    if (disk.isDirectory(source)) await copyDirectoryTree(disk, clock, source, target, throwIfCancelled);
     else await copyFile(disk, clock, source, target, throwIfCancelled);
   }
   disk.syncDirectory(to);
@@ -51,10 +51,10 @@ async function copyFile(
 }
 
 /** Returns the total size of all files under a path, or 0 if it does not exist. */
-export function treeBytes(disk: Disk, path: string): number {
+export function directorySizeBytes(disk: Disk, path: string): number {
   if (!disk.exists(path)) return 0;
   if (!disk.isDirectory(path)) return fileBytes(disk, path);
-  return disk.list(path).reduce((sum, name) => sum + treeBytes(disk, `${path}/${name}`), 0);
+  return disk.list(path).reduce((sum, name) => sum + directorySizeBytes(disk, `${path}/${name}`), 0);
 }
 
 function fileBytes(disk: Disk, path: string): number {

@@ -18,7 +18,11 @@ export function portsInClusterRange(first: number, brokers: number): number[] {
   ];
 }
 
-export async function freePortRange(network: Network, brokers: number, taken: ReadonlySet<number>): Promise<number> {
+export async function findFreePortRange(
+  network: Network,
+  brokers: number,
+  taken: ReadonlySet<number>,
+): Promise<number> {
   for (let first = defaultPort; first + metricsPortOffset + brokers <= lastPort; first += rangeStep) {
     const ports = portsInClusterRange(first, brokers);
     if (ports.some((port) => taken.has(port))) continue;

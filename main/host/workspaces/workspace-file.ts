@@ -23,12 +23,12 @@ const body = v.object({
   secrets: v.optional(secretsSchema),
 });
 
-export function writeWorkspaceFile({ name, settings, secrets }: WorkspaceFile): string {
+export function serializeWorkspaceFile({ name, settings, secrets }: WorkspaceFile): string {
   return `${JSON.stringify({ format, version, name, settings, secrets }, null, 2)}\n`;
 }
 
 /** Throws ClusterError if the file is invalid. `where` names the file in the message. */
-export function readWorkspaceFile(text: string, where: string): WorkspaceFile {
+export function parseWorkspaceFile(text: string, where: string): WorkspaceFile {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -58,7 +58,7 @@ export function readWorkspaceFile(text: string, where: string): WorkspaceFile {
 const deviceName = /^(con|prn|aux|nul|com\d|lpt\d)$/;
 
 /** Derives a directory name from a workspace name. The result differs from all of `taken`, ignoring case. */
-export function workspaceId(name: string, taken: ReadonlySet<string>): string {
+export function deriveUniqueWorkspaceId(name: string, taken: ReadonlySet<string>): string {
   const lower = new Set([...taken].map((each) => each.toLowerCase()));
   const plain = name.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase();
   const slug = plain.replaceAll(/[^a-z0-9]+/g, '-').replaceAll(/^-+|-+$/g, '');

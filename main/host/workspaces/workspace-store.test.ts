@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { ExternalWorkspace, LocalSettings, LocalWorkspace } from '../../contract/workspace-views.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { readWorkspaceFile, workspaceId, writeWorkspaceFile } from './workspace-file.ts';
+import { parseWorkspaceFile, deriveUniqueWorkspaceId, serializeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore } from './workspace-store.ts';
 
 const root = '/highwater';
@@ -153,11 +153,11 @@ test('a connection stores its secrets in a separate file', async () => {
 
 test('a workspace file contains secrets only if they are passed in', () => {
   const secrets = { password: 'pa,ss', privateKey: null };
-  const plain = writeWorkspaceFile({ name: 'Shop', settings: elsewhere });
-  expect(readWorkspaceFile(plain, 'the file')).toEqual({ name: 'Shop', settings: elsewhere });
-  expect(readWorkspaceFile(writeWorkspaceFile({ name: 'Shop', settings: elsewhere, secrets }), 'it').secrets).toEqual(
-    secrets,
-  );
+  const plain = serializeWorkspaceFile({ name: 'Shop', settings: elsewhere });
+  expect(parseWorkspaceFile(plain, 'the file')).toEqual({ name: 'Shop', settings: elsewhere });
+  expect(
+    parseWorkspaceFile(serializeWorkspaceFile({ name: 'Shop', settings: elsewhere, secrets }), 'it').secrets,
+  ).toEqual(secrets);
 });
 
 test('a damaged workspace is reported without hiding the others', async () => {
@@ -176,23 +176,23 @@ test.each([
   ['a newer one', '{"format":"highwater-workspace","version":2}', 'WORKSPACE_TOO_NEW', /version 2/],
   [
     'a wrong value',
-    writeWorkspaceFile({ name: 'x', settings: local({ brokers: 99 }) }),
+    serializeWorkspaceFile({ name: 'x', settings: local({ brokers: 99 }) }),
     'WORKSPACE_DAMAGED',
     /settings\.brokers/,
   ],
 ])('a file that holds %s is rejected with the reason', (_what, text, code, message) => {
-  expect(() => readWorkspaceFile(text, 'the file')).toThrowError(
+  expect(() => parseWorkspaceFile(text, 'the file')).toThrowError(
     expect.objectContaining({ code, message: expect.stringMatching(message) as string }) as Error,
   );
 });
 
 test('workspaceId derives a unique directory name', () => {
-  expect(workspaceId('Bestellungen für Köln', new Set())).toBe('bestellungen-fur-koln');
-  expect(workspaceId('a', new Set(['a', 'a-2']))).toBe('a-3');
-  expect(workspaceId('漢字', new Set())).toBe('workspace');
+  expect(deriveUniqueWorkspaceId('Bestellungen für Köln', new Set())).toBe('bestellungen-fur-koln');
+  expect(deriveUniqueWorkspaceId('a', new Set(['a', 'a-2']))).toBe('a-3');
+  expect(deriveUniqueWorkspaceId('漢字', new Set())).toBe('workspace');
   // On a case-insensitive file system, `orders` would be the same folder as an existing `Orders`.
-  expect(workspaceId('orders', new Set(['Orders']))).toBe('orders-2');
-  expect(workspaceId('AUX', new Set())).toBe('aux-1');
+  expect(deriveUniqueWorkspaceId('orders', new Set(['Orders']))).toBe('orders-2');
+  expect(deriveUniqueWorkspaceId('AUX', new Set())).toBe('aux-1');
 });
 
 test('all log directories are copied and deleted, but the user’s files survive reset and deletion', async () => {

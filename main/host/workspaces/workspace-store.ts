@@ -14,8 +14,8 @@ import type {
 } from '../../contract/workspace-views.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { logDirectories } from '../../cluster/supervisor/own-files.ts';
-import { bootstrapText, parseBootstrap } from '../../cluster/external/connection-settings.ts';
+import { listLogDirectories } from '../../cluster/supervisor/own-files.ts';
+import { formatBootstrapServers, parseBootstrap } from '../../cluster/external/connection-settings.ts';
 import { schemaRegistryPortOffset, type Topology } from '../../cluster/supervisor/topology.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
@@ -23,10 +23,15 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { workspacesMax } from '../../contract/workspace-views.ts';
 import { buildTopologyBrokers } from './topology-brokers.ts';
 import { readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
-import { copyTree, treeBytes } from './copy-tree.ts';
-import { freePortRange, portsInClusterRange } from './port-ranges.ts';
+import { copyDirectoryTree, directorySizeBytes } from './copy-tree.ts';
+import { findFreePortRange, portsInClusterRange } from './port-ranges.ts';
 import { preferencesFileName } from './preference-files.ts';
-import { readWorkspaceFile, workspaceId, writeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
+import {
+  parseWorkspaceFile,
+  deriveUniqueWorkspaceId,
+  serializeWorkspaceFile,
+  type WorkspaceFile,
+} from './workspace-file.ts';
 
 const fileName = 'workspace.json';
 const host = '127.0.0.1';
@@ -40,7 +45,7 @@ export type StoredWorkspace = Omit<WorkspaceFile, 'secrets'> & {
   readonly runBy: number | null;
 };
 
-export type StoreContents = {
+export type WorkspaceStoreContents = {
   readonly workspaces: readonly StoredWorkspace[];
   readonly damaged: readonly { readonly path: string; readonly problem: string }[];
 };
@@ -77,10 +82,12 @@ export class WorkspaceStore {
     const { home, homeName = null } = options;
     this.#unnamedHome = home === null || homeName === null ? null : { path: home, name: homeName };
     const isBelow = home === null || comparable(home).replace(/\/[^/]*$/, '') === comparable(options.root);
-    this.#adopted = isBelow ? null : { id: workspaceId(baseName(home), new Set(this.#names())), path: home };
+    this.#adopted = isBelow
+      ? null
+      : { id: deriveUniqueWorkspaceId(baseName(home), new Set(this.#names())), path: home };
   }
 
-  list(): StoreContents {
+  list(): WorkspaceStoreContents {
     const workspaces: StoredWorkspace[] = [];
     const damaged: { path: string; problem: string }[] = [];
     for (const id of this.#ids()) {
@@ -127,7 +134,7 @@ export class WorkspaceStore {
       throw new ClusterError('TOO_MANY_WORKSPACES', `there are ${names.length} workspaces`, 'delete one first');
     }
     this.#requireFreeName(file.name, null);
-    const id = workspaceId(file.name, new Set([...names, this.#adopted?.id ?? '']));
+    const id = deriveUniqueWorkspaceId(file.name, new Set([...names, this.#adopted?.id ?? '']));
     const directory = this.#directory(id);
     if (file.settings.kind === 'external') {
       this.#writeConnection(id, { ...file, settings: file.settings });
@@ -206,11 +213,11 @@ export class WorkspaceStore {
       if (this.#isClosed)
         throw new ClusterError('COPY_ENDED', 'the app ended before the copy was complete', 'copy it again');
     };
-    const nodes = logDirectories(disk, from);
+    const nodes = listLogDirectories(disk, from);
     try {
       throwIfCancelled();
       for (const node of nodes) {
-        await copyTree(disk, clock, `${from}/${node}`, `${this.pathOf(copy)}/${node}`, throwIfCancelled);
+        await copyDirectoryTree(disk, clock, `${from}/${node}`, `${this.pathOf(copy)}/${node}`, throwIfCancelled);
         this.#rewriteClusterId(`${this.pathOf(copy)}/${node}/meta.properties`, clusterId);
       }
     } catch (error) {
@@ -240,7 +247,7 @@ export class WorkspaceStore {
     const directory = this.#directory(id);
     const [known, path] = [directory.readTopology(), directory.file(fileName)];
     if (known === null || !this.#runtime.disk.exists(path) || this.#hasData(id)) return false;
-    const { settings: wanted } = readWorkspaceFile(
+    const { settings: wanted } = parseWorkspaceFile(
       Buffer.from(this.#runtime.disk.readFile(path)).toString('utf8'),
       path,
     );
@@ -265,7 +272,7 @@ export class WorkspaceStore {
     this.get(id);
     return this.#directory(id)
       .dataPaths()
-      .reduce((sum, each) => sum + treeBytes(this.#runtime.disk, each), 0);
+      .reduce((sum, each) => sum + directorySizeBytes(this.#runtime.disk, each), 0);
   }
 
   /** Deletes the brokers' data and log files, and keeps the name, settings and drill runs. Returns the bytes freed. */
@@ -296,7 +303,7 @@ export class WorkspaceStore {
     const directory = this.#directory(id);
     const { disk } = this.#runtime;
     const path = directory.file(fileName);
-    const file = disk.exists(path) ? readWorkspaceFile(Buffer.from(disk.readFile(path)).toString('utf8'), path) : null;
+    const file = disk.exists(path) ? parseWorkspaceFile(Buffer.from(disk.readFile(path)).toString('utf8'), path) : null;
     const topology = directory.readTopology();
     const settings = topology === null ? file?.settings : settingsOf(topology);
     const pid = directory.readRunner(this.#processes)?.supervisorPid ?? null;
@@ -319,7 +326,7 @@ export class WorkspaceStore {
     const { disk } = this.#runtime;
     const directory = this.#directory(id);
     const secrets = file.secrets ?? { password: null, privateKey: null };
-    const bootstrap = bootstrapText(parseBootstrap(file.settings.bootstrap));
+    const bootstrap = formatBootstrapServers(parseBootstrap(file.settings.bootstrap));
     disk.makeDirectory(`${directory.path}/highwater`);
     writeSecrets(disk, directory, secrets);
     this.#writeFile(id, { ...file, settings: { ...file.settings, bootstrap } });
@@ -342,7 +349,7 @@ export class WorkspaceStore {
         'choose another first port, or leave it open',
       );
     }
-    const first = port ?? (await freePortRange(this.#runtime.network, brokers, taken));
+    const first = port ?? (await findFreePortRange(this.#runtime.network, brokers, taken));
     const hasMoved = known?.brokers[0]?.port !== first;
     const registryPort = (hasMoved ? undefined : known.schemaRegistryPort) ?? first + schemaRegistryPortOffset;
     const securedRegistryPort = hasMoved ? undefined : known.securedSchemaRegistryPort;
@@ -377,12 +384,12 @@ export class WorkspaceStore {
   }
 
   #hasData(id: string): boolean {
-    return logDirectories(this.#runtime.disk, this.pathOf(id)).length > 0;
+    return listLogDirectories(this.#runtime.disk, this.pathOf(id)).length > 0;
   }
 
   #writeFile(id: string, file: WorkspaceFile): void {
     const path = this.#directory(id).file(fileName);
-    this.#runtime.disk.writeFileAtomic(path, Buffer.from(writeWorkspaceFile({ ...file, secrets: undefined })));
+    this.#runtime.disk.writeFileAtomic(path, Buffer.from(serializeWorkspaceFile({ ...file, secrets: undefined })));
   }
 
   #directory(id: string): ClusterDirectory {

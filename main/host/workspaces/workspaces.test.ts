@@ -9,7 +9,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { HostedCluster } from './hosted-cluster.ts';
-import { writeWorkspaceFile } from './workspace-file.ts';
+import { serializeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore } from './workspace-store.ts';
 import { Workspaces } from './workspaces.ts';
 
@@ -210,7 +210,7 @@ test('an imported cluster gets new ports if its own overlap with another workspa
   const { handlers, store } = open();
   const plain: Local = { ...local, brokers: 3, configs: {} };
   await handlers['workspaces.create']({ name: 'here', settings: { ...plain, port: 20_000 } });
-  const text = writeWorkspaceFile({ name: 'there', settings: { ...plain, port: 20_002 } });
+  const text = serializeWorkspaceFile({ name: 'there', settings: { ...plain, port: 20_002 } });
   const { id } = await handlers['workspaces.import']({ text, name: null });
   expect(store.get(id).settings).toMatchObject({ port: 19_092 });
 });

@@ -12,7 +12,7 @@ import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import { hideSecretValues, restoreHiddenSecrets, withoutSecrets } from '../../core/secret-settings.ts';
 import { resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
 import { ConnectionTestRunner } from '../../cluster/external/connection-tests.ts';
-import { registryAddresses } from '../../registry/client/registry-endpoint.ts';
+import { parseRegistryUrls } from '../../registry/client/registry-endpoint.ts';
 import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { openStoreFile } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
@@ -22,7 +22,7 @@ import type { HostedCluster } from './hosted-cluster.ts';
 import { HostedWorkspace } from './hosted-workspace.ts';
 import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
 import { SharedRegistries } from './shared-registries.ts';
-import { readWorkspaceFile, writeWorkspaceFile } from './workspace-file.ts';
+import { parseWorkspaceFile, serializeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
 
 export type WorkspacesOptions = {
@@ -191,7 +191,7 @@ export class Workspaces implements AppApi {
         const settings =
           withSecrets || kept.kind === 'external' ? kept : { ...kept, configs: withoutSecrets(kept.configs) };
         const secrets = withSecrets && kept.kind === 'external' ? store.secretsOf(id) : undefined;
-        return { fileName: `${id}.highwater.json`, text: writeWorkspaceFile({ name, settings, secrets }) };
+        return { fileName: `${id}.highwater.json`, text: serializeWorkspaceFile({ name, settings, secrets }) };
       },
       'workspaces.import': async ({ text, name }) => told({ id: await this.#import(text, name) }),
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
@@ -232,7 +232,7 @@ export class Workspaces implements AppApi {
   }
 
   async #import(text: string, name: string | null): Promise<string> {
-    const file = readWorkspaceFile(text, 'the file');
+    const file = parseWorkspaceFile(text, 'the file');
     const wanted = name ?? file.name;
     this.#requireValid(file.settings);
     if (file.settings.kind === 'external') {
@@ -335,7 +335,7 @@ export class Workspaces implements AppApi {
 
   #requireValid(settings: WorkspaceSettings): void {
     if (settings.kind === 'external') {
-      if (settings.registry !== undefined) registryAddresses(settings.registry.url);
+      if (settings.registry !== undefined) parseRegistryUrls(settings.registry.url);
       return;
     }
     const problem = this.#options.checkConfigs(settings.configs).find(({ severity }) => severity === 'error');

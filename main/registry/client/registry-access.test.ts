@@ -8,7 +8,7 @@ import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import type { ConnectionStep } from '../../contract/connection-views.ts';
 import { openRegistry } from './open-registry.ts';
 import type { RegistryAccess } from './registry-endpoint.ts';
-import { testRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { createTestRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
 import { testRegistryConnection } from './test-registry.ts';
 
 const closing: (() => Promise<unknown>)[] = [];
@@ -50,11 +50,11 @@ test('fails over to the next address when one is down or its proxy returns 503',
   const gone = await startRegistry();
   await gone.stop();
   const proxy = await serve(() => ({ status: 503, body: '<html>no upstream</html>' }));
-  const handlers = openRegistry(testRegistryAccess(`${gone.url}, ${proxy}/,${url}`));
+  const handlers = openRegistry(createTestRegistryAccess(`${gone.url}, ${proxy}/,${url}`));
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
-  const silent = openRegistry(testRegistryAccess(gone.url));
+  const silent = openRegistry(createTestRegistryAccess(gone.url));
   await expect(silent['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_UNREACHABLE' });
-  const guessed = openRegistry(testRegistryAccess(url, {}, { registryPassword: 'guessed' }));
+  const guessed = openRegistry(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }));
   await expect(guessed['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_401' });
 });
 
@@ -74,15 +74,15 @@ test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity 
   const cloud = { logicalCluster: 'lsrc-1', identityPool: 'pool-2' };
   const settings = { login: 'oauth', user: 'app', token: { url: tokens, scope: 'schemas' }, cloud } as const;
   const secrets = { registryPassword: 's3cret' };
-  const steps = await stepsOf(testRegistryAccess(url, settings, secrets));
+  const steps = await stepsOf(createTestRegistryAccess(url, settings, secrets));
   expect(steps.map(({ stage, outcome }) => [stage, outcome])).toEqual([
     ['registry-token', 'ok'],
     ['registry', 'ok'],
   ]);
-  expect(await faultOf(testRegistryAccess(url, settings, { registryPassword: 'wrong' }))).toMatch(
+  expect(await faultOf(createTestRegistryAccess(url, settings, { registryPassword: 'wrong' }))).toMatch(
     /^registry-token: no token: .* 401, invalid_client. check the token URL/,
   );
-  const unnamed = testRegistryAccess(url, { ...settings, cloud: undefined }, secrets);
+  const unnamed = createTestRegistryAccess(url, { ...settings, cloud: undefined }, secrets);
   expect(await faultOf(unnamed)).toMatch(/^registry-login: .* the logical cluster and the identity pool$/);
 });
 
@@ -91,34 +91,44 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
   const own = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
   const { url } = await startRegistry({ tls: own });
   const tls = { authority: authority.certificate, certificate: client.certificate };
-  const mutual = testRegistryAccess(url, { tls }, { registryKey: client.privateKey });
+  const mutual = createTestRegistryAccess(url, { tls }, { registryKey: client.privateKey });
   expect(await faultOf(mutual)).toBe('');
   // Consecutive requests reuse the connection.
   const handlers = openRegistry(mutual);
   for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 
-  expect(await faultOf(testRegistryAccess(url))).toMatch(
+  expect(await faultOf(createTestRegistryAccess(url))).toMatch(
     /signed by CN=Test authority, which is not trusted here .*add that authority to the registry’s certificates/,
   );
-  expect(await faultOf(testRegistryAccess(url, { tls: { ...tls, certificate: null } }))).toMatch(/client certificate/);
-  expect(await faultOf(testRegistryAccess(url, { tls }))).toContain('belong together');
-  expect(await faultOf(testRegistryAccess(url.replace('https', 'http')))).toContain(`write ${url}`);
+  expect(await faultOf(createTestRegistryAccess(url, { tls: { ...tls, certificate: null } }))).toMatch(
+    /client certificate/,
+  );
+  expect(await faultOf(createTestRegistryAccess(url, { tls }))).toContain('belong together');
+  expect(await faultOf(createTestRegistryAccess(url.replace('https', 'http')))).toContain(`write ${url}`);
 });
 
 test('the connection test names the setting to fix for each failure', async () => {
   const { url, stop } = await startRegistry();
-  expect(await faultOf(testRegistryAccess(url.replace('http', 'https')))).toContain(`does not speak TLS. write ${url}`);
-  expect(await faultOf(testRegistryAccess(url, { login: 'none' }))).toContain('requires a login. choose its login');
-  expect(await faultOf(testRegistryAccess(url, {}, { registryPassword: 'guessed' }))).toContain(
+  expect(await faultOf(createTestRegistryAccess(url.replace('http', 'https')))).toContain(
+    `does not speak TLS. write ${url}`,
+  );
+  expect(await faultOf(createTestRegistryAccess(url, { login: 'none' }))).toContain(
+    'requires a login. choose its login',
+  );
+  expect(await faultOf(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }))).toContain(
     'check account and secret',
   );
-  expect(await faultOf(testRegistryAccess(url, {}, { registryPassword: '' }))).toContain('needs a user and a password');
-  expect(await faultOf(testRegistryAccess('registry:8081'))).toContain('write http://host:port');
-  expect(await faultOf(testRegistryAccess(url.replace('://', '://eve:se%3Acret@')))).toContain('into their own fields');
+  expect(await faultOf(createTestRegistryAccess(url, {}, { registryPassword: '' }))).toContain(
+    'needs a user and a password',
+  );
+  expect(await faultOf(createTestRegistryAccess('registry:8081'))).toContain('write http://host:port');
+  expect(await faultOf(createTestRegistryAccess(url.replace('://', '://eve:se%3Acret@')))).toContain(
+    'into their own fields',
+  );
   const shop = await serve(() => ({ status: 200, body: '<html>' }));
-  const both = await stepsOf(testRegistryAccess(`${url},${shop}`));
+  const both = await stepsOf(createTestRegistryAccess(`${url},${shop}`));
   expect(both.map(({ outcome }) => outcome)).toEqual(['ok', 'failed']);
   expect(both[1]?.message).toContain('not as a schema registry');
   await stop();
-  expect(await faultOf(testRegistryAccess(url))).toMatch(/nothing listens on .* check the port/);
+  expect(await faultOf(createTestRegistryAccess(url))).toMatch(/nothing listens on .* check the port/);
 });

@@ -5,7 +5,7 @@ import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { HttpTls } from '../../runtime/node/node-http.ts';
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { certificateFailure, type FailureExplanation } from '../../cluster/external/causes.ts';
+import { explainCertificateFailure, type FailureExplanation } from '../../cluster/external/causes.ts';
 import { tlsHandshake } from '../../cluster/external/tls-handshake.ts';
 
 export type { FailureExplanation } from '../../cluster/external/causes.ts';
@@ -45,7 +45,7 @@ async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message
     met.socket.on('error', () => undefined);
     met.socket.destroy();
     if (met.problem === null) return { message, advice: 'try again' };
-    const cause = certificateFailure(host, met.problem, met.certificate);
+    const cause = explainCertificateFailure(host, met.problem, met.certificate);
     const isUnknown = !/^(CERT_|ERR_TLS)/.test(met.problem);
     return isUnknown ? { ...cause, advice: 'add that authority to the registry’s certificates' } : cause;
   } catch (error) {

@@ -6,7 +6,7 @@ import type { HttpTls } from '../../runtime/node/node-http.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { normalizeClientTls } from '../../cluster/external/connection-settings.ts';
-import { tokenSource } from '../../cluster/external/login/token-endpoint.ts';
+import { createOAuthTokenProvider } from '../../cluster/external/login/token-endpoint.ts';
 
 export type RegistryEndpoint = {
   readonly urls: readonly URL[];
@@ -28,9 +28,9 @@ export type RegistryAccess = {
 };
 
 /** Throws ClusterError if the settings are invalid. */
-export function resolveEndpoint(access: RegistryAccess): RegistryEndpoint {
+export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoint {
   const { settings, secrets, clusterTls } = access;
-  const urls = registryAddresses(settings.url);
+  const urls = parseRegistryUrls(settings.url);
   const tls =
     settings.tls === undefined
       ? (clusterTls ?? { trusted: null, certificateChain: null, privateKey: null })
@@ -66,12 +66,19 @@ function authorizationOf(
   }
   if (login === 'bearer') return () => Promise.resolve(`Bearer ${secret}`);
   const { url = '', scope = '' } = token ?? {};
-  const next = tokenSource({ clock, url, clientId: user, clientSecret: secret, scope, trusted: tls.trusted });
+  const next = createOAuthTokenProvider({
+    clock,
+    url,
+    clientId: user,
+    clientSecret: secret,
+    scope,
+    trusted: tls.trusted,
+  });
   return async () => `Bearer ${await next()}`;
 }
 
 /** Parses a comma-separated list of registry URLs. Throws ClusterError if it is invalid. */
-export function registryAddresses(text: string): readonly URL[] {
+export function parseRegistryUrls(text: string): readonly URL[] {
   const urls = registryUrls(text).map(addressOf);
   if (urls.length > 0) return urls;
   throw new ClusterError('BAD_REGISTRY_ADDRESS', 'the schema registry needs an address', 'write https://host:port');

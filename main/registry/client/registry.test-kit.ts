@@ -7,9 +7,9 @@ import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { Registry } from '../server/operations/registry.ts';
 import { RegistryError } from '../registry-error.ts';
-import { serveHttp, type HttpServer } from '../server/http/http-server.ts';
-import { dispatchRequest, registryRoutes } from '../server/http/routes.ts';
-import { readRecord, writeRecord } from '../server/state/records.ts';
+import { startHttpServer, type HttpServer } from '../server/http/http-server.ts';
+import { dispatchRequest, createRegistryRoutes } from '../server/http/routes.ts';
+import { parseRegistryRecord, serializeRegistryRecord } from '../server/state/records.ts';
 import { RegistryState } from '../server/state/registry-state.ts';
 import type { RegistryAccess } from './registry-endpoint.ts';
 
@@ -32,12 +32,12 @@ const basic = `Basic ${Buffer.from('eve:se:cret').toString('base64')}`;
 export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Bearer my-token'] }: Options = {}) {
   const asked: string[] = [];
   const state = new RegistryState();
-  const routes = registryRoutes(
+  const routes = createRegistryRoutes(
     new Registry(state),
     (decide) => {
       const { records, answer } = decide();
-      for (const text of records.map(writeRecord)) {
-        const record = readRecord(text);
+      for (const text of records.map(serializeRegistryRecord)) {
+        const record = parseRegistryRecord(text);
         if (record !== null) state.apply(record, 1000);
       }
       return Promise.resolve(answer);
@@ -49,7 +49,7 @@ export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Be
       ? Promise.resolve()
       : Promise.reject(new RegistryError('unauthorized', 'who are you?'));
   const place = { host: '127.0.0.1', port: 0, requireLogin, ...(tls === undefined ? {} : { tls }) };
-  const server = await serveHttp(place, (request) => {
+  const server = await startHttpServer(place, (request) => {
     asked.push(`${request.method} ${request.url}`);
     if (unknown?.test(request.url) === true) throw new RegistryError('notFound', 'HTTP 404 Not Found');
     if (secret?.test(request.url) === true) throw new RegistryError('forbidden', 'not for you');
@@ -59,7 +59,7 @@ export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Be
   return { url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${server.port}`, asked, stop: server.close };
 }
 
-export function testRegistryAccess(
+export function createTestRegistryAccess(
   url: string,
   settings: Partial<RegistrySettings> = {},
   secrets: Partial<ConnectionSecrets> = {},

@@ -3,7 +3,7 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { openRegistry } from './open-registry.ts';
-import { testRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { createTestRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
 
 afterEach(stopRegistries);
 
@@ -14,7 +14,7 @@ const sent = (subject: string, text: string) => ({ subject, kind: 'AVRO' as cons
 
 test('registers, checks, lists, reads and deletes schemas, and describes their changes', async () => {
   const { url, asked } = await startRegistry();
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   expect(await handlers['schemas.list']({})).toEqual({ level: 'BACKWARD', subjects: [] });
   expect(await handlers['schemas.check'](sent('orders-value', avro(id)))).toMatchObject({
     known: null,
@@ -51,7 +51,7 @@ test('registers, checks, lists, reads and deletes schemas, and describes their c
 
 test('resolves an id in the context of the subject, and in the default context for other subjects', async () => {
   const { url } = await startRegistry();
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('refunds-value', avro(id)));
   await handlers['schemas.register'](sent(':.staging:payments-value', avro(id, note)));
   const subjectOf = async (subject: string, reference: number | string) =>
@@ -65,7 +65,7 @@ test('resolves an id in the context of the subject, and in the default context f
 
 test('returns a schema with its references inlined', async () => {
   const { url } = await startRegistry();
-  const handlers = openRegistry(testRegistryAccess(url, { login: 'bearer' }, { registryPassword: 'my-token' }));
+  const handlers = openRegistry(createTestRegistryAccess(url, { login: 'bearer' }, { registryPassword: 'my-token' }));
   const money = JSON.stringify({ type: 'record', name: 'Money', fields: [{ name: 'cents', type: 'long' }] });
   await handlers['schemas.register'](sent('money', money));
   const references = [{ name: 'Money', subject: 'money', version: 1 }];
@@ -81,7 +81,7 @@ test('falls back to older endpoints when a registry lacks the newer ones', async
   const { url } = await startRegistry({
     unknown: /^\/schemas\?|\/ids\/\d+\/versions|referencedby|\/versions\?verbose/,
   });
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).subjects).toEqual([{ subject: 'orders-value', latest: null }]);
   expect(await handlers['schemas.rows']({ subjects: ['orders-value', 'gone'] })).toMatchObject([
@@ -94,7 +94,7 @@ test('falls back to older endpoints when a registry lacks the newer ones', async
 
 test('lists the subjects of all contexts', async () => {
   const { url } = await startRegistry();
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   for (const subject of ['orders-value', ':.other:orders-value'])
     await handlers['schemas.register'](sent(subject, avro(id)));
   const { subjects } = await handlers['schemas.list']({});
@@ -103,14 +103,14 @@ test('lists the subjects of all contexts', async () => {
 
 test('removing a compatibility level that is not set succeeds', async () => {
   const { url } = await startRegistry();
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect(await handlers['schemas.setLevel']({ subject: 'orders-value', level: null })).toBeNull();
 });
 
 test('removing a compatibility level keeps the subject’s other settings', async () => {
   const { url } = await startRegistry();
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   const ask = async (method: string, body?: object): Promise<unknown> => {
     const headers = { authorization: 'Bearer my-token', 'content-type': 'application/json' };
@@ -130,7 +130,7 @@ test('removing a compatibility level keeps the subject’s other settings', asyn
 
 test('reports a compatibility level that the credentials cannot read as unknown, not as the default', async () => {
   const { url } = await startRegistry({ secret: /^\/config/ });
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).level).toBeNull();
   expect((await handlers['schemas.rows']({ subjects: ['orders-value'] }))[0]).not.toHaveProperty('level');
@@ -139,7 +139,7 @@ test('reports a compatibility level that the credentials cannot read as unknown,
 
 test('returns the latest version of a subject with its GUID and fields for producing', async () => {
   const { url } = await startRegistry();
-  const handlers = openRegistry(testRegistryAccess(url));
+  const handlers = openRegistry(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   await handlers['schemas.register'](sent('orders-value', avro(id, { ...note, default: '' })));
   expect(await handlers['schemas.forWriting']({ subject: 'orders-value' })).toMatchObject({

@@ -15,11 +15,11 @@ import { InvalidSchema, type ParsedSchema, type ResolvedReference } from '../for
 import { parseSchema } from '../formats/parse-schema.ts';
 import { errorCodes } from '../registry-error.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
-import { findIncompatibilities, reasonText } from '../formats/incompatibilities.ts';
+import { findIncompatibilities, formatIncompatibility } from '../formats/incompatibilities.ts';
 import { defaultContext, allContextsPrefix, joinSubject, resolveSubject, splitSubject } from '../subjects.ts';
 import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
-import { schemaRequestBody, findRemoteConflict, type SubmittedSchema } from './remote-verdict.ts';
+import { schemaRequestBody, findRemoteCompatibilityConflict, type SubmittedSchema } from './remote-verdict.ts';
 import { arrayOrEmpty, parseRemoteSchema, type RemoteSchema } from './remote-schema.ts';
 
 /** The largest page that registries return. */
@@ -207,13 +207,13 @@ export class RemoteRegistry {
   async #conflict(sent: SubmittedSchema, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
     const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
-    const conflict = await findRemoteConflict(this.#client, sent, async () =>
+    const conflict = await findRemoteCompatibilityConflict(this.#client, sent, async () =>
       level.endsWith('_TRANSITIVE') ? (await this.#versions(sent.subject)).toReversed() : ['latest'],
     );
     if (conflict === null) return null;
     const version = await this.#version(sent.subject, conflict.version);
     const old = await this.#parsed(sent.subject, version).catch(unlessInvalid);
-    const reasons = old === null ? [] : findIncompatibilities(parsed, old, level, false).map(reasonText);
+    const reasons = old === null ? [] : findIncompatibilities(parsed, old, level, false).map(formatIncompatibility);
     return { version: version.version ?? 0, reasons: reasons.length > 0 ? reasons : conflict.reasons };
   }
 

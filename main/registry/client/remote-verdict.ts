@@ -7,13 +7,13 @@ import { arrayOrEmpty } from './remote-schema.ts';
 export type SubmittedSchema = Pick<InputOf<'schemas.check'>, 'subject' | 'kind' | 'text' | 'references'>;
 
 /** The newest incompatible version, with the registry's reasons. */
-export type RemoteConflict = { readonly version: number | 'latest'; readonly reasons: readonly string[] };
+export type RemoteCompatibilityConflict = { readonly version: number | 'latest'; readonly reasons: readonly string[] };
 
-export async function findRemoteConflict(
+export async function findRemoteCompatibilityConflict(
   client: RegistryClient,
   sent: SubmittedSchema,
   concerned: () => Promise<readonly (number | 'latest')[]>,
-): Promise<RemoteConflict | null> {
+): Promise<RemoteCompatibilityConflict | null> {
   const path = `/compatibility/subjects/${encodeURIComponent(sent.subject)}/versions`;
   try {
     return readConflict(await client.request('POST', `${path}?verbose=true`, schemaRequestBody(sent)), 'latest');
@@ -41,7 +41,7 @@ export function schemaRequestBody({ kind, text, references }: SubmittedSchema): 
   };
 }
 
-function readConflict(answer: Json, asked: number | 'latest'): RemoteConflict | null {
+function readConflict(answer: Json, asked: number | 'latest'): RemoteCompatibilityConflict | null {
   const { is_compatible: isCompatible, messages } = isObject(answer) ? answer : {};
   if (isCompatible === true) return null;
   const texts = arrayOrEmpty(messages).filter((each) => typeof each === 'string');

@@ -4,7 +4,7 @@
 import type { ConnectionStage, ConnectionStep } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { RegistryClient, RemoteRegistryError } from './registry-client.ts';
-import { resolveEndpoint, type RegistryAccess, type RegistryEndpoint } from './registry-endpoint.ts';
+import { resolveRegistryEndpoint, type RegistryAccess, type RegistryEndpoint } from './registry-endpoint.ts';
 import {
   explainAccessDenied,
   explainUnreachable,
@@ -23,7 +23,7 @@ export async function testRegistryConnection(access: RegistryAccess, onStep: Ste
     startedMs += tookMs;
     onStep({ stage, target, outcome: advice === null ? 'ok' : 'failed', tookMs, message, advice, fixes: [] });
   };
-  const place = attempt(() => resolveEndpoint(access));
+  const place = attempt(() => resolveRegistryEndpoint(access));
   if (place instanceof ClusterError) return report('registry', settings.url, place.message, place.advice ?? '');
   if (settings.login === 'oauth' && place.authorization !== null) {
     const target = settings.token?.url ?? '';

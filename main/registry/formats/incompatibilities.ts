@@ -22,5 +22,5 @@ export function findIncompatibilities(
   ];
 }
 
-export const reasonText = ({ path, message }: Incompatibility): string =>
+export const formatIncompatibility = ({ path, message }: Incompatibility): string =>
   path === null ? message : `${message} (${path})`;

@@ -7,7 +7,7 @@ import { SchemaLog, type LoggedRecord } from './log/schema-log.ts';
 import { RegistryError } from '../registry-error.ts';
 import { Registry } from './operations/registry.ts';
 import type { WriteDecision } from './operations/settings.ts';
-import { readRecord, writeRecord } from './state/records.ts';
+import { parseRegistryRecord, serializeRegistryRecord } from './state/records.ts';
 import { RegistryState } from './state/registry-state.ts';
 
 /** The time limit for responding to a write request. A write that has timed out may still be applied later. */
@@ -41,7 +41,7 @@ export class LogBackedRegistry {
       // Skip a queued write whose caller has already received a timeout.
       if (isLate) return null;
       const { records, answer } = decide();
-      if (records.length > 0) await this.#log.append(records.map(writeRecord));
+      if (records.length > 0) await this.#log.append(records.map(serializeRegistryRecord));
       return { answer };
     });
     this.#last = written.catch(() => undefined);
@@ -64,7 +64,7 @@ export class LogBackedRegistry {
 
 function applyAll(state: RegistryState, records: readonly LoggedRecord[]): void {
   for (const { timestamp, ...text } of records) {
-    const record = readRecord(text);
+    const record = parseRegistryRecord(text);
     if (record !== null) state.apply(record, timestamp);
   }
 }

@@ -7,14 +7,14 @@ import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
 import { createMessageWriter, writeJson, type WriterSchema } from '../../serde/schemas/message-writer.ts';
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
-import { serveHttp } from './http/http-server.ts';
-import { dispatchRequest, registryRoutes } from './http/routes.ts';
+import { startHttpServer } from './http/http-server.ts';
+import { dispatchRequest, createRegistryRoutes } from './http/routes.ts';
 import { Registry } from './operations/registry.ts';
 import { RegistryState } from './state/registry-state.ts';
 
 const state = new RegistryState();
 const registry = new Registry(state);
-const routes = registryRoutes(
+const routes = createRegistryRoutes(
   registry,
   (decide) => {
     const { records, answer } = decide();
@@ -23,7 +23,7 @@ const routes = registryRoutes(
   },
   () => 'cluster',
 );
-const server = await serveHttp({ host: '127.0.0.1', port: 0 }, (request) => dispatchRequest(routes, request));
+const server = await startHttpServer({ host: '127.0.0.1', port: 0 }, (request) => dispatchRequest(routes, request));
 afterAll(() => server.close());
 
 /** `references` maps the names in the schema to subjects. */

@@ -6,12 +6,12 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { LogBackedRegistry } from './log-backed-registry.ts';
-import { schemaHandlers } from './schema-screens.ts';
+import { createLocalSchemaHandlers } from './schema-screens.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
-import { ClusterLogins, type ClusterLoginsOptions } from './http/cluster-logins.ts';
-import { serveHttp, type HttpServer } from './http/http-server.ts';
+import { BrokerBackedAuthenticator, type BrokerBackedAuthenticatorOptions } from './http/cluster-logins.ts';
+import { startHttpServer, type HttpServer } from './http/http-server.ts';
 import type { RouteResponse } from './http/route.ts';
-import { dispatchRequest, registryRoutes, type RegistryRequest } from './http/routes.ts';
+import { dispatchRequest, createRegistryRoutes, type RegistryRequest } from './http/routes.ts';
 
 export type SchemaRegistryOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -20,14 +20,14 @@ export type SchemaRegistryOptions = {
   /** The plain HTTP port. 0 selects a free port, and null serves only the secured address. */
   readonly port: number | null;
   /** An additional listener with authentication, TLS or both. */
-  readonly secured?: SecuredAddress | null;
+  readonly secured?: SecuredRegistryListener | null;
 };
 
-export type SecuredAddress = {
+export type SecuredRegistryListener = {
   readonly port: number;
   readonly tls: ServerOptions | null;
   /** The brokers that verify credentials, or null for no authentication. */
-  readonly logins: Pick<ClusterLoginsOptions, 'brokers' | 'tls'> | null;
+  readonly logins: Pick<BrokerBackedAuthenticatorOptions, 'brokers' | 'tls'> | null;
 };
 
 export class SchemaRegistry {
@@ -43,24 +43,24 @@ export class SchemaRegistry {
     this.#options = options;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'schema-registry' });
     this.#logged = new LogBackedRegistry(this.#client, runtime.clock);
-    this.handlers = schemaHandlers(this.#logged);
+    this.handlers = createLocalSchemaHandlers(this.#logged);
   }
 
   /** Resolves once the server is listening. Throws ClusterError if its topic cannot be created or used. */
   async start(): Promise<void> {
     await this.#logged.open();
-    const routes = registryRoutes(
+    const routes = createRegistryRoutes(
       this.#logged.registry,
       (decide) => this.#logged.write(decide),
       () => this.#client.clusterId ?? '',
     );
     const { runtime, host, port, secured = null } = this.#options;
     const answer = (request: RegistryRequest): Promise<RouteResponse> => dispatchRequest(routes, request);
-    if (port !== null) this.#servers.push(await serveHttp({ host, port }, answer));
+    if (port !== null) this.#servers.push(await startHttpServer({ host, port }, answer));
     if (secured === null) return;
-    const logins = secured.logins && new ClusterLogins({ runtime, ...secured.logins });
+    const logins = secured.logins && new BrokerBackedAuthenticator({ runtime, ...secured.logins });
     const requireLogin = logins && ((header: string | undefined) => logins.require(header));
-    this.#servers.push(await serveHttp({ host, port: secured.port, tls: secured.tls, requireLogin }, answer));
+    this.#servers.push(await startHttpServer({ host, port: secured.port, tls: secured.tls, requireLogin }, answer));
   }
 
   /** Can be called during `start`, which then rejects. */

@@ -12,7 +12,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
 import type { LogBackedRegistry } from './log-backed-registry.ts';
 import { toRegistryError } from '../registry-error.ts';
-import { reasonText } from '../formats/incompatibilities.ts';
+import { formatIncompatibility } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';
 import type { SubmittedSchema } from './operations/registration.ts';
 import { effectiveConfig, deleteCompatibilityLevel, updateConfig } from './operations/settings.ts';
@@ -20,7 +20,7 @@ import type { SchemaVersion } from './state/registry-state.ts';
 
 const plain = { normalize: false, force: false };
 
-export function schemaHandlers(logged: LogBackedRegistry): SchemaHandlers {
+export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHandlers {
   const { registry } = logged;
   const { state, registration } = registry;
   const levelOf = (subject: string | null): string => effectiveConfig(state, subject).compatibilityLevel;
@@ -46,7 +46,7 @@ export function schemaHandlers(logged: LogBackedRegistry): SchemaHandlers {
       try {
         const known = registration.find(input.subject, sentOf(input), { normalize: false, deleted: false });
         const conflict = registration.conflictWith(input.subject, sentOf(input), live, false);
-        const reasons = conflict?.reasons.map(reasonText);
+        const reasons = conflict?.reasons.map(formatIncompatibility);
         return {
           problem: null,
           known: known?.version ?? null,

@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError, requireOk } from '../../cluster/cluster-error.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
-import { requiredCodec } from '../../wire/records/validation.ts';
+import { findCodecToLoad } from '../../wire/records/validation.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
@@ -28,7 +28,7 @@ export async function readRecordNames(
   records: Buffer,
   fromOffset: number,
 ): Promise<{ names: StoredRecord[]; nextOffset: number }> {
-  const codec = requiredCodec(records);
+  const codec = findCodecToLoad(records);
   if (codec !== null) await prepareCompression(codec);
   const names: StoredRecord[] = [];
   let nextOffset = fromOffset;

@@ -2,7 +2,7 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
-import { readRecord } from '../../registry/server/state/records.ts';
+import { parseRegistryRecord } from '../../registry/server/state/records.ts';
 import { RegistryState } from '../../registry/server/state/registry-state.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
@@ -17,7 +17,7 @@ export async function findLostSchemas(
   const state = new RegistryState();
   await readTopic(client, clock, schemasTopic, (_, record) => {
     const key = record.key()?.toString('utf8') ?? '';
-    const read = readRecord({ key, value: record.value()?.toString('utf8') ?? null });
+    const read = parseRegistryRecord({ key, value: record.value()?.toString('utf8') ?? null });
     if (read !== null) state.apply(read, 0);
   });
   for (const registrar of registrars) {

@@ -3,8 +3,8 @@
 import {
   areClientsHealthy,
   incidentCauses,
-  choiceText,
-  repairs,
+  formatCauseOrRepair,
+  incidentRepairs,
   type IncidentReport,
 } from '../../contract/incident-views.ts';
 import { formatDuration } from '../timeline/format.ts';
@@ -18,7 +18,7 @@ export function incidentText(report: IncidentReport): string {
   const mended = isInTime ? 'before clients were affected' : after(wellAtMs);
   const lesson = incidentLessonText(report);
   const lines = [
-    `Cause: ${choiceText(incidentCauses[cause], at)}`,
+    `Cause: ${formatCauseOrRepair(incidentCauses[cause], at)}`,
     `  ${why}`,
     `  Fix: ${cure}`,
     ...(lesson === null ? [] : [`  ${lesson}`]),
@@ -27,11 +27,11 @@ export function incidentText(report: IncidentReport): string {
   ];
   if (onCall !== null) {
     const said = onCall.diagnoses.map(
-      (each) => `${after(each.atMs)} ${choiceText(incidentCauses[each.cause], [each.place])}`,
+      (each) => `${after(each.atMs)} ${formatCauseOrRepair(incidentCauses[each.cause], [each.place])}`,
     );
     const done = onCall.repairs.map((each) => {
       const refusal = each.refusal === null ? '' : ` (failed: ${each.refusal})`;
-      return `${after(each.atMs)} ${choiceText(repairs[each.repair], [each.place])}${refusal}`;
+      return `${after(each.atMs)} ${formatCauseOrRepair(incidentRepairs[each.repair], [each.place])}${refusal}`;
     });
     lines.push(`noticed           ${after(onCall.noticedAtMs)}`, `correct diagnosis ${after(onCall.diagnosedAtMs)}`);
     lines.push(`fixed             ${mended}`, '', 'Your diagnoses', ...listed(said), 'Your repairs', ...listed(done));

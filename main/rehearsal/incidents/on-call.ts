@@ -4,8 +4,8 @@
 import { errorMessage } from '../../core/error-message.ts';
 import {
   incidentCauses,
-  choiceText,
-  repairs as repairChoices,
+  formatCauseOrRepair,
+  incidentRepairs as repairChoices,
   type CauseKind,
   type Diagnosis,
   type OnCallView,
@@ -75,7 +75,7 @@ export class OnCallSession {
     this.notice();
     if (this.#diagnoses.length >= entriesMax) return;
     this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
-    this.#options.addNote(`diagnosis: ${choiceText(incidentCauses[cause], [place])}`);
+    this.#options.addNote(`diagnosis: ${formatCauseOrRepair(incidentCauses[cause], [place])}`);
   }
 
   /** Resolves when the repair is done, whether or not it helped. */
@@ -84,7 +84,7 @@ export class OnCallSession {
     this.notice();
     if (this.#repairs.length >= entriesMax) return;
     const atMs = this.#options.nowMs();
-    this.#options.addNote(`${choiceText(repairChoices[repair], [place])}`);
+    this.#options.addNote(`${formatCauseOrRepair(repairChoices[repair], [place])}`);
     this.#repairsInProgress += 1;
     try {
       await this.#options.repair(repair, place);

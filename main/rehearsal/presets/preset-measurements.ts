@@ -1,7 +1,12 @@
 // Measures producer presets on request, interleaved in rounds, and keeps the latest result of each.
 
 import { errorMessage } from '../../core/error-message.ts';
-import type { MeasurementView, PresetView, TrialPhase, TrialResult } from '../../contract/producer-views.ts';
+import type {
+  PresetBenchmarkView,
+  ProducerPresetView,
+  PresetBenchmarkPhase,
+  PresetBenchmarkResult,
+} from '../../contract/producer-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
@@ -22,7 +27,7 @@ export type PresetMeasurementsOptions = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly control: Pick<ClusterControl, 'kill' | 'start'>;
-  onChange(view: MeasurementView): void;
+  onChange(view: PresetBenchmarkView): void;
 };
 
 type ProducerHandlers = Pick<
@@ -37,9 +42,9 @@ const roundMsMin = 300;
 
 export class PresetMeasurements {
   readonly #options: PresetMeasurementsOptions;
-  readonly #results = new Map<string, TrialResult>();
+  readonly #results = new Map<string, PresetBenchmarkResult>();
   #waiting: ProducerPreset[] = [];
-  #current: MeasurementView['current'] = null;
+  #current: PresetBenchmarkView['current'] = null;
   #problem: string | null = null;
   #abort: AbortController | null = null;
 
@@ -98,7 +103,7 @@ export class PresetMeasurements {
       }
       let round = 0;
       const trials = this.#waiting.map((preset) => {
-        const onPhase = (phase: TrialPhase) => {
+        const onPhase = (phase: PresetBenchmarkPhase) => {
           this.#current = { preset: preset.name, phase, round };
           this.#changed();
         };
@@ -143,7 +148,7 @@ export class PresetMeasurements {
     }
   }
 
-  #view(): MeasurementView {
+  #view(): PresetBenchmarkView {
     return {
       isRunning: this.#abort !== null,
       current: this.#current,
@@ -165,11 +170,11 @@ export function rotateForRound<T>(all: readonly T[], round: number): readonly T[
   return [...all.slice(from), ...all.slice(0, from)];
 }
 
-export function listPresetViews(): readonly PresetView[] {
+export function listPresetViews(): readonly ProducerPresetView[] {
   return presets.map(presetView);
 }
 
-function presetView(preset: ProducerPreset): PresetView {
+function presetView(preset: ProducerPreset): ProducerPresetView {
   const { name, title, isSafe, summary, settings } = preset;
   return {
     name,

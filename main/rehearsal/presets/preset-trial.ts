@@ -1,7 +1,11 @@
 // Measures a producer preset on a running cluster: throughput at full speed and latency at a steady rate. Optionally,
 // it also kills the busiest leader and then reads back and counts every record.
 
-import type { TrialPhase, TrialResult, TrialRound } from '../../contract/producer-views.ts';
+import type {
+  PresetBenchmarkPhase,
+  PresetBenchmarkResult,
+  PresetBenchmarkRound,
+} from '../../contract/producer-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -20,7 +24,7 @@ export type PresetTrialOptions = TrialLoadOptions & {
   readonly seconds: number;
   readonly withKill: boolean;
   readonly replicationFactor: number;
-  onPhase(phase: TrialPhase): void;
+  onPhase(phase: PresetBenchmarkPhase): void;
 };
 
 const warmUpMs = 700;
@@ -41,10 +45,10 @@ const summed = ['acknowledged', 'batches', 'requests', 'uncompressedBytes', 'com
 export class PresetTrial {
   readonly #options: PresetTrialOptions;
   readonly #topic: string;
-  readonly #rounds: TrialRound[] = [];
+  readonly #rounds: PresetBenchmarkRound[] = [];
   readonly #latencies = new LatencySample();
   readonly #sums = { acknowledged: 0, batches: 0, requests: 0, uncompressedBytes: 0, compressedBytes: 0 };
-  #kill: TrialResult['kill'] = null;
+  #kill: PresetBenchmarkResult['kill'] = null;
 
   constructor(options: PresetTrialOptions) {
     this.#options = options;
@@ -79,7 +83,7 @@ export class PresetTrial {
   }
 
   /** Returns the result of the rounds so far, or null before the first has ended. */
-  result(): TrialResult | null {
+  result(): PresetBenchmarkResult | null {
     if (this.#rounds.length === 0) return null;
     const { preset, recordBytes, replicationFactor } = this.#options;
     const { acknowledged, batches, requests, uncompressedBytes, compressedBytes } = this.#sums;
@@ -139,7 +143,7 @@ export function medianOf(values: readonly number[]): number {
 }
 
 /** Kills a leader under load. Uses a fresh topic, so that all its records belong to this run. */
-async function measureKill(options: PresetTrialOptions): Promise<NonNullable<TrialResult['kill']>> {
+async function measureKill(options: PresetTrialOptions): Promise<NonNullable<PresetBenchmarkResult['kill']>> {
   options.onPhase('kill');
   const { client, control, runtime, replicationFactor } = options;
   const { clock } = runtime;

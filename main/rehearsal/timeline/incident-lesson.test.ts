@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type IncidentReport, outcomeText } from '../../contract/incident-views.ts';
+import { type IncidentReport, describeIncidentOutcome } from '../../contract/incident-views.ts';
 import { incidentLessonText } from './incident-lesson.ts';
 
 const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAtMs: number | null): IncidentReport => ({
@@ -35,9 +35,11 @@ test('incidentLessonText names the response phase that took longest and the firs
 });
 
 test('outcomeText distinguishes finding the cause from fixing it', () => {
-  expect(outcomeText(report(11_000, 12_000, 13_000))).toBe('Found and fixed');
-  expect(outcomeText(report(11_000, 12_000, null))).toBe('Found, not fixed');
-  expect(outcomeText(report(11_000, null, 13_000))).toBe('Fixed, cause not found');
-  expect(outcomeText({ ...report(11_000, 12_000, null), feltAtMs: null })).toBe('Found and fixed');
-  expect(outcomeText({ ...report(null, null, null), feltAtMs: null, brokeAtMs: null })).toBe('Neither found nor fixed');
+  expect(describeIncidentOutcome(report(11_000, 12_000, 13_000))).toBe('Found and fixed');
+  expect(describeIncidentOutcome(report(11_000, 12_000, null))).toBe('Found, not fixed');
+  expect(describeIncidentOutcome(report(11_000, null, 13_000))).toBe('Fixed, cause not found');
+  expect(describeIncidentOutcome({ ...report(11_000, 12_000, null), feltAtMs: null })).toBe('Found and fixed');
+  expect(describeIncidentOutcome({ ...report(null, null, null), feltAtMs: null, brokeAtMs: null })).toBe(
+    'Neither found nor fixed',
+  );
 });

@@ -2,7 +2,7 @@
 
 import { base64Of, bytesOfUtf8, hexOf } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { decodeSnappyBlock, snappyBlockHeader } from '../../core/snappy-block.ts';
+import { decodeSnappyBlock, readSnappyBlockHeader } from '../../core/snappy-block.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { createAvroSequenceReader } from '../schemas/avro/avro-reader.ts';
 import { type AvroType, resolveType } from '../schemas/avro/avro-types.ts';
@@ -141,7 +141,7 @@ function unsnappyBlock(block: Uint8Array): Uint8Array {
   const compressed = block.subarray(0, -checksumBytes);
   let bytes: Uint8Array | null = null;
   try {
-    const { start, declared } = snappyBlockHeader(compressed);
+    const { start, declared } = readSnappyBlockHeader(compressed);
     if (declared <= blockBytesMax) bytes = decodeSnappyBlock(compressed, start, new Uint8Array(declared));
   } catch (cause) {
     throw new UnreadableFile(damaged(`a block is not valid Snappy data (${errorMessage(cause)})`), { cause });

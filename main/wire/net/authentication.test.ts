@@ -10,7 +10,7 @@ import { saslAuthenticateApi } from '../protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../protocol/messages/sasl-handshake.ts';
 import type { Api, Writable } from '../protocol/schema.ts';
 import { route } from './route.ts';
-import { plainMechanism } from './sasl/plain-mechanism.ts';
+import { createPlainSaslMechanism } from './sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from './sasl/sasl-authenticator.ts';
 import type { ConnectionProblem } from './server-connection.ts';
 import { RpcServer } from './server.ts';
@@ -27,7 +27,7 @@ async function start() {
   const clock = nodeClock();
   const problems: ConnectionProblem[] = [];
   const principals: string[] = [];
-  const mechanisms = [plainMechanism({ users: new Map([['alice', 'secret']]), sessionMsMax: 0 })];
+  const mechanisms = [createPlainSaslMechanism({ users: new Map([['alice', 'secret']]), sessionMsMax: 0 })];
   const server = new RpcServer({
     clock,
     network: nodeNetwork(),

@@ -7,7 +7,7 @@
 
 import type { Clock, Connection, Timer } from '../../runtime/runtime.ts';
 import { noConnectionLimit, type ConnectionQuotas } from './connection-quotas.ts';
-import { HeldConnection } from './held-connection.ts';
+import { UnadmittedConnection } from './held-connection.ts';
 import { QuotaRate } from './quota-rate.ts';
 
 export type AdmissionLimits = {
@@ -51,7 +51,7 @@ export type AdmissionOptions = {
   readonly outcome: AdmissionCallbacks;
 };
 
-type Waiting = { readonly connection: HeldConnection; readonly address: string; notBeforeMs: number | null };
+type Waiting = { readonly connection: UnadmittedConnection; readonly address: string; notBeforeMs: number | null };
 
 export class ConnectionAdmission {
   readonly #clock: Clock;
@@ -60,7 +60,7 @@ export class ConnectionAdmission {
   readonly #isProtected: boolean;
   readonly #outcome: AdmissionCallbacks;
   readonly #rate: QuotaRate;
-  readonly #delayedCloses = new Map<HeldConnection, Timer>();
+  readonly #delayedCloses = new Map<UnadmittedConnection, Timer>();
   #waiting: Waiting[] = [];
   #count = 0;
   #timer: Timer | null = null;
@@ -86,7 +86,7 @@ export class ConnectionAdmission {
 
   /** Admits, queues or refuses a new connection. Call it synchronously from the event that opened the connection. */
   offer(connection: Connection): void {
-    const address = canonicalAddress(connection.remoteAddress);
+    const address = normalizeIpAddress(connection.remoteAddress);
     if (this.#isClosed || this.#waiting.length >= waitingMax) return this.#refuse(connection);
     // Count this connection against the creation rate only if no other connection is waiting. A queued connection is
     // counted when it reaches the front of the queue.
@@ -95,7 +95,7 @@ export class ConnectionAdmission {
       if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);
       return;
     }
-    const held: HeldConnection = new HeldConnection(connection, () => this.#onHeldClosed(held));
+    const held: UnadmittedConnection = new UnadmittedConnection(connection, () => this.#onHeldClosed(held));
     const notBeforeMs = waitMs === null ? null : this.#clock.monotonicMs() + waitMs;
     this.#waiting.push({ connection: held, address, notBeforeMs });
     this.#outcome.waiting(this.#waiting.length);
@@ -164,7 +164,7 @@ export class ConnectionAdmission {
     }
   }
 
-  #onHeldClosed(connection: HeldConnection): void {
+  #onHeldClosed(connection: UnadmittedConnection): void {
     this.#waiting = this.#waiting.filter((each) => each.connection !== connection);
     this.#outcome.waiting(this.#waiting.length);
     this.#delayedCloses.get(connection)?.cancel();
@@ -197,10 +197,10 @@ export class ConnectionAdmission {
   /** Delays the close so that a client that reconnects in a loop cannot exceed its rate. */
   #closeLater(connection: Connection, delayMs: number): void {
     if (this.#delayedCloses.size >= delayedCloseMax) return this.#refuse(connection);
-    const held: HeldConnection =
-      connection instanceof HeldConnection
+    const held: UnadmittedConnection =
+      connection instanceof UnadmittedConnection
         ? connection
-        : new HeldConnection(connection, () => this.#onHeldClosed(held));
+        : new UnadmittedConnection(connection, () => this.#onHeldClosed(held));
     const timer = this.#clock.at(this.#clock.monotonicMs() + delayMs, () => {
       this.#delayedCloses.delete(held);
       held.destroy();
@@ -211,7 +211,7 @@ export class ConnectionAdmission {
 
   #refuse(connection: Connection): void {
     this.#outcome.refused();
-    if (!(connection instanceof HeldConnection)) {
+    if (!(connection instanceof UnadmittedConnection)) {
       connection.handle({ onData: () => undefined, onClose: () => undefined, onDrain: () => undefined });
     }
     connection.destroy();
@@ -219,7 +219,7 @@ export class ConnectionAdmission {
 }
 
 /** Normalizes an address: IPv4-mapped IPv6 becomes IPv4 and `localhost` becomes 127.0.0.1. Names are not resolved. */
-export function canonicalAddress(address: string): string {
+export function normalizeIpAddress(address: string): string {
   const text = address
     .trim()
     .toLowerCase()

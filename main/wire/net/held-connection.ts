@@ -6,7 +6,7 @@ import type { TlsPeer } from '../../runtime/tls.ts';
 
 type Receivers = Parameters<Connection['handle']>[0];
 
-export class HeldConnection implements Connection {
+export class UnadmittedConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #connection: Connection;

@@ -2,7 +2,7 @@
 // memory pool, a request of any size may start while any memory remains. After that, no new request starts until memory
 // is released.
 
-export class RequestMemory {
+export class RequestMemoryLimiter {
   /** −1 means unlimited. */
   #bytesMax = -1;
   #usedBytes = 0;

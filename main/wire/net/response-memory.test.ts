@@ -1,7 +1,7 @@
 // Memory for unread responses is bounded, and clients that keep reading are still served.
 
 import { expect, test } from 'vitest';
-import { ResponseMemory, type ConnectionWithUnreadResponses } from './response-memory.ts';
+import { ResponseMemoryLimiter, type ConnectionWithUnreadResponses } from './response-memory.ts';
 
 const mebibyte = 1024 * 1024;
 
@@ -10,7 +10,7 @@ function holderIn(lost: string[], name: string): ConnectionWithUnreadResponses {
 }
 
 test('closes the connection that has gone longest without reading when unread responses exceed 128 MiB', () => {
-  const memory = new ResponseMemory();
+  const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [
     ConnectionWithUnreadResponses,
@@ -28,7 +28,7 @@ test('closes the connection that has gone longest without reading when unread re
 });
 
 test('allows a single response above the memory limit, and allows fewer record bytes per response as memory fills', () => {
-  const memory = new ResponseMemory();
+  const memory = new ResponseMemoryLimiter();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');
   expect(memory.recordBudgetBytes).toBe(32 * mebibyte);

@@ -16,7 +16,7 @@ const recordBytesMin = 64 * 1024;
 /** A connection with unread responses. */
 export type ConnectionWithUnreadResponses = { lose(): void };
 
-export class ResponseMemory {
+export class ResponseMemoryLimiter {
   /** Unread bytes per connection. The connection that has gone longest without draining comes first. */
   readonly #holders = new Map<ConnectionWithUnreadResponses, number>();
   #heldBytes = 0;

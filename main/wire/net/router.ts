@@ -11,7 +11,7 @@ import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { EncodedChunks } from '../protocol/schema.ts';
 import { WireReader } from '../protocol/wire-reader.ts';
 import type { ClientSoftware, ListenerKind, RequestContext } from './handler.ts';
-import { advertisedVersions, type AdvertisedVersions, type Route } from './route.ts';
+import { listAdvertisedVersions, type AdvertisedVersions, type Route } from './route.ts';
 
 export type RefusalKind = 'unknown-api' | 'unsupported-version' | 'undecodable';
 
@@ -62,7 +62,7 @@ export class Router {
   constructor(routes: readonly Route[], listener: ListenerKind, listenerName: string) {
     this.listener = listener;
     this.listenerName = listenerName;
-    this.advertised = advertisedVersions(routes, listener);
+    this.advertised = listAdvertisedVersions(routes, listener);
     for (const each of routes) {
       if (!each.listeners.includes(listener)) continue;
       assert(

@@ -18,8 +18,8 @@ import {
   type RequestSource,
   type Router,
 } from './router.ts';
-import type { ResponseMemory } from './response-memory.ts';
-import type { RequestMemory } from './request-memory.ts';
+import type { ResponseMemoryLimiter } from './response-memory.ts';
+import type { RequestMemoryLimiter } from './request-memory.ts';
 import type { RequestTap, RequestTrace } from './request-tap.ts';
 import type { ServerCounters } from './server-counters.ts';
 import type { ListenerTls } from './tls/listener-tls.ts';
@@ -50,9 +50,9 @@ export type ConnectionEnvironment = {
   readonly limits: ConnectionLimits;
   readonly counters: ServerCounters;
   /** Limits the memory held by requests. It is shared by all connections of the listener. */
-  readonly memory: RequestMemory;
+  readonly memory: RequestMemoryLimiter;
   /** Limits the memory held by unread responses. It is shared by all connections of the node. */
-  readonly answers: ResponseMemory;
+  readonly answers: ResponseMemoryLimiter;
   /** Null if the listener does not use SASL. */
   readonly authentication: Authentication | null;
   /** Null if the listener does not use TLS. */

@@ -9,7 +9,7 @@ import {
   type Timer,
 } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
-import { ResponseMemory } from './response-memory.ts';
+import { ResponseMemoryLimiter } from './response-memory.ts';
 import type { Authentication } from './authentication.ts';
 import { ConnectionAdmission, type AdmissionLimits } from './connection-admission.ts';
 import { ConnectionQuotas, noConnectionLimit, type ConnectionQuotaLimits } from './connection-quotas.ts';
@@ -23,7 +23,7 @@ import {
   type ConnectionLimits,
   type ConnectionProblem,
 } from './server-connection.ts';
-import { RequestMemory } from './request-memory.ts';
+import { RequestMemoryLimiter } from './request-memory.ts';
 import { ServerCounters } from './server-counters.ts';
 import type { ListenerTls } from './tls/listener-tls.ts';
 
@@ -74,7 +74,7 @@ export type ServerOptions = {
   /** Connection quotas shared with the node's other listeners. If absent, the server creates its own. */
   readonly quotas?: ConnectionQuotas;
   /** Response memory shared with the node's other listeners. If absent, the server creates its own. */
-  readonly answers?: ResponseMemory;
+  readonly answers?: ResponseMemoryLimiter;
   /**
    * If true, this listener is exempt from the node-wide connection count and rate limits. Set for a dedicated
    * inter-broker listener.
@@ -104,7 +104,7 @@ export class RpcServer {
   /** All connections share this object, so changes at run time apply to all of them. */
   readonly #limits: { -readonly [K in keyof ServerLimits]: ServerLimits[K] };
   readonly #environment: ConnectionEnvironment;
-  readonly #memory = new RequestMemory();
+  readonly #memory = new RequestMemoryLimiter();
   /** Maps each connection to the address that it is counted under in the quotas. */
   readonly #connections = new Map<ServerConnection, string>();
   readonly #admission: ConnectionAdmission;
@@ -138,7 +138,7 @@ export class RpcServer {
       limits: this.#limits,
       counters: this.counters,
       memory: this.#memory,
-      answers: options.answers ?? new ResponseMemory(),
+      answers: options.answers ?? new ResponseMemoryLimiter(),
       authentication: options.authentication ?? null,
       tls: options.tls ?? null,
       tap: null,

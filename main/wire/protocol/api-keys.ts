@@ -307,7 +307,7 @@ export function latestStableVersion(api: Api): number {
 export type AdvertisedRange = { readonly api: Api; readonly versions: VersionRange };
 
 /** The versions that a Kafka 4.3.1 node advertises on the given kind of listener, sorted by key. */
-export function advertisedByKafka(listener: ListenerKind): readonly AdvertisedRange[] {
+export function listKafkaAdvertisedVersions(listener: ListenerKind): readonly AdvertisedRange[] {
   return rows.flatMap(([api, broker, controller]) => {
     const versions = listener === 'broker' ? broker : controller;
     return versions === null ? [] : [{ api, versions: parseVersions(versions) }];

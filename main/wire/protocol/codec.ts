@@ -3,7 +3,7 @@
 //
 // Loops use indexes because iterators allocate until V8 has optimized the code, which never happens on an idle broker.
 
-import { withFieldPath, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
+import { addFieldPathToError, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
 import {
   toFunctionCodec,
@@ -160,7 +160,7 @@ function readTagged(reader: WireReader, values: StructValues, count: number, tag
       if (reader.position !== end)
         throw new ProtocolError(`tagged field does not have its declared size of ${size} bytes`);
     } catch (error) {
-      throw withFieldPath(error, known.name);
+      throw addFieldPathToError(error, known.name);
     }
   }
   if (unknown.length > 0) values['unknownTaggedFields'] = unknown;
@@ -196,7 +196,7 @@ function writeKnownTag(writer: WireWriter, tagged: TaggedCodec, values: StructVa
   try {
     tagged.codec.write(scratch, values[tagged.name]);
   } catch (error) {
-    throw withFieldPath(error, tagged.name);
+    throw addFieldPathToError(error, tagged.name);
   }
   writer.unsignedVarint(tagged.tag);
   writer.unsignedVarint(scratch.size);
@@ -295,7 +295,7 @@ function compileArray(field: Field, version: number, flexible: boolean, nullable
       try {
         for (; index < count; index++) values[index] = readElement(reader);
       } catch (error) {
-        throw withFieldPath(error, `[${index}]`);
+        throw addFieldPathToError(error, `[${index}]`);
       }
       return values;
     },
@@ -313,7 +313,7 @@ function compileArray(field: Field, version: number, flexible: boolean, nullable
       try {
         for (; index < values.length; index++) writeElement(writer, values[index]);
       } catch (error) {
-        throw withFieldPath(error, `[${index}]`);
+        throw addFieldPathToError(error, `[${index}]`);
       }
     },
   };

@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { ApiKey, advertisedByKafka, requireApiByKey, apis, findApi, latestStableVersion } from './api-keys.ts';
+import {
+  ApiKey,
+  listKafkaAdvertisedVersions,
+  requireApiByKey,
+  apis,
+  findApi,
+  latestStableVersion,
+} from './api-keys.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from './errors.ts';
 import { encodeRequest, encodeResponse, readRequestHeader, readResponseHeader } from './headers.ts';
 import { apiVersionsApi } from './messages/api-versions.ts';
@@ -69,9 +76,9 @@ describe('API and error tables', () => {
   });
 
   test('Kafka advertises Produce from version 0, Metadata only on brokers and Vote only on controllers', () => {
-    const broker = advertisedByKafka('broker');
+    const broker = listKafkaAdvertisedVersions('broker');
     expect(broker[0]).toMatchObject({ versions: { min: 0, max: 13 } });
-    expect(advertisedByKafka('controller').some((range) => range.api.key === ApiKey.Metadata)).toBe(false);
+    expect(listKafkaAdvertisedVersions('controller').some((range) => range.api.key === ApiKey.Metadata)).toBe(false);
     expect(broker.some((range) => range.api.key === ApiKey.Vote)).toBe(false);
   });
 

@@ -39,7 +39,7 @@ export class UnsupportedVersionError extends ProtocolError {
 }
 
 /** Adds a path segment to an error from a codec. RangeError and TypeError from Buffer writes become ProtocolError. */
-export function withFieldPath(error: unknown, step: string): unknown {
+export function addFieldPathToError(error: unknown, step: string): unknown {
   if (error instanceof ProtocolError) return error.within(step);
   if (error instanceof RangeError || error instanceof TypeError) {
     return new ProtocolError(error.message, { cause: error }).within(step);

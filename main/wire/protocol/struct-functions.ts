@@ -2,7 +2,7 @@
 // by varying names, which V8 cannot optimize. The generated code contains only field and method names from the schemas,
 // and never data from the network.
 
-import { withFieldPath } from './protocol-error.ts';
+import { addFieldPathToError } from './protocol-error.ts';
 import type { WireReader } from './wire-reader.ts';
 import type { WireWriter } from './wire-writer.ts';
 
@@ -113,6 +113,6 @@ class Source {
   compile<F>(text: string): F {
     const names = this.#constants.map((_, index) => `constant${index}`);
     const make = new Function('withFieldPath', ...names, `return ${text};`) as (...constants: unknown[]) => F;
-    return make(withFieldPath, ...this.#constants);
+    return make(addFieldPathToError, ...this.#constants);
   }
 }

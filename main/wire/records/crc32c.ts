@@ -2,7 +2,7 @@
 // are computed in JavaScript, eight bytes at a time. Ranges of at least `nativeFromBytes` use native code, once enough
 // data has been processed to justify loading it.
 
-import { nativeLibrary } from './native-library.ts';
+import { createNativeLibraryLoader } from './native-library.ts';
 
 const nativeFromBytes = 320;
 /**
@@ -11,9 +11,12 @@ const nativeFromBytes = 320;
  */
 const loadAfterBytes = 512 * 1024;
 
-const native = nativeLibrary<{ crc32c(bytes: Uint8Array, previous: number): number }>('@node-rs/crc32', () => ({
-  crc32c: (bytes, previous) => crc32cPortable(bytes, 0, bytes.length, previous),
-}));
+const native = createNativeLibraryLoader<{ crc32c(bytes: Uint8Array, previous: number): number }>(
+  '@node-rs/crc32',
+  () => ({
+    crc32c: (bytes, previous) => crc32cPortable(bytes, 0, bytes.length, previous),
+  }),
+);
 let portableBytesTotal = 0;
 
 const tables = createTables();

@@ -70,18 +70,18 @@ export class LegacyMessage {
 }
 
 /** The size of a message in this format, excluding the offset, the size field and the key and value contents. */
-export function legacyOverhead(magic: number): number {
+export function legacyMessageOverheadBytes(magic: number): number {
   return magic === 0 ? 14 : 22;
 }
 
 /** CRC-32 (not CRC-32C) of everything after the checksum field. */
-export function legacyChecksum(buffer: Buffer, position: number): number {
+export function computeLegacyChecksum(buffer: Buffer, position: number): number {
   const end = position + logOverheadBytes + buffer.readInt32BE(position + 8);
   return crc32(buffer.subarray(position + magicAt, end));
 }
 
 /** Returns the offset of the first message. For a compressed batch this requires decompressing it. */
-export function legacyBaseOffset(buffer: Buffer, position: number): number {
+export function readLegacyBaseOffset(buffer: Buffer, position: number): number {
   const first = readLegacyMessages(buffer, position)[0];
   return first === undefined ? int64At(buffer, position) : first.offset;
 }
@@ -150,11 +150,11 @@ function withAbsoluteOffsets(messages: LegacyMessage[], wrapperOffset: number): 
 }
 
 function ensureValidMessage(buffer: Buffer, position: number, size: number, magic: number): void {
-  if (size < legacyOverhead(magic)) {
+  if (size < legacyMessageOverheadBytes(magic)) {
     throw corruptRecord(`Record is corrupt (crc could not be retrieved as the record is too small, size = ${size})`);
   }
   const stored = buffer.readUInt32BE(position + crcAt);
-  const computed = legacyChecksum(buffer, position);
+  const computed = computeLegacyChecksum(buffer, position);
   if (stored !== computed) {
     throw corruptRecord(`Record is corrupt (stored crc = ${stored}, computed crc = ${computed})`);
   }
@@ -163,7 +163,7 @@ function ensureValidMessage(buffer: Buffer, position: number, size: number, magi
 function readMessage(buffer: Buffer, position: number): LegacyMessage {
   const magic = buffer.readInt8(position + magicAt);
   const size = buffer.readInt32BE(position + 8);
-  if (size < legacyOverhead(magic)) throw invalidRecord('Found invalid record structure');
+  if (size < legacyMessageOverheadBytes(magic)) throw invalidRecord('Found invalid record structure');
   const timestamp = magic === 0 ? -1 : int64At(buffer, position + timestampAt);
   return new LegacyMessage(buffer, position, int64At(buffer, position), timestamp);
 }

@@ -21,7 +21,7 @@ export function onLibraryMissing(tell: (library: MissingLibrary) => void): void 
 }
 
 /** Returns a lazy getter for the native library, which falls back to the slower `portable` implementation. */
-export function nativeLibrary<Library>(name: string, portable: () => Library): () => Library {
+export function createNativeLibraryLoader<Library>(name: string, portable: () => Library): () => Library {
   let library: Library | null = null;
   return () => (library ??= loadOr(name, portable));
 }

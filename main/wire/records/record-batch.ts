@@ -5,7 +5,7 @@ import { int16At, int32At, int64At, int8At, putInt16, putInt32, putInt64, uint32
 import { compressionTypeOf, type CompressionType } from './compression-type.ts';
 import { crc32c } from './crc32c.ts';
 import { corruptRecord } from './errors.ts';
-import { legacyBaseOffset, legacyChecksum, legacyOverhead } from './legacy.ts';
+import { readLegacyBaseOffset, computeLegacyChecksum, legacyMessageOverheadBytes } from './legacy.ts';
 
 /** The size of the base offset and length fields, which the batch length does not include. */
 export const logOverheadBytes = 12;
@@ -83,7 +83,7 @@ export class RecordBatch {
 
   /** The offset of the first record. For a compressed legacy batch, this decompresses the batch. */
   get baseOffset(): number {
-    if (this.isLegacy && this.compressionId !== 0) return legacyBaseOffset(this.buffer, this.position);
+    if (this.isLegacy && this.compressionId !== 0) return readLegacyBaseOffset(this.buffer, this.position);
     return int64At(this.buffer, this.position);
   }
 
@@ -207,19 +207,19 @@ export class RecordBatch {
   }
 
   computeChecksum(): number {
-    if (this.isLegacy) return legacyChecksum(this.buffer, this.position);
+    if (this.isLegacy) return computeLegacyChecksum(this.buffer, this.position);
     return crc32c(this.buffer, this.position + attributesAt, this.endPosition);
   }
 
   get isValid(): boolean {
-    const least = this.isLegacy ? logOverheadBytes + legacyOverhead(this.magic) : recordBatchOverheadBytes;
+    const least = this.isLegacy ? logOverheadBytes + legacyMessageOverheadBytes(this.magic) : recordBatchOverheadBytes;
     return this.sizeInBytes >= least && this.computeChecksum() === this.crc;
   }
 
   /** Throws RecordsError CORRUPT_MESSAGE if the batch is too small or its checksum does not match. */
   ensureValid(): void {
     const size = this.sizeInBytes;
-    const least = this.isLegacy ? logOverheadBytes + legacyOverhead(this.magic) : recordBatchOverheadBytes;
+    const least = this.isLegacy ? logOverheadBytes + legacyMessageOverheadBytes(this.magic) : recordBatchOverheadBytes;
     if (size < least) {
       throw corruptRecord(
         this.isLegacy

@@ -5,9 +5,9 @@ import { prepareCompression } from './compression/compression.ts';
 import { RecordBatch } from './record-batch.ts';
 import { recordsOf } from './record.ts';
 import {
-  type AppendValidation,
+  type AppendValidationResult,
   checkProduceRecords,
-  requiredCodec,
+  findCodecToLoad,
   type LeaderAppendSettings,
   validateForFollower,
   validateForLeader,
@@ -42,7 +42,7 @@ function batchOf(count: number, options: BatchOptions = {}, change: Partial<NewR
   );
 }
 
-function refusal(result: AppendValidation): { errorCode: number; message: string } | null {
+function refusal(result: AppendValidationResult): { errorCode: number; message: string } | null {
   return result.ok ? null : { errorCode: result.errorCode, message: result.message };
 }
 
@@ -186,8 +186,8 @@ test('rejects zstd before Produce version 7', () => {
 });
 
 test('requiredCodec returns zstd only if the batch or the topic uses it', () => {
-  expect(requiredCodec(batchOf(1))).toBeNull();
-  expect(requiredCodec(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
-  expect(requiredCodec(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');
-  expect(requiredCodec(Buffer.alloc(3))).toBeNull();
+  expect(findCodecToLoad(batchOf(1))).toBeNull();
+  expect(findCodecToLoad(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
+  expect(findCodecToLoad(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');
+  expect(findCodecToLoad(Buffer.alloc(3))).toBeNull();
 });

@@ -48,7 +48,7 @@ export type ValidatedAppend = {
   readonly recordCount: number;
 };
 
-export type AppendValidation = ValidatedAppend | AppendFailure;
+export type AppendValidationResult = ValidatedAppend | AppendFailure;
 
 const nothingToAppend: ValidatedAppend = {
   ok: true,
@@ -94,7 +94,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
 /**
  * Returns the codec that the caller must load with `prepareCompression` before `validateForLeader`, or null if none.
  */
-export function requiredCodec(
+export function findCodecToLoad(
   records: Buffer,
   compressionType: CompressionType | 'producer' = 'producer',
 ): CompressionType | null {
@@ -109,7 +109,7 @@ export function requiredCodec(
  * It modifies `records` in place when possible, so the caller must own the buffer. zstd must already be loaded if
  * needed.
  */
-export function validateForLeader(records: Buffer, settings: LeaderAppendSettings): AppendValidation {
+export function validateForLeader(records: Buffer, settings: LeaderAppendSettings): AppendValidationResult {
   return catching(() => {
     const analysis = analyze(records, settings, false);
     if (analysis.validBytes === 0) return nothingToAppend;
@@ -136,7 +136,7 @@ export function validateForLeader(records: Buffer, settings: LeaderAppendSetting
  * Validates batches whose offsets the leader has already assigned. They are not modified, and a truncated tail is
  * dropped.
  */
-export function validateForFollower(records: Buffer, settings: FollowerAppendSettings): AppendValidation {
+export function validateForFollower(records: Buffer, settings: FollowerAppendSettings): AppendValidationResult {
   return catching(() => {
     const { topicPartition, segmentBytesMax } = settings;
     const analysis = analyze(records, { topicPartition, origin: 'coordinator', leaderEpoch: -1 }, true);
@@ -292,7 +292,7 @@ function lastOffsetsIn(records: Buffer): string {
   return offsets.join(',');
 }
 
-function catching(validate: () => ValidatedAppend): AppendValidation {
+function catching(validate: () => ValidatedAppend): AppendValidationResult {
   try {
     return validate();
   } catch (error) {

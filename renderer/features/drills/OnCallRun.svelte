@@ -5,7 +5,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
-  import { incidentCauses, choiceText, type OnCallView, repairs } from '../../../main/contract/incident-views.ts';
+  import {
+    incidentCauses,
+    formatCauseOrRepair,
+    type OnCallView,
+    incidentRepairs,
+  } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatDuration } from '../../text/format.ts';
   import { formatStopwatch, logRepetitionText } from '../incidents/incident-words.ts';
@@ -45,9 +50,12 @@
   const log = $derived(
     [
       ...(onCall.noticedAtMs === null ? [] : [{ atMs: onCall.noticedAtMs, text: 'Report a problem' }]),
-      ...onCall.diagnoses.map(({ atMs, cause, place }) => ({ atMs, text: choiceText(incidentCauses[cause], [place]) })),
+      ...onCall.diagnoses.map(({ atMs, cause, place }) => ({
+        atMs,
+        text: formatCauseOrRepair(incidentCauses[cause], [place]),
+      })),
       ...onCall.repairs.map(({ atMs, repair, place, refusal }) => {
-        const text = choiceText(repairs[repair], [place]);
+        const text = formatCauseOrRepair(incidentRepairs[repair], [place]);
         return { atMs, text: refusal === null ? text : `${text}. Failed: ${refusal}` };
       }),
     ].sort((a, b) => a.atMs - b.atMs),
@@ -60,7 +68,7 @@
   });
 
   const close = (): void => void actions.closeIncident();
-  async function repair(kind: keyof typeof repairs, place: string): Promise<void> {
+  async function repair(kind: keyof typeof incidentRepairs, place: string): Promise<void> {
     repairing = true;
     await actions.requestRepair(kind, place);
     repairing = false;
@@ -81,8 +89,8 @@
   {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
     not yet.
   {:else if diagnosis === undefined}You noticed something. Look around on all screens: what is the cause?
-  {:else}Your diagnosis: {choiceText(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows whether it
-    is right.{/if}
+  {:else}Your diagnosis: {formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
+    whether it is right.{/if}
 </Narrator>
 <div class="body">
   <div class="desk">
@@ -106,7 +114,7 @@
       <ChoiceForm
         what="Repairs by others"
         where="Where?"
-        choices={repairs}
+        choices={incidentRepairs}
         places={onCall.places}
         button={repairing ? 'Being done' : 'Request repair'}
         disabled={isBusy || repairing}

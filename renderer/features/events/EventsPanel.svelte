@@ -6,7 +6,7 @@
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import ListFilter from '@lucide/svelte/icons/list-filter';
   import { tick, untrack } from 'svelte';
-  import { eventsMax } from '../../../main/contract/views.ts';
+  import { journalEventsKeptMax } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type EventBurst, groupIntoBursts } from '../../state/bursts.ts';
   import { describeEventBurst } from './burst-sentences.ts';
@@ -115,8 +115,8 @@
 
 <Panel
   title="Events"
-  meta={model.current.events.length >= eventsMax
-    ? `the last ${formatCount(eventsMax)}`
+  meta={model.current.events.length >= journalEventsKeptMax
+    ? `the last ${formatCount(journalEventsKeptMax)}`
     : formatCount(model.current.events.length)}
 >
   {#snippet actions()}

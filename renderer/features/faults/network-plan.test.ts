@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { faultFreeLink, linkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
+import { faultFreeLink, computeLinkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import { draftedLinkCondition, type NetworkLink, linkKey, allNetworkLinks, planFaults } from './network-plan.ts';
 
@@ -13,7 +13,7 @@ const draft = (...links: readonly (readonly [NetworkLink['from'], NetworkLink['t
 /** Returns the condition of every link after applying the plan. */
 function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof planFaults>) {
   const left = [...faults.filter(({ id }) => !clear.includes(id)), ...active(...add)];
-  return new Map(allNetworkLinks(ids).map((link) => [linkKey(link), linkCondition(left, link.from, link.to)]));
+  return new Map(allNetworkLinks(ids).map((link) => [linkKey(link), computeLinkCondition(left, link.from, link.to)]));
 }
 
 test("merges both directions of a link into one fault, and assigns a client link's fault to the broker", () => {

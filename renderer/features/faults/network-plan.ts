@@ -8,7 +8,7 @@ import {
   linkFaults,
   isNetworkFault,
   type LinkFaultParameters,
-  linkCondition,
+  computeLinkCondition,
   type LinkCondition,
   type LinkEnd,
   type NetworkFault,
@@ -36,7 +36,7 @@ export function draftedLinkCondition(
   draft: DraftLinkConditions,
   link: NetworkLink,
 ): LinkCondition {
-  return draft.get(linkKey(link)) ?? linkCondition(faults, link.from, link.to);
+  return draft.get(linkKey(link)) ?? computeLinkCondition(faults, link.from, link.to);
 }
 
 /** Compares two link conditions, ignoring the time at which flapping started. */
@@ -55,7 +55,7 @@ export function findChangedLinks(
 ): readonly NetworkLink[] {
   return links.filter((link) => {
     const wanted = draft.get(linkKey(link));
-    return wanted !== undefined && !isSameCondition(wanted, linkCondition(faults, link.from, link.to));
+    return wanted !== undefined && !isSameCondition(wanted, computeLinkCondition(faults, link.from, link.to));
   });
 }
 

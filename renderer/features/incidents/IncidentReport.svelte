@@ -5,9 +5,9 @@
   import {
     areClientsHealthy,
     incidentCauses,
-    choiceText,
+    formatCauseOrRepair,
     type IncidentReport,
-    outcomeText,
+    describeIncidentOutcome,
   } from '../../../main/contract/incident-views.ts';
   import { incidentLessonText } from '../../../main/rehearsal/timeline/incident-lesson.ts';
   import { timeSinceFailureText } from './incident-words.ts';
@@ -43,13 +43,17 @@
 </script>
 
 <section aria-label="The incident">
-  <Outcome {isWell} word={outcomeText(report)} text={choiceText(incidentCauses[report.cause], report.at)} />
+  <Outcome
+    {isWell}
+    word={describeIncidentOutcome(report)}
+    text={formatCauseOrRepair(incidentCauses[report.cause], report.at)}
+  />
   <div class="told">
     <div>
       <Tiles label="Time since the failure" {tiles} />
       {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
       {#if said !== undefined && onCall?.diagnosedAtMs === null}
-        <p>Your diagnosis: {choiceText(incidentCauses[said.cause], [said.place])}.</p>
+        <p>Your diagnosis: {formatCauseOrRepair(incidentCauses[said.cause], [said.place])}.</p>
       {/if}
       <p class="why">{report.why}</p>
       <p class="why"><b>Fix</b> {report.cure}</p>

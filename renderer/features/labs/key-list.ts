@@ -1,14 +1,14 @@
 // Parses user-entered keys: hot keys with percentages (`shoes 20, games 20`), and key lists as plain text or CSV.
 
-import type { KeyShare } from '../../../main/contract/lab-views.ts';
+import type { KeyTrafficShare } from '../../../main/contract/lab-views.ts';
 
 export const keyListLengthMax = 5000;
 const hotKeysMax = 20;
 
-export type ParsedHotKeys = { readonly keys: readonly KeyShare[]; readonly problem: string | null };
+export type ParsedHotKeys = { readonly keys: readonly KeyTrafficShare[]; readonly problem: string | null };
 
 export function parseHotKeys(text: string): ParsedHotKeys {
-  const keys: KeyShare[] = [];
+  const keys: KeyTrafficShare[] = [];
   let problem: string | null = null;
   for (const part of text.split(',').map((each) => each.trim())) {
     if (part === '') continue;

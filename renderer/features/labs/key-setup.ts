@@ -1,11 +1,11 @@
 // Reads the key-skew lab's setup from the URL, so that a scenario can be shared as a link. The default is the Black
 // Friday scenario: twelve partitions, four consumers, and three products with 60 % of the orders.
 
-import type { KeyLabSetup, KeyStream, KeyingStrategy, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+import type { KeyLabSetup, KeyDistribution, KeyingStrategy, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
 
 export const keyDistributionKinds = ['hot', 'zipf', 'uniform', 'list'] as const;
-export type KeyDistributionKind = KeyStream['kind'];
+export type KeyDistributionKind = KeyDistribution['kind'];
 
 export const blackFridayHotKeys = 'shoes 20, games 20, phones 20';
 
@@ -55,7 +55,7 @@ export function readKeyLabSetup(query: Query, list: string): KeyLabSetup {
   };
 }
 
-function readStream(query: Query, list: string): KeyStream {
+function readStream(query: Query, list: string): KeyDistribution {
   const kind = readKeyDistributionKind(query);
   const keys = readNumericParameter(query, 'keys');
   switch (kind) {

@@ -1,6 +1,10 @@
 <!-- The toolbar that configures and starts a producer benchmark, and shows its progress. -->
 <script lang="ts">
-  import type { MeasurementView, PresetView, TrialPhase } from '../../../main/contract/producer-views.ts';
+  import type {
+    PresetBenchmarkView,
+    ProducerPresetView,
+    PresetBenchmarkPhase,
+  } from '../../../main/contract/producer-views.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import NumberField from '../../ui/NumberField.svelte';
@@ -8,15 +12,15 @@
   import Toolbar from '../../ui/Toolbar.svelte';
 
   type Props = {
-    measurement: MeasurementView | null;
-    presets: readonly PresetView[];
+    measurement: PresetBenchmarkView | null;
+    presets: readonly ProducerPresetView[];
     chosen: readonly string[];
     onmeasure: (how: { withKill: boolean; seconds: number; recordBytes: number }) => void;
     oncancel: () => void;
   };
   const { measurement, presets, chosen, onmeasure, oncancel }: Props = $props();
 
-  const phases: Readonly<Record<TrialPhase, string>> = {
+  const phases: Readonly<Record<PresetBenchmarkPhase, string>> = {
     'warm-up': 'warming up',
     throughput: 'at full speed',
     latency: 'latency at a steady rate',

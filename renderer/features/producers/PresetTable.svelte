@@ -4,7 +4,11 @@
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
-  import type { MeasurementView, PresetView, TrialResult } from '../../../main/contract/producer-views.ts';
+  import type {
+    PresetBenchmarkView,
+    ProducerPresetView,
+    PresetBenchmarkResult,
+  } from '../../../main/contract/producer-views.ts';
   import { plural, unknown } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import {
@@ -21,15 +25,16 @@
   } from './comparison.ts';
 
   type Props = {
-    presets: readonly PresetView[];
-    measurement: MeasurementView | null;
+    presets: readonly ProducerPresetView[];
+    measurement: PresetBenchmarkView | null;
     chosen: ReadonlySet<string>;
     ontoggle: (preset: string) => void;
   };
   const { presets, measurement, chosen, ontoggle }: Props = $props();
 
   const results = $derived(measurement?.results ?? []);
-  const resultOf = (preset: string): TrialResult | undefined => results.find((result) => result.preset === preset);
+  const resultOf = (preset: string): PresetBenchmarkResult | undefined =>
+    results.find((result) => result.preset === preset);
   const settings = $derived(listPresetSettingNames(presets));
   const topicText = $derived.by(() => {
     const topic = results[0]?.topic;

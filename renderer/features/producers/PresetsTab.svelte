@@ -1,7 +1,7 @@
 <!-- The Presets tab: compares and explains producer presets, and measures them on the current cluster. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
-  import type { MeasurementView } from '../../../main/contract/producer-views.ts';
+  import type { PresetBenchmarkView } from '../../../main/contract/producer-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { noisyMachineWarning } from './comparison.ts';
   import MeasureBar from './MeasureBar.svelte';
@@ -13,7 +13,7 @@
   const { cluster } = getPage();
   const model = getModel();
   const presets = new RequestState(cluster.responses.last('producers.presets', {}));
-  let measurement = $state.raw<MeasurementView | null>(null);
+  let measurement = $state.raw<PresetBenchmarkView | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   /** Presets that the user excluded from the measurement. */
   let leftOut = $state.raw<ReadonlySet<string>>(new Set());

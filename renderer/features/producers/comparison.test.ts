@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { TrialResult } from '../../../main/contract/producer-views.ts';
+import type { PresetBenchmarkResult } from '../../../main/contract/producer-views.ts';
 import {
   findBestPresets,
   noisyMachineWarning,
@@ -9,7 +9,7 @@ import {
   describeLeaderKillOutcome,
 } from './comparison.ts';
 
-const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult => ({
+const result = (preset: string, recordsPerSecond: number, lost = 0): PresetBenchmarkResult => ({
   preset,
   recordBytes: 200,
   topic: { partitions: 6, replicationFactor: 3, minInSyncReplicas: 2 },
@@ -50,7 +50,7 @@ it('findBestPresets picks no winner if the presets tie or the row counts lost re
 
 it("findBestPresets picks no winner if the presets' rounds overlap, and noisyMachineWarning reports the spread", () => {
   const [rate] = performanceMetricRows;
-  const measured = (preset: string, ...rates: number[]): TrialResult => ({
+  const measured = (preset: string, ...rates: number[]): PresetBenchmarkResult => ({
     ...result(preset, rates[1] ?? 0),
     rounds: rates.map((recordsPerSecond) => {
       return { recordsPerSecond, latencyP50Ms: null, latencyP95Ms: null, latencyP99Ms: null };

@@ -1,6 +1,10 @@
 // Defines the rows of the preset comparison table, and determines the best value in each row.
 
-import type { PresetView, TrialResult, TrialRound } from '../../../main/contract/producer-views.ts';
+import type {
+  ProducerPresetView,
+  PresetBenchmarkResult,
+  PresetBenchmarkRound,
+} from '../../../main/contract/producer-views.ts';
 import {
   formatBytes,
   formatCount,
@@ -16,10 +20,10 @@ export type MetricRow = {
   readonly label: string;
   /** Tooltip that explains how the value was measured. */
   readonly tip: string;
-  readonly value: (result: TrialResult) => number | null;
+  readonly value: (result: PresetBenchmarkResult) => number | null;
   readonly text: (value: number) => string;
   /** Returns the value for a single round. Absent if the metric is not measured per round. */
-  readonly ofRound?: (round: TrialRound) => number | null;
+  readonly ofRound?: (round: PresetBenchmarkRound) => number | null;
   /** Which direction is better, or null if neither is. */
   readonly better: 'more' | 'less' | null;
   /** Marks a metric for which any value above zero is bad, regardless of the other presets. */
@@ -138,7 +142,7 @@ export const leaderKillMetricRows: readonly MetricRow[] = [
 export type MetricRange = { readonly least: number; readonly most: number };
 
 /** Returns the minimum and maximum over a preset's rounds, or null if fewer than two rounds have a value. */
-export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: TrialResult): MetricRange | null {
+export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: PresetBenchmarkResult): MetricRange | null {
   const values = rounds.flatMap((round) => ofRound?.(round) ?? []);
   return values.length < 2 ? null : { least: Math.min(...values), most: Math.max(...values) };
 }
@@ -149,7 +153,7 @@ const spreadMax = 0.35;
 const leadMin = 0.1;
 
 /** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */
-export function noisyMachineWarning(results: readonly TrialResult[]): string | null {
+export function noisyMachineWarning(results: readonly PresetBenchmarkResult[]): string | null {
   const [row] = performanceMetricRows;
   const spreads = results.map((result) => {
     const range = row === undefined ? null : rangeAcrossRounds(row, result);
@@ -164,7 +168,7 @@ export function noisyMachineWarning(results: readonly TrialResult[]): string | n
  * Returns the presets with the best value in a row. The set is empty if all presets tie, or if another preset's best
  * round comes within `leadMin` of a winner's worst round.
  */
-export function findBestPresets(row: MetricRow, results: readonly TrialResult[]): ReadonlySet<string> {
+export function findBestPresets(row: MetricRow, results: readonly PresetBenchmarkResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
   const values = results.flatMap((result) => {
@@ -186,7 +190,9 @@ export function findBestPresets(row: MetricRow, results: readonly TrialResult[])
 }
 
 /** Returns the setting names, with those that differ between presets first. */
-export function listPresetSettingNames(presets: readonly PresetView[]): readonly { name: string; differs: boolean }[] {
+export function listPresetSettingNames(
+  presets: readonly ProducerPresetView[],
+): readonly { name: string; differs: boolean }[] {
   const names = presets[0]?.settings.map((setting) => setting.name) ?? [];
   const rows = names.map((name) => ({
     name,
@@ -195,7 +201,10 @@ export function listPresetSettingNames(presets: readonly PresetView[]): readonly
   return [...rows.filter((row) => row.differs), ...rows.filter((row) => !row.differs)];
 }
 
-export function findPresetSetting(preset: PresetView, name: string): PresetView['settings'][number] | undefined {
+export function findPresetSetting(
+  preset: ProducerPresetView,
+  name: string,
+): ProducerPresetView['settings'][number] | undefined {
   return preset.settings.find((setting) => setting.name === name);
 }
 
@@ -213,7 +222,7 @@ export function formatProducerSetting(name: string, value: string): string {
  * summary says that it passed by chance.
  */
 export function describeLeaderKillOutcome(
-  result: TrialResult,
+  result: PresetBenchmarkResult,
   isSafe: boolean,
 ): { readonly tone: 'ok' | 'degraded' | 'lost'; readonly text: string } | null {
   const { kill } = result;
@@ -229,6 +238,6 @@ export function describeLeaderKillOutcome(
   return isSafe ? { tone: 'ok', text } : { tone: 'degraded', text: `${text} this time, by chance` };
 }
 
-export function compressionSizeText(result: TrialResult): string {
+export function compressionSizeText(result: PresetBenchmarkResult): string {
   return `${formatBytes(result.uncompressedBytes)} → ${formatBytes(result.compressedBytes)}`;
 }

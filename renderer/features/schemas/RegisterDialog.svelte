@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
-  import type { SchemaCheck, SchemaKind, SchemaVersionView } from '../../../main/contract/endpoints/schemas.ts';
+  import type { SchemaCheckResult, SchemaKind, SchemaVersionView } from '../../../main/contract/endpoints/schemas.ts';
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -38,7 +38,7 @@
   let referenceText = $state(
     (latest?.references ?? []).map((each) => `${each.name} = ${each.subject} ${each.version}`).join('\n'),
   );
-  let check = $state.raw<SchemaCheck | null>(null);
+  let check = $state.raw<SchemaCheckResult | null>(null);
   /** The error of the compatibility check request, or null. */
   let unchecked = $state.raw<Refusal | null>(null);
   let checkedAgain = $state(0);

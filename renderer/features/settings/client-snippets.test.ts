@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { ClientLogin } from '../../../main/contract/client-logins.ts';
-import type { PresetView } from '../../../main/contract/producer-views.ts';
+import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
 import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
 import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
 import { registrySnippetOptions } from './registry-snippets.ts';
 
-const preset = (settings: Record<string, string>): PresetView => ({
+const preset = (settings: Record<string, string>): ProducerPresetView => ({
   name: 'durable',
   title: 'Durable',
   isSafe: true,

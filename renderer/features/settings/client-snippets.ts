@@ -2,14 +2,14 @@
 // units follow each library, and unsupported settings are noted in comments.
 
 import {
-  franzGoSettings,
-  javaSettings,
-  kafkajsEntries,
-  librdkafkaSettings,
+  franzGoSecuritySettings,
+  javaSecuritySettings,
+  kafkajsSecurityOptions,
+  librdkafkaSecuritySettings,
   type ClientSecurity,
 } from '../../../main/contract/client-security.ts';
-import { kafkajsLogin, loginNote } from '../../../main/contract/client-logins.ts';
-import type { PresetView } from '../../../main/contract/producer-views.ts';
+import { kafkajsSaslOptions, describeLoginPrerequisites } from '../../../main/contract/client-logins.ts';
+import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
 import {
   goRegistrySnippet,
   kcatRegistrySnippet,
@@ -37,7 +37,7 @@ export const snippetLanguages: readonly {
 export type SnippetOptions = {
   readonly bootstrap: string;
   readonly topic: string;
-  readonly preset: PresetView;
+  readonly preset: ProducerPresetView;
   /** Null for the plaintext listener. */
   readonly security: ClientSecurity | null;
   /** Null if the cluster has no schema registry. */
@@ -57,12 +57,12 @@ const writers: Readonly<Record<SnippetLanguage, (subject: SnippetOptions) => str
   properties,
 };
 
-function valueOf(preset: PresetView, name: string): string {
+function valueOf(preset: ProducerPresetView, name: string): string {
   return preset.settings.find((setting) => setting.name === name)?.value ?? '';
 }
 
 /** Returns a comment about the topic setting that acks=all requires, or no lines for other acks values. */
-function topicNote(preset: PresetView, comment: '#' | '//'): readonly string[] {
+function topicNote(preset: ProducerPresetView, comment: '#' | '//'): readonly string[] {
   if (valueOf(preset, 'acks') !== 'all') return [];
   return [
     `${comment} acks=all survives the loss of a broker only if the topic has min.insync.replicas=2 or more. Kafka's default is 1.`,
@@ -75,7 +75,7 @@ function loginNotes(
   library: 'java' | 'librdkafka',
   comment: '#' | '//',
 ): readonly string[] {
-  const note = security?.login ? loginNote(security.login, library) : null;
+  const note = security?.login ? describeLoginPrerequisites(security.login, library) : null;
   return note === null ? [] : [`${comment} ${note}`];
 }
 
@@ -86,7 +86,7 @@ function properties(subject: SnippetOptions): string {
     ...loginNotes(subject, 'java', '#'),
     ...topicNote(preset, '#'),
     `bootstrap.servers=${bootstrap}`,
-    ...(security === null ? [] : javaSettings(security)).map(([name, value]) => `${name}=${value}`),
+    ...(security === null ? [] : javaSecuritySettings(security)).map(([name, value]) => `${name}=${value}`),
     ...preset.settings.map((setting) => `${setting.name}=${setting.value}`),
     ...(registry === null ? [] : javaRegistrySettings(registry)).map(([name, value]) => `${name}=${value}`),
   ].join('\n');
@@ -103,7 +103,7 @@ function java(subject: SnippetOptions): string {
     ...loginNotes(subject, 'java', '//'),
     'Properties settings = new Properties();',
     `settings.put("bootstrap.servers", "${bootstrap}");`,
-    ...(security === null ? [] : javaSettings(security)).map(
+    ...(security === null ? [] : javaSecuritySettings(security)).map(
       ([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`,
     ),
     ...preset.settings.map((setting) => `settings.put("${setting.name}", "${setting.value}");`),
@@ -136,8 +136,8 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
     .split(',')
     .map((address) => `'${address}'`)
     .join(', ');
-  const entries = security === null ? [] : kafkajsEntries(security);
-  const before = security?.login ? kafkajsLogin(security.login).before : [];
+  const entries = security === null ? [] : kafkajsSecurityOptions(security);
+  const before = security?.login ? kafkajsSaslOptions(security.login).before : [];
   const readsFiles = entries.some((entry) => entry.includes('readFileSync'));
   return [
     ...(readsFiles ? ["import { readFileSync } from 'node:fs';"] : []),
@@ -181,7 +181,11 @@ function librdkafka({ preset, security }: SnippetOptions): readonly (readonly [s
   const settings = preset.settings
     .filter((setting) => !unknownToLibrdkafka.has(setting.name))
     .map((setting) => [setting.name, setting.value] as const);
-  return [...(security === null ? [] : librdkafkaSettings(security)), ...settings, ['partitioner', 'murmur2_random']];
+  return [
+    ...(security === null ? [] : librdkafkaSecuritySettings(security)),
+    ...settings,
+    ['partitioner', 'murmur2_random'],
+  ];
 }
 
 const partitionerNote =
@@ -223,7 +227,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     zstd: 'kgo.ZstdCompression()',
   };
   const inFlight = valueOf(preset, 'max.in.flight.requests.per.connection');
-  const { before, options } = security === null ? { before: [], options: [] } : franzGoSettings(security);
+  const { before, options } = security === null ? { before: [], options: [] } : franzGoSecuritySettings(security);
   return [
     ...before,
     ...topicNote(preset, '//'),
@@ -267,7 +271,7 @@ function kcat(subject: SnippetOptions): string {
   const { bootstrap, topic, preset, security, registry } = subject;
   const options = (settings: readonly (readonly [string, string])[]): string[] =>
     settings.map(([name, value], index) => `  -X ${name}=${value}${index < settings.length - 1 ? ' \\' : ''}`);
-  const toRead = security === null ? [] : librdkafkaSettings(security);
+  const toRead = security === null ? [] : librdkafkaSecuritySettings(security);
   return [
     ...topicNote(preset, '#'),
     ...loginNotes(subject, 'librdkafka', '#'),

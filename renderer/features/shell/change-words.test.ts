@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { inputs } from '../../../main/contract/contract.ts';
+import { endpointInputSchemas } from '../../../main/contract/contract.ts';
 import { endpointEffect } from '../../../main/contract/changes.ts';
 import { describeChange } from './change-words.ts';
 
 test('every destructive endpoint has a specific description', () => {
-  const losses = Object.keys(inputs).filter((endpoint) => endpointEffect(endpoint, {}) === 'loss');
+  const losses = Object.keys(endpointInputSchemas).filter((endpoint) => endpointEffect(endpoint, {}) === 'loss');
   expect(losses.length).toBeGreaterThan(10);
   expect(losses.filter((endpoint) => describeChange(endpoint, {}) === 'changes the cluster')).toEqual([]);
 });

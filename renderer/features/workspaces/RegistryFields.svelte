@@ -1,7 +1,7 @@
 <!-- The schema registry fields of the connection form: its address, credentials and certificates. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
-  import { registryLogins } from '../../../main/contract/registry-settings.ts';
+  import { registryAuthMethods } from '../../../main/contract/registry-settings.ts';
   import { registryLoginLabels } from '../../text/external-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import { formatList } from '../../text/format.ts';
@@ -110,7 +110,7 @@
   <div class="wide">
     <ChoiceField
       label="Registry login"
-      choices={registryLogins.map((value) => ({ value, label: registryLoginLabels[value] }))}
+      choices={registryAuthMethods.map((value) => ({ value, label: registryLoginLabels[value] }))}
       value={registry.login}
       onchange={(value) => (registry.login = value)}
     />

@@ -2,7 +2,7 @@
 // with and without the memory limit, alternating within one process that also runs the client.
 
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { ResponseMemory } from '../../../main/wire/net/response-memory.ts';
+import { ResponseMemoryLimiter } from '../../../main/wire/net/response-memory.ts';
 import { route } from '../../../main/wire/net/route.ts';
 import { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RpcServer } from '../../../main/wire/net/server.ts';
@@ -14,7 +14,7 @@ const answersPerTurn = 250;
 const turns = 7;
 const inFlight = 4;
 
-class Uncounted extends ResponseMemory {
+class Uncounted extends ResponseMemoryLimiter {
   override get recordBudgetBytes(): number {
     return Infinity;
   }
@@ -28,14 +28,14 @@ export async function measureResponseLimitCost(): Promise<{ readonly bounded: nu
   const unbounded: number[] = [];
   for (let turn = 0; turn < turns * 2; turn++) {
     const isBounded = turn % 2 === 0;
-    const cost = await costOf(isBounded ? new ResponseMemory() : new Uncounted());
+    const cost = await costOf(isBounded ? new ResponseMemoryLimiter() : new Uncounted());
     // Discard the first run of each variant as warm-up.
     if (turn >= 2) (isBounded ? bounded : unbounded).push(cost);
   }
   return { bounded: median(bounded), unbounded: median(unbounded) };
 }
 
-async function costOf(answers: ResponseMemory): Promise<number> {
+async function costOf(answers: ResponseMemoryLimiter): Promise<number> {
   const { clock, network } = nodeRuntime();
   const records = Buffer.alloc(answerBytes);
   const body = { responses: [{ partitions: [{ partitionIndex: 0, records }] }] };

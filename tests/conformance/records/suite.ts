@@ -18,7 +18,7 @@ import { batchesIn, forEachBatch, RecordBatch } from '../../../main/wire/records
 import { RecordCursor, recordsOf } from '../../../main/wire/records/record.ts';
 import {
   type AppendFailure,
-  type AppendValidation,
+  type AppendValidationResult,
   checkProduceRecords,
   type LeaderAppendSettings,
   validateForFollower,
@@ -232,7 +232,7 @@ const overflows = 'batch-length-2147483647';
 function checkInvalid(line: JsonObject): string | null {
   const buffer = bytesOf(line, 'hex');
   const settings = settingsOf(line);
-  const steps: readonly (readonly [string, () => AppendFailure | AppendValidation | null])[] = [
+  const steps: readonly (readonly [string, () => AppendFailure | AppendValidationResult | null])[] = [
     ['iterate', () => iterate(buffer, true)],
     ['iterateWithoutCheck', () => iterate(buffer, false)],
     ['produceRequest', () => checkProduceRecords(buffer, 13)],
@@ -266,7 +266,7 @@ function iterate(buffer: Buffer, checks: boolean): AppendFailure | null {
  * Validates batches as a follower does, and also decodes their transaction markers, as the follower's log does for its
  * producer state.
  */
-function appendAsFollower(buffer: Buffer, settings: LeaderAppendSettings): AppendValidation {
+function appendAsFollower(buffer: Buffer, settings: LeaderAppendSettings): AppendValidationResult {
   const stamped = Buffer.from(buffer);
   const result = validateForFollower(stamped, settings);
   if (!result.ok) return result;
@@ -279,7 +279,7 @@ function appendAsFollower(buffer: Buffer, settings: LeaderAppendSettings): Appen
   }
 }
 
-function compare(expected: Expected, result: AppendFailure | AppendValidation | null): string | null {
+function compare(expected: Expected, result: AppendFailure | AppendValidationResult | null): string | null {
   if (expected.ok) {
     if (result === null) return null;
     if (!result.ok) return `refused: ${result.message}`;

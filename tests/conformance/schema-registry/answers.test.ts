@@ -3,8 +3,12 @@ import { printJson } from '../../../main/serde/json/json-tree.ts';
 import { Registry } from '../../../main/registry/server/operations/registry.ts';
 import { RegistryError } from '../../../main/registry/registry-error.ts';
 import { RawTextResponse } from '../../../main/registry/server/http/route.ts';
-import { dispatchRequest, registryRoutes } from '../../../main/registry/server/http/routes.ts';
-import { readRecord, writeRecord, type RecordText } from '../../../main/registry/server/state/records.ts';
+import { dispatchRequest, createRegistryRoutes } from '../../../main/registry/server/http/routes.ts';
+import {
+  parseRegistryRecord,
+  serializeRegistryRecord,
+  type SerializedRegistryRecord,
+} from '../../../main/registry/server/state/records.ts';
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
 import { restCases, type RestCase } from './golden-cases.ts';
 
@@ -21,14 +25,14 @@ const explained: ReadonlyMap<number, string> = new Map([
 const httpLayerCases = new Set(['an Accept that is not served', 'a content type that is not served']);
 
 const state = new RegistryState();
-const log: RecordText[] = [];
-const routes = registryRoutes(
+const log: SerializedRegistryRecord[] = [];
+const routes = createRegistryRoutes(
   new Registry(state),
   (decide) => {
     const { records, answer } = decide();
-    for (const text of records.map(writeRecord)) {
+    for (const text of records.map(serializeRegistryRecord)) {
       log.push(text);
-      const record = readRecord(text);
+      const record = parseRegistryRecord(text);
       if (record !== null) state.apply(record, 0);
     }
     return Promise.resolve(answer);
@@ -107,7 +111,10 @@ test('GET /schemas lists only the default context unless subjectPrefix selects o
 test('replaying the records that the real registry wrote produces the same state', () => {
   const takenOver = new RegistryState();
   for (const [key, value] of restCases.flatMap(({ writes }) => writes ?? [])) {
-    const record = readRecord({ key: JSON.stringify(key), value: value === null ? null : JSON.stringify(value) });
+    const record = parseRegistryRecord({
+      key: JSON.stringify(key),
+      value: value === null ? null : JSON.stringify(value),
+    });
     if (record !== null) takenOver.apply(record, 0);
   }
   const everything = (each: RegistryState) => ({

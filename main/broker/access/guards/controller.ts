@@ -26,7 +26,7 @@ import { updateFeaturesApi } from '../../../wire/protocol/messages/update-featur
 import { updateRaftVoterApi } from '../../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../../wire/protocol/messages/vote.ts';
 import { AclOperation } from '../acl.ts';
-import { clusterGuard, guard, authorizationErrors, type GuardEntry } from './guard.ts';
+import { createClusterPermissionGuard, guard, authorizationErrors, type GuardEntry } from './guard.ts';
 
 const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 
@@ -35,19 +35,19 @@ const codeOnly = (_request: unknown, { errorCode }: Code): Code => ({ errorCode 
 
 /** Guards for the APIs that only brokers and controllers send. */
 const nodeGuards: readonly GuardEntry[] = [
-  clusterGuard(fetchApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(fetchSnapshotApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(voteApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(beginQuorumEpochApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(endQuorumEpochApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(envelopeApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(brokerRegistrationApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(brokerHeartbeatApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(controllerRegistrationApi, CLUSTER_ACTION, (_request, refusal) => refusal),
-  clusterGuard(alterPartitionApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(allocateProducerIdsApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(assignReplicasToDirsApi, CLUSTER_ACTION, codeOnly),
-  clusterGuard(updateRaftVoterApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(fetchApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(fetchSnapshotApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(voteApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(beginQuorumEpochApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(endQuorumEpochApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(envelopeApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(brokerRegistrationApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(brokerHeartbeatApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(controllerRegistrationApi, CLUSTER_ACTION, (_request, refusal) => refusal),
+  createClusterPermissionGuard(alterPartitionApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(allocateProducerIdsApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(assignReplicasToDirsApi, CLUSTER_ACTION, codeOnly),
+  createClusterPermissionGuard(updateRaftVoterApi, CLUSTER_ACTION, codeOnly),
 ];
 
 export const controllerGuards: readonly GuardEntry[] = [
@@ -63,29 +63,31 @@ export const controllerGuards: readonly GuardEntry[] = [
       })),
     };
   }),
-  clusterGuard(alterPartitionReassignmentsApi, ALTER, (request, refusal) => ({
+  createClusterPermissionGuard(alterPartitionReassignmentsApi, ALTER, (request, refusal) => ({
     ...refusal,
     responses: request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...refusal })),
     })),
   })),
-  clusterGuard(listPartitionReassignmentsApi, DESCRIBE, (_request, refusal) => refusal),
-  clusterGuard(alterClientQuotasApi, ALTER_CONFIGS, (request, refusal) => ({
+  createClusterPermissionGuard(listPartitionReassignmentsApi, DESCRIBE, (_request, refusal) => refusal),
+  createClusterPermissionGuard(alterClientQuotasApi, ALTER_CONFIGS, (request, refusal) => ({
     entries: request.entries.map(({ entity }) => ({ ...refusal, entity })),
   })),
-  clusterGuard(alterUserScramCredentialsApi, ALTER, (request, refusal) => ({
+  createClusterPermissionGuard(alterUserScramCredentialsApi, ALTER, (request, refusal) => ({
     results: [...new Set([...request.deletions, ...request.upsertions].map(({ name }) => name))].map((user) => ({
       user,
       ...refusal,
     })),
   })),
-  clusterGuard(updateFeaturesApi, ALTER, (_request, refusal) => refusal),
-  clusterGuard(createAclsApi, ALTER, (request, refusal) => ({ results: request.creations.map(() => refusal) })),
-  clusterGuard(deleteAclsApi, ALTER, (request, refusal) => ({
+  createClusterPermissionGuard(updateFeaturesApi, ALTER, (_request, refusal) => refusal),
+  createClusterPermissionGuard(createAclsApi, ALTER, (request, refusal) => ({
+    results: request.creations.map(() => refusal),
+  })),
+  createClusterPermissionGuard(deleteAclsApi, ALTER, (request, refusal) => ({
     filterResults: request.filters.map(() => ({ ...refusal, matchingAcls: [] })),
   })),
-  clusterGuard(unregisterBrokerApi, ALTER, (_request, refusal) => refusal),
-  clusterGuard(addRaftVoterApi, ALTER, (_request, refusal) => refusal),
-  clusterGuard(removeRaftVoterApi, ALTER, (_request, refusal) => refusal),
+  createClusterPermissionGuard(unregisterBrokerApi, ALTER, (_request, refusal) => refusal),
+  createClusterPermissionGuard(addRaftVoterApi, ALTER, (_request, refusal) => refusal),
+  createClusterPermissionGuard(removeRaftVoterApi, ALTER, (_request, refusal) => refusal),
 ];

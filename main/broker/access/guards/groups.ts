@@ -14,7 +14,7 @@ import { leaveGroupApi } from '../../../wire/protocol/messages/leave-group.ts';
 import { listGroupsApi } from '../../../wire/protocol/messages/list-groups.ts';
 import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import type { Access } from '../access.ts';
+import type { AccessControl } from '../access.ts';
 import { AclOperation, ResourceType } from '../acl.ts';
 import {
   mapResponse,
@@ -33,17 +33,17 @@ const severalKeysFrom = 4;
 const shareKeysFrom = 6;
 const noCoordinator = { nodeId: -1, host: '', port: -1 } as const;
 
-export function mayReadGroup(access: Access, context: GuardContext, groupId: string): boolean {
+export function mayReadGroup(access: AccessControl, context: GuardContext, groupId: string): boolean {
   return access.group(context, AclOperation.READ, groupId);
 }
 
-export function mayDescribeTopics(access: Access, context: GuardContext, topics: Iterable<string>): boolean {
+export function mayDescribeTopics(access: AccessControl, context: GuardContext, topics: Iterable<string>): boolean {
   for (const topic of topics) if (!access.topic(context, AclOperation.DESCRIBE, topic)) return false;
   return true;
 }
 
 function coordinatorRefusal(
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   keyType: number,
   key: string,
@@ -176,7 +176,7 @@ type RefusedGroup = { readonly groupId: string; readonly errorCode: number; read
  * describe is replaced by a TOPIC_AUTHORIZATION_FAILED entry.
  */
 export function authorizeGroupDescribe<Group extends DescribedGroup>(
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   request: { readonly groupIds: readonly string[]; readonly includeAuthorizedOperations: boolean },
   topicsOf: (group: Group) => readonly string[],
@@ -199,7 +199,7 @@ export function authorizeGroupDescribe<Group extends DescribedGroup>(
 }
 
 function withOperations<Group extends DescribedGroup>(
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   isRequested: boolean,
   group: Group,

@@ -7,7 +7,7 @@
 import type { Requester } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Api, Writable } from '../../../wire/protocol/schema.ts';
-import type { Access } from '../access.ts';
+import type { AccessControl } from '../access.ts';
 import type { AclOperation } from '../acl.ts';
 
 export type GuardContext = Requester & { readonly apiVersion: number };
@@ -15,7 +15,7 @@ export type GuardContext = Requester & { readonly apiVersion: number };
 export type HandlerResult<Response> = Writable<Response> | null | Promise<Writable<Response> | null>;
 
 export type Guard<Request, Response> = (
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   request: Request,
   serve: (request: Request) => HandlerResult<Response>,
@@ -42,7 +42,7 @@ export const authorizationErrors = {
 } as const;
 
 /** Guards an API that requires a single permission on the cluster and is denied as a whole. */
-export function clusterGuard<Request, Response>(
+export function createClusterPermissionGuard<Request, Response>(
   api: Api<Request, Response>,
   operation: AclOperation,
   refused: (request: Request, refusal: AuthorizationError) => Writable<Response>,

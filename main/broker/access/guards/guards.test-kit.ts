@@ -3,7 +3,7 @@
 import type { ListenerKind } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Api, Writable } from '../../../wire/protocol/schema.ts';
-import { testAccess, type TestAccessOptions } from '../access.test-kit.ts';
+import { createTestAccessControl, type TestAccessOptions } from '../access.test-kit.ts';
 import { AclOperation } from '../acl.ts';
 import { serveAuthorized } from '../guarded-routes.ts';
 
@@ -23,7 +23,7 @@ export async function sendAsAlice<Q, P>(
   handler: (request: Q) => Writable<P> = () => ({}) as Writable<P>,
   listener: ListenerKind = 'client',
 ): Promise<Outcome<Q, P>> {
-  const access = await testAccess(given);
+  const access = await createTestAccessControl(given);
   let served: Q | null = null;
   const decoded = api.request.decodeFrom(api.request.encodeToBuffer(apiVersion, request), apiVersion);
   const answer = await serveAuthorized(access, listener, api.key, { ...alice, apiVersion }, decoded, (allowed) => {

@@ -13,11 +13,11 @@ import { metadataApi, type MetadataRequest, type MetadataResponse } from '../../
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { ConfigResourceType } from '../../metadata/settings-image.ts';
-import type { Access } from '../access.ts';
+import type { AccessControl } from '../access.ts';
 import { AclOperation, clusterResourceName, ResourceType } from '../acl.ts';
 import {
   mapResponse,
-  clusterGuard,
+  createClusterPermissionGuard,
   guard,
   authorizationErrors,
   splitByAuthorization,
@@ -65,7 +65,7 @@ const metadataGuard = guard(metadataApi, (access, context, request, serve) => {
 type RequestedTopic = NonNullable<MetadataRequest['topics']>[number];
 
 function authorizeTopics(
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   topics: readonly RequestedTopic[],
   allowsCreation: boolean,
@@ -90,7 +90,7 @@ function authorizeTopics(
 
 function withOperations<
   Topic extends { readonly name?: string | null | undefined; readonly errorCode?: number | undefined },
->(access: Access, context: GuardContext, topic: Topic): Topic {
+>(access: AccessControl, context: GuardContext, topic: Topic): Topic {
   if (typeof topic.name !== 'string') return topic;
   return { ...topic, topicAuthorizedOperations: access.operations(context, ResourceType.TOPIC, topic.name) };
 }
@@ -99,7 +99,7 @@ function withOperations<
  * Returns the "authorized operations" bit set for the cluster resource, or 0 if the client lacks DESCRIBE on the
  * cluster.
  */
-function clusterOperations(access: Access, context: GuardContext): number {
+function clusterOperations(access: AccessControl, context: GuardContext): number {
   if (!access.cluster(context, AclOperation.DESCRIBE)) return 0;
   return access.operations(context, ResourceType.CLUSTER, clusterResourceName);
 }
@@ -107,8 +107,8 @@ function clusterOperations(access: Access, context: GuardContext): number {
 /**
  * Authorizes one resource of a DescribeConfigs or AlterConfigs request. Returns the error, or null if it is allowed.
  */
-export function configAuthorizationError(
-  access: Access,
+export function authorizeConfigResource(
+  access: AccessControl,
   context: GuardContext,
   operation: AclOperation,
   { resourceType, resourceName }: { readonly resourceType: number; readonly resourceName: string },
@@ -139,7 +139,7 @@ export const sharedDescribeGuards: readonly GuardEntry[] = [
   ),
   guard(describeConfigsApi, (access, context, request, serve) => {
     const refusalOf = (resource: (typeof request.resources)[number]): AuthorizationError | null =>
-      configAuthorizationError(access, context, AclOperation.DESCRIBE_CONFIGS, resource);
+      authorizeConfigResource(access, context, AclOperation.DESCRIBE_CONFIGS, resource);
     const { allowed, refused } = splitByAuthorization(request.resources, (resource) => refusalOf(resource) === null);
     if (refused.length === 0) return serve(request);
     const failed = refused.map((resource) => ({
@@ -153,13 +153,16 @@ export const sharedDescribeGuards: readonly GuardEntry[] = [
       results: [...(response.results ?? []), ...failed],
     }));
   }),
-  clusterGuard(describeAclsApi, AclOperation.DESCRIBE, (_request, refusal) => ({ ...refusal, resources: [] })),
-  clusterGuard(describeUserScramCredentialsApi, AclOperation.DESCRIBE, (_request, refusal) => {
+  createClusterPermissionGuard(describeAclsApi, AclOperation.DESCRIBE, (_request, refusal) => ({
+    ...refusal,
+    resources: [],
+  })),
+  createClusterPermissionGuard(describeUserScramCredentialsApi, AclOperation.DESCRIBE, (_request, refusal) => {
     const { errorCode: code } = refusal;
     // A denied request gets a single result with an empty user name, regardless of which users it named.
     return { errorCode: code, results: [{ user: '', errorCode: code }] };
   }),
-  clusterGuard(describeQuorumApi, AclOperation.DESCRIBE, (_request, refusal) => refusal),
+  createClusterPermissionGuard(describeQuorumApi, AclOperation.DESCRIBE, (_request, refusal) => refusal),
 ];
 
 export const metadataGuards: readonly GuardEntry[] = [
@@ -179,12 +182,12 @@ export const metadataGuards: readonly GuardEntry[] = [
       topics: [...(response.topics ?? []).map((topic) => withOperations(access, context, topic)), ...failed],
     }));
   }),
-  clusterGuard(describeClientQuotasApi, AclOperation.DESCRIBE_CONFIGS, (_request, refusal) => ({
+  createClusterPermissionGuard(describeClientQuotasApi, AclOperation.DESCRIBE_CONFIGS, (_request, refusal) => ({
     errorCode: refusal.errorCode,
     errorMessage: null,
     entries: null,
   })),
-  clusterGuard(listConfigResourcesApi, AclOperation.DESCRIBE_CONFIGS, (_request, refusal) => ({
+  createClusterPermissionGuard(listConfigResourcesApi, AclOperation.DESCRIBE_CONFIGS, (_request, refusal) => ({
     errorCode: refusal.errorCode,
   })),
 ];

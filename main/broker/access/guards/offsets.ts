@@ -10,7 +10,7 @@ import {
 } from '../../../wire/protocol/messages/offset-fetch.ts';
 import { txnOffsetCommitApi } from '../../../wire/protocol/messages/txn-offset-commit.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import type { Access } from '../access.ts';
+import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import { mayReadGroup } from './groups.ts';
 import {
@@ -35,7 +35,7 @@ function failed(partitions: readonly { readonly partitionIndex: number }[], code
 
 /** An unknown topic id passes the guard, so that the handler can report it. */
 function mayUse(
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   operation: AclOperation,
   { name, topicId }: { readonly name: string; readonly topicId: string },
@@ -147,7 +147,7 @@ type GroupFilter = {
   readonly merge: (groupResponse: GroupResponse) => GroupResponse;
 };
 
-function filterOf(access: Access, context: GuardContext, group: RequestedGroup): GroupFilter {
+function filterOf(access: AccessControl, context: GuardContext, group: RequestedGroup): GroupFilter {
   const { groupId, topics } = group;
   const same = (groupResponse: GroupResponse): GroupResponse => groupResponse;
   if (!access.group(context, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };

@@ -4,7 +4,7 @@ import { offsetForLeaderEpochApi } from '../../../wire/protocol/messages/offset-
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
-import { testAccess, topicIdOf } from '../access.test-kit.ts';
+import { createTestAccessControl, topicIdOf } from '../access.test-kit.ts';
 import { serveAuthorized } from '../guarded-routes.ts';
 import { createFetchAccessCheck } from './records.ts';
 import { fetchApi, type FetchRequest } from '../../../wire/protocol/messages/fetch.ts';
@@ -49,7 +49,7 @@ describe('Produce guard', () => {
   });
 
   it("with acks=0, propagates the handler's failure for the authorized topics", async () => {
-    const access = await testAccess(given);
+    const access = await createTestAccessControl(given);
     const request = {
       transactionalId: null,
       acks: 0,
@@ -81,7 +81,7 @@ describe('Produce guard', () => {
 
 describe('Fetch authorization', () => {
   const refusal = async (acls: string[], request: Partial<FetchRequest> = {}) => {
-    const access = await testAccess({ acls, topics: ['mine', 'other'] });
+    const access = await createTestAccessControl({ acls, topics: ['mine', 'other'] });
     const full = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(11, request as object), 11);
     return createFetchAccessCheck(access, { ...alice, apiVersion: 11 }, { ...full, ...request });
   };

@@ -13,11 +13,11 @@ import { produceApi, type ProduceRequest, type ProduceResponse } from '../../../
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../../wire/records/record-batch.ts';
-import type { Access } from '../access.ts';
+import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import {
   mapResponse,
-  clusterGuard,
+  createClusterPermissionGuard,
   guard,
   authorizationErrors,
   splitByAuthorization,
@@ -117,11 +117,11 @@ export const recordGuards: readonly GuardEntry[] = [
   }),
   // DescribeLogDirs has no top-level error code before version 3, so a denied older client sees only an empty result
   // list, as it does with Kafka.
-  clusterGuard(describeLogDirsApi, AclOperation.DESCRIBE, (_request, refusal) => ({
+  createClusterPermissionGuard(describeLogDirsApi, AclOperation.DESCRIBE, (_request, refusal) => ({
     errorCode: refusal.errorCode,
     results: [],
   })),
-  clusterGuard(alterReplicaLogDirsApi, AclOperation.ALTER, (request, refusal) => ({
+  createClusterPermissionGuard(alterReplicaLogDirsApi, AclOperation.ALTER, (request, refusal) => ({
     results: request.dirs
       .flatMap(({ topics }) => topics)
       .map(({ name, partitions }) => ({
@@ -142,7 +142,7 @@ export type FetchAccessCheck = (topicId: string, topic: string) => boolean;
  * partitions between requests, so the handler checks each partition as it reads it. Followers need CLUSTER_ACTION.
  */
 export function createFetchAccessCheck(
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   request: FetchRequest,
 ): FetchAccessCheck | null {

@@ -22,7 +22,7 @@ import { AclOperation } from '../acl.ts';
 import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
 import {
   mapResponse,
-  clusterGuard,
+  createClusterPermissionGuard,
   guard,
   authorizationErrors,
   splitByAuthorization,
@@ -143,11 +143,11 @@ const offsetGuards: readonly GuardEntry[] = [
 ];
 
 const stateGuards: readonly GuardEntry[] = [
-  clusterGuard(initializeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  clusterGuard(readShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  clusterGuard(writeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  clusterGuard(deleteShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
-  clusterGuard(readShareGroupStateSummaryApi, AclOperation.CLUSTER_ACTION, refusedState),
+  createClusterPermissionGuard(initializeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
+  createClusterPermissionGuard(readShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
+  createClusterPermissionGuard(writeShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
+  createClusterPermissionGuard(deleteShareGroupStateApi, AclOperation.CLUSTER_ACTION, refusedState),
+  createClusterPermissionGuard(readShareGroupStateSummaryApi, AclOperation.CLUSTER_ACTION, refusedState),
 ];
 
 export const shareGuards: readonly GuardEntry[] = [...memberGuards, ...offsetGuards, ...stateGuards];

@@ -7,7 +7,7 @@ import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.t
 import { deleteTopicsApi } from '../../../wire/protocol/messages/delete-topics.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
-import type { Access } from '../access.ts';
+import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import {
   mapResponse,
@@ -18,7 +18,7 @@ import {
   type GuardEntry,
   type AuthorizationError,
 } from './guard.ts';
-import { configAuthorizationError } from './metadata.ts';
+import { authorizeConfigResource } from './metadata.ts';
 
 const metadataTopic = '__cluster_metadata';
 const { errorCode } = authorizationErrors.topic;
@@ -114,12 +114,12 @@ export const topicGuards: readonly GuardEntry[] = [
 type ConfigResource = { readonly resourceType: number; readonly resourceName: string };
 
 function alterable<Resource extends ConfigResource>(
-  access: Access,
+  access: AccessControl,
   context: GuardContext,
   resources: readonly Resource[],
 ) {
   const refusalOf = (resource: Resource): AuthorizationError | null =>
-    configAuthorizationError(access, context, AclOperation.ALTER_CONFIGS, resource);
+    authorizeConfigResource(access, context, AclOperation.ALTER_CONFIGS, resource);
   const { allowed, refused } = splitByAuthorization(resources, (resource) => refusalOf(resource) === null);
   const failed = refused.map((resource) => ({
     ...(refusalOf(resource) ?? authorizationErrors.cluster),
@@ -132,7 +132,11 @@ function alterable<Resource extends ConfigResource>(
 type CreatedTopic = { readonly name?: string | undefined; readonly errorCode?: number | undefined };
 
 /** Permission to create a topic does not imply permission to read its configs. */
-function withoutHiddenConfigs<Topic extends CreatedTopic>(access: Access, context: GuardContext, topic: Topic): Topic {
+function withoutHiddenConfigs<Topic extends CreatedTopic>(
+  access: AccessControl,
+  context: GuardContext,
+  topic: Topic,
+): Topic {
   if ((topic.errorCode ?? 0) !== 0) return topic;
   if (access.topic(context, AclOperation.DESCRIBE_CONFIGS, topic.name ?? '')) return topic;
   return { ...topic, topicConfigErrorCode: errorCode, numPartitions: -1, replicationFactor: -1, configs: [] };

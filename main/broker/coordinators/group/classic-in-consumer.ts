@@ -14,13 +14,13 @@ import { consumerProtocolType } from './classic-group.ts';
 import { type JoinReply, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import { type ConsumerGroupMember, sortedNames } from './consumer-group-member.ts';
-import type { ConsumerHeartbeat } from './consumer-heartbeat.ts';
+import type { ConsumerHeartbeatHandler } from './consumer-heartbeat.ts';
 import type { MemberUpdate } from './consumer-member-update.ts';
 import { type ConsumerMembership, requireStaticMember, throwIfInstanceFenced } from './consumer-membership.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
-import { type GroupMigration, readSubscription, embeddedProtocolVersion } from './group-migration.ts';
-import { type GroupDecision, noOpDecision } from './group-records.ts';
-import type { ReportedPartitions } from './reconciliation.ts';
+import { type GroupMigration, readSubscription, readEmbeddedProtocolVersion } from './group-migration.ts';
+import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
+import type { ReportedOwnedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
 
 const requiresKnownMemberIdFrom = 4;
@@ -28,7 +28,7 @@ const requiresKnownMemberIdFrom = 4;
 type Parts = {
   readonly membership: ConsumerMembership;
   readonly migration: GroupMigration;
-  readonly heartbeat: ConsumerHeartbeat;
+  readonly heartbeat: ConsumerHeartbeatHandler;
   readonly regexes: RegexSubscriptions;
 };
 
@@ -43,7 +43,12 @@ export class ClassicMemberAdapter {
 
   // ── JoinGroup ──
 
-  join(group: ConsumerGroup, client: ClientIdentity, request: JoinGroupRequest, reply: JoinReply): GroupDecision<null> {
+  join(
+    group: ConsumerGroup,
+    client: ClientIdentity,
+    request: JoinGroupRequest,
+    reply: JoinReply,
+  ): GroupCoordinatorResult<null> {
     const { membership, heartbeat, regexes } = this.#parts;
     const { groupConsumerMigrationPolicy: policy } = this.#context.config;
     if (!policy.upgrades && !policy.downgrades) throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
@@ -58,7 +63,7 @@ export class ClassicMemberAdapter {
     }
     if (isNew && instanceId === null && client.apiVersion >= requiresKnownMemberIdFrom) {
       reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
-      return noOpDecision;
+      return noOpResult;
     }
     const subscription = readSubscription(protocols[0]?.metadata ?? Buffer.alloc(0));
     if (subscription === null) throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
@@ -117,10 +122,10 @@ export class ClassicMemberAdapter {
     progress: MemberUpdate,
     holder: ConsumerGroupMember,
     hasChanged: boolean,
-    reported: ReportedPartitions,
+    reported: ReportedOwnedPartitions,
     protocols: readonly MemberProtocol[],
     reply: JoinReply,
-  ): GroupDecision<null> {
+  ): GroupCoordinatorResult<null> {
     const { migration, heartbeat } = this.#parts;
     const { group, after, records } = progress;
     const last = { epoch: group.assignmentEpoch, partitions: group.targetFor(after) };
@@ -134,7 +139,9 @@ export class ClassicMemberAdapter {
     };
   }
 
-  #reported(owned: readonly { readonly topic: string; readonly partitions: readonly number[] }[]): ReportedPartitions {
+  #reported(
+    owned: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
+  ): ReportedOwnedPartitions {
     const { byName } = this.#context.image().topics;
     return owned.flatMap(({ topic, partitions }) => {
       const topicId = byName.get(topic)?.id;
@@ -144,7 +151,7 @@ export class ClassicMemberAdapter {
 
   // ── SyncGroup ──
 
-  sync(group: ConsumerGroup, request: SyncGroupRequest): GroupDecision<Writable<SyncGroupResponse>> {
+  sync(group: ConsumerGroup, request: SyncGroupRequest): GroupCoordinatorResult<Writable<SyncGroupResponse>> {
     const { membership, migration } = this.#parts;
     const { groupId, memberId, generationId, groupInstanceId, protocolType, protocolName } = request;
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
@@ -160,7 +167,7 @@ export class ClassicMemberAdapter {
       membership.awaitJoin(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
     }
-    const version = embeddedProtocolVersion(first?.metadata ?? null);
+    const version = readEmbeddedProtocolVersion(first?.metadata ?? null);
     const owned = [...member.assigned].map(([topicId, partitions]) => [topicId, partitions.keys()] as const);
     return {
       records: [],
@@ -187,7 +194,7 @@ export class ClassicMemberAdapter {
 
   // ── Heartbeat ──
 
-  beat(group: ConsumerGroup, request: HeartbeatRequest): GroupDecision<{ readonly errorCode: number }> {
+  beat(group: ConsumerGroup, request: HeartbeatRequest): GroupCoordinatorResult<{ readonly errorCode: number }> {
     const { membership, heartbeat } = this.#parts;
     const { groupId, memberId, generationId, groupInstanceId } = request;
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
@@ -210,7 +217,10 @@ export class ClassicMemberAdapter {
 
   // ── LeaveGroup ──
 
-  leave(group: ConsumerGroup, members: LeaveGroupRequest['members']): GroupDecision<Writable<LeaveGroupResponse>> {
+  leave(
+    group: ConsumerGroup,
+    members: LeaveGroupRequest['members'],
+  ): GroupCoordinatorResult<Writable<LeaveGroupResponse>> {
     const leaving: ConsumerGroupMember[] = [];
     const results = members.map(({ memberId, groupInstanceId }) => {
       try {

@@ -4,14 +4,14 @@
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { JoinGroupRequest } from '../../../wire/protocol/messages/join-group.ts';
-import { responseErrorCode } from '../runtime/coordinator-error.ts';
+import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
 import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import { ClassicGroupMember, type JoinReply, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
-import { emptyGroupRecord, type GroupDecision, groupMetadataRecord, noOpDecision } from './group-records.ts';
+import { emptyGroupRecord, type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 import { newMemberId } from './member-id.ts';
 
@@ -28,7 +28,7 @@ type Join = {
   readonly reply: JoinReply;
 };
 
-export class ClassicJoin {
+export class ClassicJoinHandler {
   readonly #context: GroupContext;
   readonly #rebalance: GroupRebalance;
   readonly #inConsumer: ClassicMemberAdapter;
@@ -39,20 +39,20 @@ export class ClassicJoin {
     this.#inConsumer = inConsumer;
   }
 
-  join(client: ClientIdentity, request: JoinGroupRequest, reply: JoinReply): GroupDecision<null> {
+  join(client: ClientIdentity, request: JoinGroupRequest, reply: JoinReply): GroupCoordinatorResult<null> {
     const { groups, clock, nextOffset, changed } = this.#context;
     const { groupId, memberId } = request;
     const known = groups.get(groupId);
     if (known instanceof ConsumerGroup && !known.isEmpty) return this.#inConsumer.join(known, client, request, reply);
     if (known !== null && known.type !== 'classic' && known.type !== 'consumer') {
       reply({ memberId, errorCode: ErrorCode.INCONSISTENT_GROUP_PROTOCOL });
-      return noOpDecision;
+      return noOpResult;
     }
     const join: Join = { client, request, protocols: copyProtocols(request.protocols), reply };
     if (known !== null && known.type === 'classic') return this.#joinGroup(join, known);
     if (memberId !== '') {
       reply({ memberId, errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-      return noOpDecision;
+      return noOpResult;
     }
     const group = new ClassicGroup(groupId, clock.wallMs());
     groups.put(group, nextOffset());
@@ -64,13 +64,13 @@ export class ClassicJoin {
     return { records: [...tombstones, emptyGroupRecord(group)], response: null, isReplayed: false };
   }
 
-  #joinGroup(join: Join, group: ClassicGroup): GroupDecision<null> {
+  #joinGroup(join: Join, group: ClassicGroup): GroupCoordinatorResult<null> {
     const { request, protocols, reply } = join;
     const { memberId } = request;
     if (!this.#accepts(group, memberId)) {
       group.remove(memberId);
       reply({ memberId: '', errorCode: ErrorCode.GROUP_MAX_SIZE_REACHED });
-      return noOpDecision;
+      return noOpResult;
     }
     if (group.state === 'Dead') return refuse(join, ErrorCode.COORDINATOR_NOT_AVAILABLE);
     if (!group.supportsProtocols(request.protocolType, protocols)) {
@@ -97,7 +97,7 @@ export class ClassicJoin {
 
   // ── JoinGroup without a member id ──
 
-  #joinNew(join: Join, group: ClassicGroup): GroupDecision<null> {
+  #joinNew(join: Join, group: ClassicGroup): GroupCoordinatorResult<null> {
     const { client, request, reply } = join;
     const { groupInstanceId } = request;
     const memberId = newMemberId(groupInstanceId ?? client.clientId, this.#context.random);
@@ -111,10 +111,14 @@ export class ClassicJoin {
     group.addPendingMember(memberId);
     this.#rebalance.awaitPendingMember(group, memberId, request.sessionTimeoutMs);
     reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
-    return noOpDecision;
+    return noOpResult;
   }
 
-  #addMember({ client, request, protocols, reply }: Join, group: ClassicGroup, memberId: string): GroupDecision<null> {
+  #addMember(
+    { client, request, protocols, reply }: Join,
+    group: ClassicGroup,
+    memberId: string,
+  ): GroupCoordinatorResult<null> {
     const member = new ClassicGroupMember({
       memberId,
       groupInstanceId: request.groupInstanceId,
@@ -140,7 +144,7 @@ export class ClassicJoin {
 
   // ── JoinGroup with a member id ──
 
-  #joinAgain(join: Join, group: ClassicGroup): GroupDecision<null> {
+  #joinAgain(join: Join, group: ClassicGroup): GroupCoordinatorResult<null> {
     const { request, protocols, reply } = join;
     const { memberId, groupInstanceId } = request;
     if (group.isPendingMember(memberId)) {
@@ -153,7 +157,7 @@ export class ClassicJoin {
     } catch (error) {
       if (!(error instanceof CoordinatorError)) throw error;
       reply({ memberId, errorCode: error.code, protocolName: null });
-      return noOpDecision;
+      return noOpResult;
     }
     const member = group.member(memberId);
     switch (group.state) {
@@ -171,7 +175,7 @@ export class ClassicJoin {
         // The member's metadata is unchanged, so it probably missed its JoinGroup response. Resend the response without
         // starting a rebalance.
         reply(this.#rebalance.joinResponse(group, memberId));
-        return noOpDecision;
+        return noOpResult;
       case 'Stable':
         // A JoinGroup from the group leader always triggers a rebalance. The leader may have seen a change, such as new
         // partitions, that is not reflected in its member metadata.
@@ -182,15 +186,15 @@ export class ClassicJoin {
           return this.#update(join, group, member, `Updating metadata for member ${memberId} during Stable`);
         }
         reply(this.#rebalance.joinResponse(group, memberId));
-        return noOpDecision;
+        return noOpResult;
       case 'Empty':
       case 'Dead':
         reply({ memberId, errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-        return noOpDecision;
+        return noOpResult;
     }
   }
 
-  #update(join: Join, group: ClassicGroup, member: ClassicGroupMember, what: string): GroupDecision<null> {
+  #update(join: Join, group: ClassicGroup, member: ClassicGroupMember, what: string): GroupCoordinatorResult<null> {
     const { request, protocols, reply } = join;
     const { rebalanceTimeoutMs, sessionTimeoutMs } = request;
     group.update(member, { protocols, rebalanceTimeoutMs, sessionTimeoutMs }, reply);
@@ -206,7 +210,7 @@ export class ClassicJoin {
     groupInstanceId: string,
     oldMemberId: string,
     memberId: string,
-  ): GroupDecision<null> {
+  ): GroupCoordinatorResult<null> {
     const { request, protocols, reply } = join;
     const leaderBefore = group.leaderId;
     const member = group.replaceStaticMember(groupInstanceId, oldMemberId, memberId);
@@ -272,7 +276,7 @@ export class ClassicJoin {
     if (errorCode !== ErrorCode.NONE) {
       if (group.members.get(memberId) === member) undo();
       const leader = leaderBefore ?? '';
-      reply({ ...present, errorCode: responseErrorCode(errorCode), memberId: '', leader, members: [] });
+      reply({ ...present, errorCode: toCoordinatorErrorCode(errorCode), memberId: '', leader, members: [] });
       return;
     }
     if (group.state !== 'Stable') return;
@@ -288,9 +292,9 @@ export class ClassicJoin {
   }
 }
 
-function refuse({ request, reply }: Join, errorCode: number): GroupDecision<null> {
+function refuse({ request, reply }: Join, errorCode: number): GroupCoordinatorResult<null> {
   reply({ memberId: request.memberId, errorCode });
-  return noOpDecision;
+  return noOpResult;
 }
 
 function reasonOf({ reason }: JoinGroupRequest): string {

@@ -5,12 +5,12 @@ import type { HeartbeatRequest } from '../../../wire/protocol/messages/heartbeat
 import type { LeaveGroupRequest, LeaveGroupResponse } from '../../../wire/protocol/messages/leave-group.ts';
 import type { SyncGroupRequest } from '../../../wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import { CoordinatorError, responseErrorCode } from '../runtime/coordinator-error.ts';
+import { CoordinatorError, toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { noAssignment, type SyncReply } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, groupMetadataRecord, noOpDecision } from './group-records.ts';
+import { type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 
 type LeaveMembers = LeaveGroupRequest['members'];
@@ -28,7 +28,7 @@ export class ClassicMembership {
 
   // ── SyncGroup ──
 
-  sync(request: SyncGroupRequest, reply: SyncReply): GroupDecision<null> {
+  sync(request: SyncGroupRequest, reply: SyncReply): GroupCoordinatorResult<null> {
     const consumerGroup = this.#context.groups.consumer(request.groupId);
     if (consumerGroup !== null) {
       const { response, onSettled, ...decision } = this.#inConsumer.sync(consumerGroup, request);
@@ -44,12 +44,12 @@ export class ClassicMembership {
     const group = this.#context.groups.classic(request.groupId);
     if (group === null || group.isEmpty) {
       reply({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-      return noOpDecision;
+      return noOpResult;
     }
     const errorCode = syncError(group, request);
     if (errorCode !== ErrorCode.NONE) {
       reply({ errorCode });
-      return noOpDecision;
+      return noOpResult;
     }
     const { memberId } = request;
     const member = group.member(memberId);
@@ -57,14 +57,14 @@ export class ClassicMembership {
       this.#rebalance.synced(group, memberId);
       const { protocolType, protocolName } = group;
       reply({ errorCode, protocolType, protocolName, assignment: member.assignment });
-      return noOpDecision;
+      return noOpResult;
     }
     group.awaitSync(member, reply);
     this.#rebalance.synced(group, memberId);
-    return group.isLeader(memberId) ? this.#storeAssignments(group, request) : noOpDecision;
+    return group.isLeader(memberId) ? this.#storeAssignments(group, request) : noOpResult;
   }
 
-  #storeAssignments(group: ClassicGroup, request: SyncGroupRequest): GroupDecision<null> {
+  #storeAssignments(group: ClassicGroup, request: SyncGroupRequest): GroupCoordinatorResult<null> {
     const { generationId, memberId } = request;
     const assignments = new Map<string, Buffer>();
     // Members that the leader omitted get an empty assignment. Copy the buffers, because they are views into the
@@ -80,14 +80,14 @@ export class ClassicMembership {
         // written.
         if (group.state !== 'CompletingRebalance' || group.generationId !== generationId) return;
         if (errorCode === ErrorCode.NONE) this.#rebalance.stabilize(group, assignments);
-        else this.#rebalance.assignmentFailed(group, responseErrorCode(errorCode), memberId);
+        else this.#rebalance.assignmentFailed(group, toCoordinatorErrorCode(errorCode), memberId);
       },
     };
   }
 
   // ── Heartbeat ──
 
-  heartbeat(request: HeartbeatRequest): GroupDecision<{ readonly errorCode: number }> {
+  heartbeat(request: HeartbeatRequest): GroupCoordinatorResult<{ readonly errorCode: number }> {
     const consumerGroup = this.#context.groups.consumer(request.groupId);
     if (consumerGroup !== null) return this.#inConsumer.beat(consumerGroup, request);
     const group = this.#context.groups.classic(request.groupId);
@@ -106,7 +106,7 @@ export class ClassicMembership {
   // ── LeaveGroup ──
 
   /** `members` lists the leaving members in the same form for all request versions. */
-  leave(groupId: string, members: LeaveMembers): GroupDecision<Writable<LeaveGroupResponse>> {
+  leave(groupId: string, members: LeaveMembers): GroupCoordinatorResult<Writable<LeaveGroupResponse>> {
     const consumerGroup = this.#context.groups.consumer(groupId);
     if (consumerGroup !== null) return this.#inConsumer.leave(consumerGroup, members);
     const group = this.#context.groups.classic(groupId);
@@ -118,11 +118,11 @@ export class ClassicMembership {
       errorCode: this.#leaveOne(group, member),
     }));
     const gone = results.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ memberId }) => memberId);
-    const { records, isReplayed } = gone.length === 0 ? noOpDecision : this.#afterLeave(group, gone);
+    const { records, isReplayed } = gone.length === 0 ? noOpResult : this.#afterLeave(group, gone);
     return { records, isReplayed: isReplayed ?? true, response: { errorCode: ErrorCode.NONE, members: results } };
   }
 
-  #afterLeave(group: ClassicGroup, gone: readonly string[]): GroupDecision<null> {
+  #afterLeave(group: ClassicGroup, gone: readonly string[]): GroupCoordinatorResult<null> {
     const reason = `explicit \`LeaveGroup\` request for (${gone.join(', ')}) members.`;
     switch (group.state) {
       case 'Stable':
@@ -132,7 +132,7 @@ export class ClassicMembership {
         return this.#rebalance.completeIfAllJoined(group);
       case 'Empty':
       case 'Dead':
-        return noOpDecision;
+        return noOpResult;
     }
   }
 

@@ -7,7 +7,7 @@ import { ConsumerGroup } from './consumer-group.ts';
 import type { ConsumerGroupMember } from './consumer-group-member.ts';
 import type { GroupContext } from './group-context.ts';
 import type { Group } from './group-registry.ts';
-import { preferredAssignor } from './target-assignment.ts';
+import { choosePreferredAssignor } from './target-assignment.ts';
 
 export type DescribedConsumerGroup = NonNullable<Writable<ConsumerGroupDescribeResponse>['groups']>[number];
 
@@ -35,7 +35,7 @@ export function describeConsumerGroup(
     groupState: group.state,
     groupEpoch: group.epoch,
     assignmentEpoch: group.assignmentEpoch,
-    assignorName: preferredAssignor(group.members.values(), config.groupConsumerAssignors[0] ?? ''),
+    assignorName: choosePreferredAssignor(group.members.values(), config.groupConsumerAssignors[0] ?? ''),
     members: [...group.members.values()].sort(byMemberId).map((member) => ({
       memberId: member.memberId,
       instanceId: member.instanceId,

@@ -47,8 +47,8 @@ export type ConsumerGroupMember = {
  * The member epochs that a heartbeat sends to leave the group. With -1 the member leaves permanently. With -2 a static
  * member leaves temporarily and keeps its membership and assignment.
  */
-export const leaveEpoch = -1;
-export const leaveStaticEpoch = -2;
+export const leaveGroupMemberEpoch = -1;
+export const leaveGroupStaticMemberEpoch = -2;
 
 export const noPartitions: OwnedPartitions = new Map();
 export const emptyTargetAssignment: TopicPartitions = new Map();

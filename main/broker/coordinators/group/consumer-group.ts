@@ -26,7 +26,7 @@ export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable
 
 export type ConsumerGroupRecord = Extract<GroupCoordinatorRecord, { name: `ConsumerGroup${string}` }>;
 
-export type Undo = () => void;
+export type UndoReplay = () => void;
 
 type CommitTopics = OffsetCommitRequest['topics'];
 
@@ -219,7 +219,7 @@ export class ConsumerGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ConsumerGroupRecord): Undo {
+  apply(record: ConsumerGroupRecord): UndoReplay {
     switch (record.name) {
       case 'ConsumerGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -260,7 +260,10 @@ export class ConsumerGroup {
     }
   }
 
-  #applyCurrent({ key, value }: Extract<ConsumerGroupRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): Undo {
+  #applyCurrent({
+    key,
+    value,
+  }: Extract<ConsumerGroupRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): UndoReplay {
     const { memberId } = key;
     const known = this.#members.get(memberId);
     if (value !== null) {
@@ -273,7 +276,7 @@ export class ConsumerGroup {
     return this.setMember(memberId, { ...known, ...released, pendingRevocation: noPartitions });
   }
 
-  setEpoch(epoch: number, metadataHash: bigint): Undo {
+  setEpoch(epoch: number, metadataHash: bigint): UndoReplay {
     // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
     // change whose record was not written.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
@@ -281,20 +284,20 @@ export class ConsumerGroup {
     return () => void Object.assign(this, before);
   }
 
-  setAssignmentEpoch(assignmentEpoch: number, assignmentTimestampMs: number): Undo {
+  setAssignmentEpoch(assignmentEpoch: number, assignmentTimestampMs: number): UndoReplay {
     const before = { assignmentEpoch: this.assignmentEpoch, assignmentTimestampMs: this.assignmentTimestampMs };
     Object.assign(this, { assignmentEpoch, assignmentTimestampMs });
     return () => void Object.assign(this, before);
   }
 
-  setTarget(memberId: string, target: TopicPartitions | null): Undo {
+  setTarget(memberId: string, target: TopicPartitions | null): UndoReplay {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);
     return () => void this.setTarget(memberId, before);
   }
 
-  setMember(memberId: string, member: ConsumerGroupMember | null): Undo {
+  setMember(memberId: string, member: ConsumerGroupMember | null): UndoReplay {
     const before = this.#members.get(memberId) ?? null;
     if (before !== null) this.#forget(before);
     if (member === null) this.#members.delete(memberId);
@@ -307,7 +310,7 @@ export class ConsumerGroup {
     return () => void this.setMember(memberId, before);
   }
 
-  #setRegex(regex: string, resolved: ResolvedRegex | null): Undo {
+  #setRegex(regex: string, resolved: ResolvedRegex | null): UndoReplay {
     const before = this.#regexes.get(regex) ?? null;
     if (resolved === null) this.#regexes.delete(regex);
     else this.#regexes.set(regex, resolved);

@@ -32,20 +32,20 @@ import {
 } from './consumer-group-records.ts';
 import type { ConsumerMembership } from './consumer-membership.ts';
 import type { MemberUpdate } from './consumer-member-update.ts';
-import { consumerGroupSettings } from './group-config.ts';
+import { resolveConsumerGroupSettings } from './group-config.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import type { GroupMigration } from './group-migration.ts';
-import { type GroupDecision, groupTombstone } from './group-records.ts';
+import { type GroupCoordinatorResult, groupTombstone } from './group-records.ts';
 import {
   membersAfterChanges,
-  type MetadataHashes,
+  type TopicMetadataHashes,
   computeGroupSubscription,
   resolveTopicIds,
   memberSubscribedTopics,
 } from './group-subscription.ts';
-import { reconcile, type ReportedPartitions } from './reconciliation.ts';
+import { reconcileMemberAssignment, type ReportedOwnedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
-import { computeTargetAssignment, preferredAssignor } from './target-assignment.ts';
+import { computeTargetAssignment, choosePreferredAssignor } from './target-assignment.ts';
 
 type Response = Writable<ConsumerGroupHeartbeatResponse>;
 
@@ -54,12 +54,12 @@ const metadataRefreshIntervalMs = 2_147_483_647;
 
 type Target = { readonly epoch: number; readonly partitions: TopicPartitions };
 
-export class ConsumerHeartbeat {
+export class ConsumerHeartbeatHandler {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
   readonly #migration: GroupMigration;
   readonly #regexes: RegexSubscriptions;
-  readonly #hashes: MetadataHashes;
+  readonly #hashes: TopicMetadataHashes;
 
   constructor(
     context: GroupContext,
@@ -67,7 +67,7 @@ export class ConsumerHeartbeat {
       readonly membership: ConsumerMembership;
       readonly migration: GroupMigration;
       readonly regexes: RegexSubscriptions;
-      readonly hashes: MetadataHashes;
+      readonly hashes: TopicMetadataHashes;
     },
   ) {
     this.#context = context;
@@ -81,7 +81,7 @@ export class ConsumerHeartbeat {
    * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
    * error message as well as the code.
    */
-  heartbeat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupDecision<Response> {
+  heartbeat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
     try {
       return request.memberEpoch < 0 ? this.#leave(request) : this.#beat(client, request);
     } catch (error) {
@@ -90,7 +90,12 @@ export class ConsumerHeartbeat {
     }
   }
 
-  #leave({ groupId, memberId, memberEpoch, instanceId }: ConsumerGroupHeartbeatRequest): GroupDecision<Response> {
+  #leave({
+    groupId,
+    memberId,
+    memberEpoch,
+    instanceId,
+  }: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
     const group = this.#existing(groupId, 'Group');
     const decision = this.#membership.leave(group, { memberId, memberEpoch, instanceId });
     return { ...decision, response: { memberId, memberEpoch } };
@@ -124,7 +129,7 @@ export class ConsumerHeartbeat {
     return group;
   }
 
-  #beat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupDecision<Response> {
+  #beat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
     const { groupId, memberEpoch, instanceId, topicPartitions: reported } = request;
     const records: GroupCoordinatorRecord[] = [];
     const isNew = memberEpoch === 0;
@@ -147,7 +152,7 @@ export class ConsumerHeartbeat {
       (request.subscribedTopicNames !== null || request.subscribedTopicRegex !== null) &&
       reported !== null;
     const includesAssignment = isNew || isFull || !sameOwnedPartitions(before.assigned, member.assigned);
-    const { heartbeatIntervalMs } = consumerGroupSettings(this.#context.config, this.#context.image(), groupId);
+    const { heartbeatIntervalMs } = resolveConsumerGroupSettings(this.#context.config, this.#context.image(), groupId);
     return {
       records,
       response: {
@@ -198,7 +203,7 @@ export class ConsumerHeartbeat {
   isTargetDue(group: ConsumerGroup, epoch: number): boolean {
     if (epoch <= group.assignmentEpoch) return false;
     const { config, clock, image } = this.#context;
-    const { assignmentIntervalMs } = consumerGroupSettings(config, image(), group.groupId);
+    const { assignmentIntervalMs } = resolveConsumerGroupSettings(config, image(), group.groupId);
     const isTooSoon = assignmentIntervalMs > 0 && clock.wallMs() < group.assignmentTimestampMs + assignmentIntervalMs;
     return group.assignmentTimestampMs === 0 || !isTooSoon;
   }
@@ -214,7 +219,7 @@ export class ConsumerHeartbeat {
     const { isHomogeneous } = computeGroupSubscription(members, group.regexes);
     const [fallback] = config.groupConsumerAssignors;
     assert(fallback !== undefined, 'there is an assignor');
-    const assignorName = preferredAssignor(members, fallback);
+    const assignorName = choosePreferredAssignor(members, fallback);
     const computed = computeTargetAssignment({ group, members, isHomogeneous, epoch, assignorName, image, nowMs });
     records.push(...computed.records);
     return { epoch, partitions: computed.targets.get(after.memberId) ?? emptyTargetAssignment };
@@ -225,11 +230,11 @@ export class ConsumerHeartbeat {
     { group, after, records }: MemberUpdate,
     target: Target,
     hasSubscriptionChanged: boolean,
-    reported: ReportedPartitions,
+    reported: ReportedOwnedPartitions,
   ): ConsumerGroupMember {
     const { groupId } = group;
     if (!hasSubscriptionChanged && isReconciledTo(after, target.epoch)) return after;
-    const member = reconcile({
+    const member = reconcileMemberAssignment({
       member: after,
       targetEpoch: target.epoch,
       target: target.partitions,

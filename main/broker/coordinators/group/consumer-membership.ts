@@ -4,11 +4,11 @@
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
-import { consumerGroupSettings } from './group-config.ts';
+import { resolveConsumerGroupSettings } from './group-config.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import {
   type ConsumerGroupMember,
-  leaveStaticEpoch,
+  leaveGroupStaticMemberEpoch,
   newConsumerGroupMember,
   noPartitions,
 } from './consumer-group-member.ts';
@@ -20,17 +20,17 @@ import {
   regexTombstone,
   targetAssignmentRecord,
 } from './consumer-group-records.ts';
-import { consumerTimers } from './consumer-timers.ts';
+import { createConsumerMemberTimers } from './consumer-timers.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, noOpDecision } from './group-records.ts';
+import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import {
   type MemberChange,
   membersAfterChanges,
-  type MetadataHashes,
+  type TopicMetadataHashes,
   computeGroupSubscription,
 } from './group-subscription.ts';
 import type { GroupMigration } from './group-migration.ts';
-import type { ReportedPartitions } from './reconciliation.ts';
+import type { ReportedOwnedPartitions } from './reconciliation.ts';
 
 /** Delay before retrying a member removal that could not be written. */
 const fenceRetryMs = 500;
@@ -39,17 +39,17 @@ export type MemberLookupRequest = {
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly instanceId: string | null;
-  readonly reported: ReportedPartitions;
+  readonly reported: ReportedOwnedPartitions;
   readonly isNew: boolean;
   readonly isClassic: boolean;
 };
 
 export class ConsumerMembership {
   readonly #context: GroupContext;
-  readonly #hashes: MetadataHashes;
+  readonly #hashes: TopicMetadataHashes;
   readonly #migration: GroupMigration;
 
-  constructor(context: GroupContext, hashes: MetadataHashes, migration: GroupMigration) {
+  constructor(context: GroupContext, hashes: TopicMetadataHashes, migration: GroupMigration) {
     this.#context = context;
     this.#hashes = hashes;
     this.#migration = migration;
@@ -89,7 +89,7 @@ export class ConsumerMembership {
       return member;
     }
     if (holder === null) return group.members.get(memberId) ?? newConsumerGroupMember(memberId);
-    if (!isClassic && holder.classic === null && holder.memberEpoch !== leaveStaticEpoch) {
+    if (!isClassic && holder.classic === null && holder.memberEpoch !== leaveGroupStaticMemberEpoch) {
       throw new CoordinatorError(
         ErrorCode.UNRELEASED_INSTANCE_ID,
         `Static member ${memberId} with instance id ${instanceId} cannot join the group because the instance id is owned by ${holder.memberId} member.`,
@@ -110,14 +110,14 @@ export class ConsumerMembership {
   leave(
     group: ConsumerGroup,
     { memberId, memberEpoch, instanceId }: Pick<MemberLookupRequest, 'memberId' | 'memberEpoch' | 'instanceId'>,
-  ): GroupDecision<null> {
+  ): GroupCoordinatorResult<null> {
     if (instanceId === null) return this.fence(group, [group.member(memberId)], 'the member left');
     const member = requireStaticMember(group.staticMember(instanceId), instanceId);
     throwIfInstanceFenced(member, memberId, instanceId);
-    if (memberEpoch !== leaveStaticEpoch) return this.fence(group, [member], 'the member left');
+    if (memberEpoch !== leaveGroupStaticMemberEpoch) return this.fence(group, [member], 'the member left');
     // A static member that leaves temporarily stays in the group, with its target assignment, until its session
     // expires.
-    const away = { ...member, memberEpoch: leaveStaticEpoch, pendingRevocation: noPartitions };
+    const away = { ...member, memberEpoch: leaveGroupStaticMemberEpoch, pendingRevocation: noPartitions };
     return { records: [currentAssignmentRecord(group.groupId, away)], response: null };
   }
 
@@ -125,8 +125,8 @@ export class ConsumerMembership {
    * Removes members. The group either starts a new epoch or, if only classic members remain, may be downgraded to a
    * classic group.
    */
-  fence(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupDecision<null> {
-    if (members.length === 0) return noOpDecision;
+  fence(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorResult<null> {
+    if (members.length === 0) return noOpResult;
     const { groupId } = group;
     for (const { memberId } of members) {
       const entry = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
@@ -167,7 +167,7 @@ export class ConsumerMembership {
   // ── timers ──
 
   get #timers() {
-    return consumerTimers(this.#context.timers);
+    return createConsumerMemberTimers(this.#context.timers);
   }
 
   /** Restarts the member's session timer. */
@@ -178,7 +178,7 @@ export class ConsumerMembership {
   }
 
   #sessionTimeoutMs(groupId: string): number {
-    return consumerGroupSettings(this.#context.config, this.#context.image(), groupId).sessionTimeoutMs;
+    return resolveConsumerGroupSettings(this.#context.config, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
   /** Fences the member unless it revokes its partitions within its rebalance timeout. */
@@ -220,7 +220,7 @@ export class ConsumerMembership {
     this.#context.run(() => {
       const group = this.#context.groups.consumer(groupId);
       const member = group?.members.get(memberId);
-      if (group === null || member === undefined) return noOpDecision;
+      if (group === null || member === undefined) return noOpResult;
       const decision = this.fence(group, [member], reason);
       return {
         ...decision,
@@ -264,7 +264,7 @@ export function throwIfInstanceFenced(member: ConsumerGroupMember, memberId: str
   );
 }
 
-function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: ReportedPartitions): void {
+function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: ReportedOwnedPartitions): void {
   // A fenced member may rejoin with the same id and epoch 0.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isAhead = memberEpoch > member.memberEpoch;
@@ -277,7 +277,7 @@ function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, repo
   );
 }
 
-function holdsOnly(reported: ReportedPartitions, { assigned }: ConsumerGroupMember): boolean {
+function holdsOnly(reported: ReportedOwnedPartitions, { assigned }: ConsumerGroupMember): boolean {
   if (reported === null) return false;
   return reported.every(({ topicId, partitions }) => {
     const own = assigned.get(topicId);

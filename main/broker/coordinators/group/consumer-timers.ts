@@ -4,7 +4,7 @@ import type { KeyedTimers } from '../runtime/keyed-timers.ts';
 
 type Act = () => void;
 
-export function consumerTimers(timers: KeyedTimers) {
+export function createConsumerMemberTimers(timers: KeyedTimers) {
   // NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
   const key = (kind: string, groupId: string, memberId: string): string => `${kind}\0${groupId}\0${memberId}`;
   return {

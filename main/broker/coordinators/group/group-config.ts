@@ -4,8 +4,8 @@ import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../metadata/settings-image.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
-import { shareGroupConfig, type ShareGroupConfig } from './share/share-group-config.ts';
-import { streamsGroupConfig, type StreamsGroupConfig } from './streams/streams-group-config.ts';
+import { readShareGroupConfig, type ShareGroupConfig } from './share/share-group-config.ts';
+import { readStreamsGroupConfig, type StreamsGroupConfig } from './streams/streams-group-config.ts';
 import { resolveAssignorNames } from './target-assignment.ts';
 
 export type GroupCoordinatorConfig = {
@@ -48,7 +48,7 @@ export type MigrationPolicy = { readonly upgrades: boolean; readonly downgrades:
 const compressionTypes: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
 /** Reads the group coordinator's settings. Pass `image` to include dynamic config changes. */
-export function groupCoordinatorConfig(settings: BrokerSettings, image?: MetadataImage): GroupCoordinatorConfig {
+export function readGroupCoordinatorConfig(settings: BrokerSettings, image?: MetadataImage): GroupCoordinatorConfig {
   const number = (name: string): number => settings.number(name, image);
   return {
     offsetsTopicPartitions: number('offsets.topic.num.partitions'),
@@ -75,8 +75,8 @@ export function groupCoordinatorConfig(settings: BrokerSettings, image?: Metadat
     groupConsumerMaxSize: number('group.consumer.max.size'),
     groupConsumerAssignors: resolveAssignorNames(settings.list('group.consumer.assignors', image)),
     groupConsumerMigrationPolicy: migrationPolicy(settings.text('group.consumer.migration.policy', image) ?? ''),
-    share: shareGroupConfig(settings, image),
-    streams: streamsGroupConfig(settings, image),
+    share: readShareGroupConfig(settings, image),
+    streams: readStreamsGroupConfig(settings, image),
     messageMaxBytes: number('message.max.bytes'),
   };
 }
@@ -100,7 +100,7 @@ export type ConsumerGroupSettings = {
  * Returns a consumer group's effective settings. A group-level override is clamped to the broker's limits, and a
  * setting without an override takes the broker's value.
  */
-export function consumerGroupSettings(
+export function resolveConsumerGroupSettings(
   config: GroupCoordinatorConfig,
   image: MetadataImage,
   groupId: string,

@@ -5,8 +5,8 @@ import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
 import type { KeyedTimers } from '../runtime/keyed-timers.ts';
 import type { GroupCoordinatorConfig } from './group-config.ts';
-import type { GroupDecision } from './group-records.ts';
-import type { GroupOwnership } from './group-ownership.ts';
+import type { GroupCoordinatorResult } from './group-records.ts';
+import type { PartitionOwnershipTracker } from './group-ownership.ts';
 import type { GroupRegistry } from './group-registry.ts';
 
 export type GroupContext = {
@@ -17,9 +17,9 @@ export type GroupContext = {
   readonly image: () => MetadataImage;
   readonly timers: KeyedTimers;
   readonly groups: GroupRegistry;
-  readonly ownership: GroupOwnership;
+  readonly ownership: PartitionOwnershipTracker;
   /** Runs an operation that the coordinator initiates itself, such as a timeout. */
-  readonly run: (operation: () => GroupDecision<null>) => void;
+  readonly run: (operation: () => GroupCoordinatorResult<null>) => void;
   /**
    * Returns the log offset that the next record will get. An in-memory change is tagged with this offset, so that the
    * change can be rolled back if that record's append fails.

@@ -32,7 +32,7 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { PartitionHost } from '../../replication/contract.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
 import { responseFromSettleCallback, responseFromReplyCallback, type MaybePromise } from '../runtime/responses.ts';
-import { responseErrorCode } from '../runtime/coordinator-error.ts';
+import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { TransactionMarker } from '../runtime/coordinator-partition.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import type { JoinReply, SyncReply } from './classic-group-member.ts';
@@ -41,13 +41,13 @@ import { countGroups, type GroupCounts } from './group-counts.ts';
 import { validateConsumerHeartbeat } from './heartbeat-validation.ts';
 import type { GroupCoordinatorConfig } from './group-config.ts';
 import type { ClientIdentity } from './group-context.ts';
-import { type DescribedGroup, GroupMachine, type ListedGroup } from './group-machine.ts';
+import { type DescribedGroup, GroupStateMachine, type ListedGroup } from './group-machine.ts';
 import { ShareGroups, type ShareGroupsOptions } from './share/share-groups.ts';
 import { StreamsGroups } from './streams/streams-groups.ts';
-import type { OffsetCommitTopics, FetchedTopic, OffsetQuery } from './group-offsets.ts';
-import { type GroupDecision, leadershipCheckRecord } from './group-records.ts';
-import { type GroupChanges, GroupReports } from './group-reports.ts';
-import type { OffsetLayer } from './offset-store.ts';
+import type { OffsetCommitTopics, OffsetFetchTopicResult, GroupOffsetFetchQuery } from './group-offsets.ts';
+import { type GroupCoordinatorResult, leadershipCheckRecord } from './group-records.ts';
+import { type GroupReportChanges, GroupReports } from './group-reports.ts';
+import type { OffsetReadVisibility } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
 /**
@@ -77,11 +77,11 @@ export type GroupCoordinatorOptions = {
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
-export type FetchedOffsets = { readonly errorCode: number; readonly topics: readonly FetchedTopic[] };
+export type FetchedOffsets = { readonly errorCode: number; readonly topics: readonly OffsetFetchTopicResult[] };
 
 export class GroupCoordinator {
   readonly #options: GroupCoordinatorOptions;
-  readonly #runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupMachine>;
+  readonly #runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupStateMachine>;
   /** One config object shared by all partitions, so that a dynamic config change reaches all of them. */
   readonly #config: GroupCoordinatorConfig;
   readonly #reports = new GroupReports();
@@ -101,7 +101,7 @@ export class GroupCoordinator {
       journal,
       family: groupCoordinatorRecords,
       createMachine: (services) =>
-        new GroupMachine({ config: this.#config, clock, random, journal, image, changed }, services),
+        new GroupStateMachine({ config: this.#config, clock, random, journal, image, changed }, services),
       compression: config.offsetsTopicCompression,
       batchBytesMax: config.messageMaxBytes,
       loadBytes: Math.min(config.offsetsLoadBufferSize, loadChunkBytesMax),
@@ -219,7 +219,7 @@ export class GroupCoordinator {
         this.partitionFor(groupId),
         (machine) => machine.classicJoin.join(client, request, reply),
         (code) => {
-          if (code !== ErrorCode.NONE) reply({ memberId: '', errorCode: responseErrorCode(code) });
+          if (code !== ErrorCode.NONE) reply({ memberId: '', errorCode: toCoordinatorErrorCode(code) });
         },
       ),
     );
@@ -233,7 +233,7 @@ export class GroupCoordinator {
         this.partitionFor(request.groupId),
         (machine) => machine.membership.sync(request, reply),
         (code) => {
-          if (code !== ErrorCode.NONE) reply({ errorCode: responseErrorCode(code) });
+          if (code !== ErrorCode.NONE) reply({ errorCode: toCoordinatorErrorCode(code) });
         },
       ),
     );
@@ -308,17 +308,17 @@ export class GroupCoordinator {
     );
   }
 
-  fetchOffsets(query: OffsetQuery, requireStable: boolean): MaybePromise<FetchedOffsets> {
+  fetchOffsets(query: GroupOffsetFetchQuery, requireStable: boolean): MaybePromise<FetchedOffsets> {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, topics: [] };
     const partition = this.partitionFor(query.groupId);
     const failed = (code: number): FetchedOffsets => ({ errorCode: fetchErrorCode(code), topics: [] });
     const isCertain = this.#options.isLeadershipCertain?.() ?? true;
-    const fetch = (machine: GroupMachine, layer: OffsetLayer): FetchedOffsets => ({
+    const fetch = (machine: GroupStateMachine, layer: OffsetReadVisibility): FetchedOffsets => ({
       errorCode: ErrorCode.NONE,
       topics: machine.offsets.fetch(query, layer, requireStable),
     });
     if (!requireStable && isCertain) {
-      const look = (machine: GroupMachine): FetchedOffsets => fetch(machine, 'committed');
+      const look = (machine: GroupStateMachine): FetchedOffsets => fetch(machine, 'committed');
       return responseFromSettleCallback<FetchedOffsets>(
         (settle) => this.#runtime.read(partition, look, settle),
         failed,
@@ -328,7 +328,7 @@ export class GroupCoordinator {
     // this broker may have lost leadership, also append a no-op record, which only the real leader can get replicated.
     // Without that record, a coordinator resuming from a freeze could return offsets that its successor has already
     // advanced.
-    const operation = (machine: GroupMachine): GroupDecision<FetchedOffsets> => ({
+    const operation = (machine: GroupStateMachine): GroupCoordinatorResult<FetchedOffsets> => ({
       records: isCertain ? [] : [leadershipCheckRecord(query.groupId)],
       isReplayed: false,
       response: fetch(machine, 'newest'),
@@ -349,7 +349,7 @@ export class GroupCoordinator {
   ): MaybePromise<Writable<TxnOffsetCommitResponse>> {
     const { groupId, producerId, producerEpoch } = request;
     const failed = (code: number): Writable<TxnOffsetCommitResponse> =>
-      failedTxnOffsetCommit(request, responseErrorCode(code));
+      buildTxnOffsetCommitErrorResponse(request, toCoordinatorErrorCode(code));
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return failed(errorCode);
     return responseFromSettleCallback<Writable<TxnOffsetCommitResponse>>(
@@ -405,7 +405,7 @@ export class GroupCoordinator {
     return responseFromSettleCallback<DescribedGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describe(groupId, apiVersion), settle),
-      (code) => ({ groupId, errorCode: responseErrorCode(code) }),
+      (code) => ({ groupId, errorCode: toCoordinatorErrorCode(code) }),
     );
   }
 
@@ -415,7 +415,7 @@ export class GroupCoordinator {
     return responseFromSettleCallback<DescribedConsumerGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describeConsumerGroup(groupId), settle),
-      (code) => ({ groupId, errorCode: responseErrorCode(code) }),
+      (code) => ({ groupId, errorCode: toCoordinatorErrorCode(code) }),
     );
   }
 
@@ -440,7 +440,7 @@ export class GroupCoordinator {
     return countGroups(this.#runtime.machines());
   }
 
-  takeReports(): GroupChanges {
+  takeReports(): GroupReportChanges {
     return this.#reports.take(() => this.#runtime.machines(), this.#options.image());
   }
 
@@ -451,17 +451,17 @@ export class GroupCoordinator {
 
   #write<Response>(
     partition: number,
-    operation: (machine: GroupMachine) => GroupDecision<Response>,
+    operation: (machine: GroupStateMachine) => GroupCoordinatorResult<Response>,
     failed: (errorCode: number) => Response,
   ): MaybePromise<Response> {
     return responseFromSettleCallback<Response>(
       (settle) => this.#runtime.write(partition, operation, settle),
-      (code) => failed(responseErrorCode(code)),
+      (code) => failed(toCoordinatorErrorCode(code)),
     );
   }
 }
 
-export function failedTxnOffsetCommit(
+export function buildTxnOffsetCommitErrorResponse(
   { topics }: Pick<TxnOffsetCommitRequest, 'topics'>,
   errorCode: number,
 ): Writable<TxnOffsetCommitResponse> {
@@ -485,6 +485,6 @@ function fetchErrorCode(code: number): number {
     case ErrorCode.REQUEST_TIMED_OUT:
       return ErrorCode.NOT_COORDINATOR;
     default:
-      return responseErrorCode(code);
+      return toCoordinatorErrorCode(code);
   }
 }

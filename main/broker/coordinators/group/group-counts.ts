@@ -1,6 +1,6 @@
 // The number of groups and committed offsets of a coordinator, for metrics.
 
-import type { GroupMachine } from './group-machine.ts';
+import type { GroupStateMachine } from './group-machine.ts';
 
 export type GroupCounts = {
   /** Group counts by group type (such as `consumer`) and then by state (such as `Stable`). */
@@ -8,7 +8,7 @@ export type GroupCounts = {
   readonly offsetCount: number;
 };
 
-export function countGroups(machines: Iterable<GroupMachine>): GroupCounts {
+export function countGroups(machines: Iterable<GroupStateMachine>): GroupCounts {
   const byTypeAndState = new Map<string, Map<string, number>>();
   let offsetCount = 0;
   for (const machine of machines) {

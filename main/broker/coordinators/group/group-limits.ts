@@ -6,7 +6,7 @@ import { configValues, ConfigResourceType } from '../../metadata/settings-image.
 export type BoundedSetting = { readonly value: number; readonly least: number; readonly most: number };
 
 /** Returns a function that reads a broker setting together with its bounds, `min.<name>` and `max.<name>`. */
-export function boundedSettingReader(number: (name: string) => number): (name: string) => BoundedSetting {
+export function createBoundedSettingReader(number: (name: string) => number): (name: string) => BoundedSetting {
   return (name) => ({ value: number(name), least: number(`min.${name}`), most: number(`max.${name}`) });
 }
 
@@ -14,7 +14,7 @@ export function boundedSettingReader(number: (name: string) => number): (name: s
  * Returns a function that reads a group's effective setting: its override `<prefix>.<name>` clamped to the broker's
  * bounds, or the broker's value if there is no override.
  */
-export function groupSettingReader(
+export function createGroupSettingReader(
   image: MetadataImage,
   groupId: string,
   prefix: string,

@@ -9,37 +9,40 @@ import type {
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
-import type { MachineServices, StateMachine } from '../runtime/state-machine.ts';
+import type { StateMachineServices, StateMachine } from '../runtime/state-machine.ts';
 import { ClassicGroup } from './classic-group.ts';
 import { ClassicGroupMember } from './classic-group-member.ts';
-import { ClassicJoin } from './classic-join.ts';
+import { ClassicJoinHandler } from './classic-join.ts';
 import { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { ClassicMembership } from './classic-membership.ts';
 import { ConsumerGroup, type ConsumerGroupRecord } from './consumer-group.ts';
 import { describeConsumerGroup, type DescribedConsumerGroup } from './consumer-group-description.ts';
-import { ConsumerHeartbeat } from './consumer-heartbeat.ts';
+import { ConsumerHeartbeatHandler } from './consumer-heartbeat.ts';
 import { ConsumerMembership } from './consumer-membership.ts';
 import type { GroupContext } from './group-context.ts';
 import { GroupMigration } from './group-migration.ts';
-import { GroupOwnership } from './group-ownership.ts';
+import { PartitionOwnershipTracker } from './group-ownership.ts';
 import { GroupOffsets } from './group-offsets.ts';
 import { GroupRebalance } from './group-rebalance.ts';
-import { type GroupDecision, groupTombstone, noOpDecision } from './group-records.ts';
+import { type GroupCoordinatorResult, groupTombstone, noOpResult } from './group-records.ts';
 import { type Group, GroupRegistry } from './group-registry.ts';
-import { MetadataHashes } from './group-subscription.ts';
+import { TopicMetadataHashes } from './group-subscription.ts';
 import { OffsetStore } from './offset-store.ts';
 import { RegexSubscriptions } from './regex-subscriptions.ts';
 import { ShareGroup, type ShareGroupRecord } from './share/share-group.ts';
-import { ShareHeartbeat } from './share/share-heartbeat.ts';
+import { ShareHeartbeatHandler } from './share/share-heartbeat.ts';
 import { ShareMembership } from './share/share-membership.ts';
 import { ShareOffsets } from './share/share-offsets.ts';
-import { type SharePartitions, toSharePartitions } from './share/share-topics.ts';
+import { type PartitionIndexesByTopic, toPartitionIndexesByTopic } from './share/share-topics.ts';
 import { StreamsGroup, type StreamsRecord } from './streams/streams-group.ts';
-import { StreamsHeartbeat } from './streams/streams-heartbeat.ts';
+import { StreamsHeartbeatHandler } from './streams/streams-heartbeat.ts';
 import { StreamsMembership } from './streams/streams-membership.ts';
 import { TransactionalOffsets } from './transactional-offsets.ts';
 
-export type GroupMachineOptions = Pick<GroupContext, 'config' | 'clock' | 'random' | 'journal' | 'image' | 'changed'>;
+export type GroupStateMachineOptions = Pick<
+  GroupContext,
+  'config' | 'clock' | 'random' | 'journal' | 'image' | 'changed'
+>;
 
 export type DescribedGroup = NonNullable<Writable<DescribeGroupsResponse>['groups']>[number];
 export type ListedGroup = {
@@ -60,53 +63,56 @@ const expiryKey = 'expiry';
 /** The first DescribeGroups version that returns GROUP_ID_NOT_FOUND. Older versions report a missing group as Dead. */
 const notFoundErrorFrom = 6;
 
-export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
+export class GroupStateMachine implements StateMachine<GroupCoordinatorRecord> {
   readonly groups = new GroupRegistry();
   readonly store = new OffsetStore();
   readonly #context: GroupContext;
   readonly #rebalance: GroupRebalance;
-  readonly classicJoin: ClassicJoin;
+  readonly classicJoin: ClassicJoinHandler;
   readonly membership: ClassicMembership;
-  readonly consumers: ConsumerHeartbeat;
+  readonly consumers: ConsumerHeartbeatHandler;
   readonly #consumerMembership: ConsumerMembership;
   readonly #regexes: RegexSubscriptions;
   readonly offsets: GroupOffsets;
   readonly transactionalOffsets: TransactionalOffsets;
-  readonly shareHeartbeat: ShareHeartbeat;
+  readonly shareHeartbeat: ShareHeartbeatHandler;
   readonly shareOffsets: ShareOffsets;
   readonly #shareMembership: ShareMembership;
-  readonly streamsHeartbeat: StreamsHeartbeat;
+  readonly streamsHeartbeat: StreamsHeartbeatHandler;
   readonly #streamsMembership: StreamsMembership;
 
-  constructor(options: GroupMachineOptions, services: MachineServices<GroupCoordinatorRecord, GroupMachine>) {
+  constructor(
+    options: GroupStateMachineOptions,
+    services: StateMachineServices<GroupCoordinatorRecord, GroupStateMachine>,
+  ) {
     const context: GroupContext = {
       ...options,
       timers: services.timers,
       groups: this.groups,
-      ownership: new GroupOwnership(options.journal, options.image),
+      ownership: new PartitionOwnershipTracker(options.journal, options.image),
       run: (operation) => services.run(operation),
       nextOffset: services.nextOffset,
     };
     this.#context = context;
     this.#rebalance = new GroupRebalance(context);
-    const hashes = new MetadataHashes();
+    const hashes = new TopicMetadataHashes();
     const migration = new GroupMigration(context, this.#rebalance, hashes);
     const membership = new ConsumerMembership(context, hashes, migration);
     const regexes = new RegexSubscriptions(context, membership, hashes);
-    const heartbeat = new ConsumerHeartbeat(context, { membership, migration, regexes, hashes });
+    const heartbeat = new ConsumerHeartbeatHandler(context, { membership, migration, regexes, hashes });
     const inConsumer = new ClassicMemberAdapter(context, { membership, migration, heartbeat, regexes });
     this.consumers = heartbeat;
     this.#consumerMembership = membership;
     this.#regexes = regexes;
-    this.classicJoin = new ClassicJoin(context, this.#rebalance, inConsumer);
+    this.classicJoin = new ClassicJoinHandler(context, this.#rebalance, inConsumer);
     this.membership = new ClassicMembership(context, this.#rebalance, inConsumer);
     this.offsets = new GroupOffsets(context, this.#rebalance, this.store);
     this.transactionalOffsets = new TransactionalOffsets(context);
     this.#shareMembership = new ShareMembership(context, hashes);
-    this.shareHeartbeat = new ShareHeartbeat(context, this.#shareMembership, hashes);
+    this.shareHeartbeat = new ShareHeartbeatHandler(context, this.#shareMembership, hashes);
     this.shareOffsets = new ShareOffsets(context);
     this.#streamsMembership = new StreamsMembership(context);
-    this.streamsHeartbeat = new StreamsHeartbeat(context, this.#streamsMembership, hashes);
+    this.streamsHeartbeat = new StreamsHeartbeatHandler(context, this.#streamsMembership, hashes);
   }
 
   // ── records ──
@@ -216,9 +222,9 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /** Returns the partitions with initialized share state. The result is empty if the group is not a share group. */
-  initializedSharePartitions(groupId: string): SharePartitions {
+  initializedSharePartitions(groupId: string): PartitionIndexesByTopic {
     const group = this.groups.get(groupId);
-    return group instanceof ShareGroup ? toSharePartitions(group.topics.initialized) : new Map();
+    return group instanceof ShareGroup ? toPartitionIndexesByTopic(group.topics.initialized) : new Map();
   }
 
   /** Called when topics were created, changed or deleted. */
@@ -342,10 +348,10 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     });
   }
 
-  #expire(group: Group): GroupDecision<null> {
+  #expire(group: Group): GroupCoordinatorResult<null> {
     // A share group never expires, because its progress is stored by the share coordinator rather than as committed
     // offsets.
-    if (this.groups.get(group.groupId) !== group || group instanceof ShareGroup) return noOpDecision;
+    if (this.groups.get(group.groupId) !== group || group instanceof ShareGroup) return noOpResult;
     const { records, isAll } = this.offsets.expired(group);
     if (isAll && group.isEmpty) records.push(...this.#tombstonesOf(group));
     return { records, response: null, isAtomic: false };
@@ -357,7 +363,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     return group instanceof ClassicGroup ? [groupTombstone(group.groupId)] : [...group.tombstones()];
   }
 
-  deleteGroup(groupId: string): GroupDecision<null> {
+  deleteGroup(groupId: string): GroupCoordinatorResult<null> {
     const group = this.groups.get(groupId);
     if (group === null) throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND);
     if (!group.isEmpty) throw new CoordinatorError(ErrorCode.NON_EMPTY_GROUP);

@@ -27,9 +27,9 @@ import {
   targetEpochRecord,
 } from './consumer-group-records.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, groupMetadataRecord, groupTombstone } from './group-records.ts';
+import { type GroupCoordinatorResult, groupMetadataRecord, groupTombstone } from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
-import type { MetadataHashes } from './group-subscription.ts';
+import type { TopicMetadataHashes } from './group-subscription.ts';
 import { computeGroupSubscription } from './group-subscription.ts';
 
 /** Size of the version prefix of a serialized subscription or assignment. */
@@ -47,9 +47,9 @@ export type ClassicSubscription = {
 export class GroupMigration {
   readonly #context: GroupContext;
   readonly #rebalance: GroupRebalance;
-  readonly #hashes: MetadataHashes;
+  readonly #hashes: TopicMetadataHashes;
 
-  constructor(context: GroupContext, rebalance: GroupRebalance, hashes: MetadataHashes) {
+  constructor(context: GroupContext, rebalance: GroupRebalance, hashes: TopicMetadataHashes) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#hashes = hashes;
@@ -176,7 +176,7 @@ export class GroupMigration {
   }
 
   /** Downgrades the group without the leaving members. The remaining members then go through a classic rebalance. */
-  downgrade(group: ConsumerGroup, leaving: readonly ConsumerGroupMember[]): GroupDecision<null> {
+  downgrade(group: ConsumerGroup, leaving: readonly ConsumerGroupMember[]): GroupCoordinatorResult<null> {
     const { groupId } = group;
     const gone = new Set(leaving.map(({ memberId }) => memberId));
     const members = [...group.members.values()].filter(({ memberId }) => !gone.has(memberId));
@@ -194,7 +194,7 @@ export class GroupMigration {
     joining: ConsumerGroupMember,
     hasSubscriptionChanged: boolean,
     before: readonly GroupCoordinatorRecord[],
-  ): GroupDecision<null> & { readonly classic: ClassicGroup } {
+  ): GroupCoordinatorResult<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
     // The records in `before` have already moved the replaced member's state to the joining member's id, so the member
@@ -217,7 +217,7 @@ export class GroupMigration {
     group: ConsumerGroup,
     classic: ClassicGroup,
     tombstones: readonly GroupCoordinatorRecord[],
-  ): GroupDecision<null> {
+  ): GroupCoordinatorResult<null> {
     const { groups, nextOffset, changed } = this.#context;
     const assignments = new Map([...classic.members.values()].map((member) => [member.memberId, member.assignment]));
     const record = groupMetadataRecord(classic, assignments);
@@ -255,7 +255,7 @@ export class GroupMigration {
     classic.subscribedTopics = classic.computeSubscribedTopics();
     for (const member of members) {
       const known = classic.member(member.memberId);
-      const version = embeddedProtocolVersion(known.metadata(classic.protocolName));
+      const version = readEmbeddedProtocolVersion(known.metadata(classic.protocolName));
       known.assignment = this.writeAssignment(group.targetFor(member), version);
     }
     return classic;
@@ -277,7 +277,7 @@ export class GroupMigration {
   }
 }
 
-export function embeddedProtocolVersion(metadata: Buffer | null): number {
+export function readEmbeddedProtocolVersion(metadata: Buffer | null): number {
   return metadata === null || metadata.length < versionBytes ? 0 : metadata.readInt16BE(0);
 }
 
@@ -288,7 +288,7 @@ function targetOf({ assigned }: ConsumerGroupMember): TopicPartitions {
 /** Parses an embedded consumer protocol subscription. Returns null if it is malformed. */
 export function readSubscription(metadata: Buffer): ClassicSubscription | null {
   try {
-    const version = Math.min(embeddedProtocolVersion(metadata), assignmentVersionMax);
+    const version = Math.min(readEmbeddedProtocolVersion(metadata), assignmentVersionMax);
     const read = consumerProtocolSubscription.decodeFrom(metadata.subarray(versionBytes), version);
     return {
       topics: read.topics,
@@ -305,7 +305,7 @@ function readAssignment(assignment: Buffer) {
   // The member has not received an assignment yet.
   if (assignment.length === 0) return { assignedPartitions: [], userData: null };
   try {
-    const version = Math.min(embeddedProtocolVersion(assignment), assignmentVersionMax);
+    const version = Math.min(readEmbeddedProtocolVersion(assignment), assignmentVersionMax);
     return consumerProtocolAssignment.decodeFrom(assignment.subarray(versionBytes), version);
   } catch (error) {
     if (error instanceof ProtocolError) return null;

@@ -10,14 +10,19 @@ import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, type OffsetAndMetadata, offsetCommitRecord, offsetTombstone } from './group-records.ts';
+import {
+  type GroupCoordinatorResult,
+  type OffsetAndMetadata,
+  offsetCommitRecord,
+  offsetTombstone,
+} from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 import type { Group } from './group-registry.ts';
-import type { OffsetLayer, OffsetStore } from './offset-store.ts';
+import type { OffsetReadVisibility, OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
 
 /** The offsets requested for one group in an OffsetFetch, in the same form for all request versions. */
-export type OffsetQuery = {
+export type GroupOffsetFetchQuery = {
   readonly groupId: string;
   readonly memberId: string | null;
   readonly memberEpoch: number;
@@ -26,7 +31,7 @@ export type OffsetQuery = {
     readonly { readonly name: string; readonly topicId: string; readonly partitionIndexes: readonly number[] }[] | null;
 };
 
-export type FetchedPartition = {
+export type OffsetFetchPartitionResult = {
   readonly partitionIndex: number;
   readonly committedOffset: number;
   readonly committedLeaderEpoch: number;
@@ -34,10 +39,10 @@ export type FetchedPartition = {
   readonly errorCode: number;
 };
 
-export type FetchedTopic = {
+export type OffsetFetchTopicResult = {
   readonly name: string;
   readonly topicId: string;
-  readonly partitions: readonly FetchedPartition[];
+  readonly partitions: readonly OffsetFetchPartitionResult[];
 };
 
 export type OffsetCommitTopics = OffsetCommitRequest['topics'];
@@ -68,7 +73,7 @@ export class GroupOffsets {
     request: OffsetCommitRequest,
     topics: OffsetCommitTopics,
     apiVersion: number,
-  ): GroupDecision<Writable<OffsetCommitResponse>> {
+  ): GroupCoordinatorResult<Writable<OffsetCommitResponse>> {
     const { groupId, memberId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null) {
@@ -117,7 +122,7 @@ export class GroupOffsets {
   // ── OffsetFetch ──
 
   /** With `requireStable`, partitions that have offsets in an open transaction return UNSTABLE_OFFSET_COMMIT. */
-  fetch(query: OffsetQuery, layer: OffsetLayer, requireStable: boolean): FetchedTopic[] {
+  fetch(query: GroupOffsetFetchQuery, layer: OffsetReadVisibility, requireStable: boolean): OffsetFetchTopicResult[] {
     const { groupId, memberId, memberEpoch } = query;
     const known = this.#context.groups.get(groupId);
     // A share group has no committed offsets, so it is treated like an unknown group.
@@ -145,8 +150,8 @@ export class GroupOffsets {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
   }
 
-  #fetchAll(groupId: string, layer: OffsetLayer, requireStable: boolean): FetchedTopic[] {
-    const topics = new Map<string, { topicId: string; partitions: FetchedPartition[] }>();
+  #fetchAll(groupId: string, layer: OffsetReadVisibility, requireStable: boolean): OffsetFetchTopicResult[] {
+    const topics = new Map<string, { topicId: string; partitions: OffsetFetchPartitionResult[] }>();
     for (const [name, partition, committed] of this.#store.all(groupId, layer)) {
       if (isMismatch(committed.topicId, this.#idOf(name))) continue;
       let topic = topics.get(name);
@@ -165,7 +170,7 @@ export class GroupOffsets {
     partitionIndex: number,
     committed: OffsetAndMetadata | null,
     requireStable: boolean,
-  ): FetchedPartition {
+  ): OffsetFetchPartitionResult {
     const isUnstable = requireStable && this.#store.hasPending(groupId, topic, partitionIndex);
     if (committed === null || isUnstable) {
       const errorCode = isUnstable ? ErrorCode.UNSTABLE_OFFSET_COMMIT : ErrorCode.NONE;
@@ -182,7 +187,7 @@ export class GroupOffsets {
 
   // ── OffsetDelete ──
 
-  delete(request: OffsetDeleteRequest): GroupDecision<Writable<OffsetDeleteResponse>> {
+  delete(request: OffsetDeleteRequest): GroupCoordinatorResult<Writable<OffsetDeleteResponse>> {
     const { groupId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null || group instanceof ShareGroup) throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND);

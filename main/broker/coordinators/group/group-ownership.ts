@@ -20,7 +20,7 @@ type Partition = { readonly topic: string; readonly partition: number };
 type Member = { readonly memberId: string; readonly clientId: string };
 type NewerGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
-export class GroupOwnership {
+export class PartitionOwnershipTracker {
   readonly #journal: Journal;
   readonly #image: () => MetadataImage;
   /** The last journaled partition list as JSON, by group id and member id. */

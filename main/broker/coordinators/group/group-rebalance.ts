@@ -8,7 +8,7 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import { type ClassicGroupMember, noAssignment } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, groupMetadataRecord, noOpDecision } from './group-records.ts';
+import { type GroupCoordinatorResult, groupMetadataRecord, noOpResult } from './group-records.ts';
 
 type JoinMembers = NonNullable<Writable<JoinGroupResponse>['members']>;
 
@@ -40,23 +40,21 @@ export class GroupRebalance {
     this.#context.timers.cancel(sessionKey(group.groupId, memberId));
   }
 
-  #expireSession(groupId: string, memberId: string): GroupDecision<null> {
+  #expireSession(groupId: string, memberId: string): GroupCoordinatorResult<null> {
     const group = this.#context.groups.classic(groupId);
-    if (group === null || group.state === 'Dead') return noOpDecision;
+    if (group === null || group.state === 'Dead') return noOpResult;
     if (group.isPendingMember(memberId)) {
       group.remove(memberId);
-      return group.state === 'PreparingRebalance' && group.hasAllMembersJoined
-        ? this.completeJoin(group)
-        : noOpDecision;
+      return group.state === 'PreparingRebalance' && group.hasAllMembersJoined ? this.completeJoin(group) : noOpResult;
     }
     const member = group.members.get(memberId);
-    if (member === undefined || member.isExcusedFromHeartbeat) return noOpDecision;
+    if (member === undefined || member.isExcusedFromHeartbeat) return noOpResult;
     this.removeMember(group, member, `no heartbeat within ${member.sessionTimeoutMs} ms`);
     if (group.state === 'Stable' || group.state === 'CompletingRebalance') {
       return this.prepareOrComplete(group, `removing member ${memberId} on heartbeat expiration`);
     }
     if (group.state === 'PreparingRebalance' && group.hasAllMembersJoined) return this.completeJoin(group);
-    return noOpDecision;
+    return noOpResult;
   }
 
   /**
@@ -77,17 +75,17 @@ export class GroupRebalance {
 
   // ── joining ──
 
-  prepareOrComplete(group: ClassicGroup, reason: string): GroupDecision<null> {
+  prepareOrComplete(group: ClassicGroup, reason: string): GroupCoordinatorResult<null> {
     return group.canRebalance ? this.prepare(group, reason) : this.completeIfAllJoined(group);
   }
 
   /** Completes the join phase if all members have rejoined. The initial rebalance always waits for its timer. */
-  completeIfAllJoined(group: ClassicGroup): GroupDecision<null> {
+  completeIfAllJoined(group: ClassicGroup): GroupCoordinatorResult<null> {
     const isWaiting = group.state === 'PreparingRebalance' && group.previousState !== 'Empty';
-    return isWaiting && group.hasAllMembersJoined ? this.completeJoin(group) : noOpDecision;
+    return isWaiting && group.hasAllMembersJoined ? this.completeJoin(group) : noOpResult;
   }
 
-  prepare(group: ClassicGroup, reason: string): GroupDecision<null> {
+  prepare(group: ClassicGroup, reason: string): GroupCoordinatorResult<null> {
     const { config, clock, journal, timers, changed } = this.#context;
     const { groupId } = group;
     if (group.state === 'CompletingRebalance') this.resetAssignments(group, ErrorCode.REBALANCE_IN_PROGRESS);
@@ -104,42 +102,42 @@ export class GroupRebalance {
       // at the same time.
       const delayMs = config.groupInitialRebalanceDelayMs;
       this.#delayInitial(groupId, delayMs, Math.max(group.rebalanceTimeoutMs - delayMs, 0));
-      return noOpDecision;
+      return noOpResult;
     }
     if (group.hasAllMembersJoined) return this.completeJoin(group);
     this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
-    return noOpDecision;
+    return noOpResult;
   }
 
   #delayInitial(groupId: string, delayMs: number, remainingMs: number): void {
     this.#schedule(joinKey(groupId), delayMs, () => {
       const group = this.#context.groups.classic(groupId);
-      if (group === null) return noOpDecision;
+      if (group === null) return noOpResult;
       if (!group.newMemberAdded || remainingMs === 0) return this.completeJoin(group);
       group.newMemberAdded = false;
       const nextDelayMs = Math.min(this.#context.config.groupInitialRebalanceDelayMs, remainingMs);
       this.#delayInitial(groupId, nextDelayMs, Math.max(remainingMs - delayMs, 0));
-      return noOpDecision;
+      return noOpResult;
     });
   }
 
-  #joinTimedOut(groupId: string): GroupDecision<null> {
+  #joinTimedOut(groupId: string): GroupCoordinatorResult<null> {
     const group = this.#context.groups.classic(groupId);
-    return group === null ? noOpDecision : this.completeJoin(group);
+    return group === null ? noOpResult : this.completeJoin(group);
   }
 
   /** Removes the dynamic members that have not rejoined, and starts the next generation. */
-  completeJoin(group: ClassicGroup): GroupDecision<null> {
+  completeJoin(group: ClassicGroup): GroupCoordinatorResult<null> {
     const { groupId } = group;
     this.#context.timers.cancel(joinKey(groupId));
-    if (group.state === 'Dead') return noOpDecision;
+    if (group.state === 'Dead') return noOpResult;
     for (const member of group.notYetRejoined()) {
       if (!member.isStatic) this.removeMember(group, member, 'did not rejoin within the rebalance timeout');
     }
     if (!group.electJoinedLeader() && group.memberCount > 0) {
       // Only static members that have not rejoined are left. Keep waiting until they rejoin or their sessions expire.
       this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
-      return noOpDecision;
+      return noOpResult;
     }
     group.initNextGeneration(this.#context.clock.wallMs());
     this.#context.changed(groupId);
@@ -154,7 +152,7 @@ export class GroupRebalance {
     const { generationId } = group;
     const timeoutMs = group.rebalanceTimeoutMs;
     this.#schedule(syncKey(groupId), timeoutMs, () => this.#expirePendingSync(groupId, generationId));
-    return noOpDecision;
+    return noOpResult;
   }
 
   #respondToJoins(group: ClassicGroup): void {
@@ -190,12 +188,12 @@ export class GroupRebalance {
 
   // ── syncing ──
 
-  #expirePendingSync(groupId: string, generationId: number): GroupDecision<null> {
+  #expirePendingSync(groupId: string, generationId: number): GroupCoordinatorResult<null> {
     const group = this.#context.groups.classic(groupId);
-    if (group === null || group.generationId !== generationId) return noOpDecision;
-    if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return noOpDecision;
+    if (group === null || group.generationId !== generationId) return noOpResult;
+    if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return noOpResult;
     const missing = group.pendingSyncMembers;
-    if (missing.length === 0) return noOpDecision;
+    if (missing.length === 0) return noOpResult;
     for (const memberId of missing) {
       const member = group.members.get(memberId);
       if (member !== undefined) this.removeMember(group, member, 'did not sync within the rebalance timeout');
@@ -286,7 +284,7 @@ export class GroupRebalance {
     this.#context.timers.cancel(syncKey(group.groupId));
   }
 
-  #schedule(key: string, delayMs: number, operation: () => GroupDecision<null>): void {
+  #schedule(key: string, delayMs: number, operation: () => GroupCoordinatorResult<null>): void {
     this.#context.timers.schedule(key, delayMs, () => this.#context.run(operation));
   }
 }

@@ -3,17 +3,17 @@
 import { present } from '../../../core/assert.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
-import type { Decision } from '../runtime/state-machine.ts';
+import type { CoordinatorResult } from '../runtime/state-machine.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import { noAssignment } from './classic-group-member.ts';
 
-export type GroupDecision<Response> = Decision<GroupCoordinatorRecord, Response>;
+export type GroupCoordinatorResult<Response> = CoordinatorResult<GroupCoordinatorRecord, Response>;
 
 /**
  * A decision that writes no records and returns no response. Any responses were already sent through the members' reply
  * callbacks.
  */
-export const noOpDecision: GroupDecision<null> = { records: [], response: null };
+export const noOpResult: GroupCoordinatorResult<null> = { records: [], response: null };
 
 const groupMetadataVersion = 3;
 const offsetCommitVersion = 4;

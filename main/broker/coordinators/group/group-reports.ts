@@ -11,7 +11,7 @@ import type { Group, GroupRegistry } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
 
-export type GroupChanges = { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };
+export type GroupReportChanges = { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };
 /** The state of one partition of the offsets topic. */
 type Machine = { readonly groups: Pick<GroupRegistry, 'get'>; readonly store: OffsetStore };
 
@@ -24,7 +24,7 @@ export class GroupReports {
     this.#changed.add(groupId);
   }
 
-  take(machines: () => Iterable<Machine>, image: MetadataImage): GroupChanges {
+  take(machines: () => Iterable<Machine>, image: MetadataImage): GroupReportChanges {
     if (this.#changed.size === 0) return { changed: [], removed: [] };
     const all = [...machines()];
     const changed: GroupReport[] = [];

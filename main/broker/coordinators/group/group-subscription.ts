@@ -14,7 +14,7 @@ import { xxh3 } from './xxh3.ts';
  */
 export type MemberChange = { readonly before: ConsumerGroupMember | null; readonly after: ConsumerGroupMember | null };
 
-export type Subscription = {
+export type ConsumerGroupSubscription = {
   /** All topics subscribed to by name or by regex. */
   readonly topicNames: ReadonlySet<string>;
   /** The number of members that subscribe to each regex. */
@@ -39,7 +39,7 @@ export function membersAfterChanges(group: ConsumerGroup, changes: readonly Memb
 export function computeGroupSubscription(
   members: readonly Pick<ConsumerGroupMember, 'subscribedTopicNames' | 'subscribedTopicRegex'>[],
   regexes: ReadonlyMap<string, ResolvedRegex>,
-): Subscription {
+): ConsumerGroupSubscription {
   const nameCounts = new Map<string, number>();
   const regexCounts = new Map<string, number>();
   for (const { subscribedTopicNames, subscribedTopicRegex } of members) {
@@ -90,7 +90,7 @@ type KnownHash = { readonly topic: TopicImage; readonly cluster: MetadataImage['
  * Computes topic metadata hashes exactly as Kafka does, so that a hash stored by Kafka is valid in Highwater and vice
  * versa.
  */
-export class MetadataHashes {
+export class TopicMetadataHashes {
   readonly #known = new Map<string, KnownHash>();
 
   /**

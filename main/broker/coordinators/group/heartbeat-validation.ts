@@ -6,7 +6,7 @@ import type {
   ConsumerGroupHeartbeatResponse,
 } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import { leaveEpoch, leaveStaticEpoch } from './consumer-group-member.ts';
+import { leaveGroupMemberEpoch, leaveGroupStaticMemberEpoch } from './consumer-group-member.ts';
 
 const space = 0x20;
 /** From this version on, members generate their own ids. */
@@ -30,14 +30,14 @@ export function validateConsumerHeartbeat(
 
 function firstError(request: ConsumerGroupHeartbeatRequest, apiVersion: number): string | null {
   const { groupId, memberId, memberEpoch, instanceId, rackId } = request;
-  const needsMemberId = apiVersion >= ownMemberIdFrom || memberEpoch > 0 || memberEpoch === leaveEpoch;
+  const needsMemberId = apiVersion >= ownMemberIdFrom || memberEpoch > 0 || memberEpoch === leaveGroupMemberEpoch;
   if (needsMemberId && isBlank(memberId)) return "MemberId can't be empty.";
   if (isBlank(groupId)) return "GroupId can't be empty.";
   if (instanceId !== null && isBlank(instanceId)) return "InstanceId can't be empty.";
   if (rackId !== null && isBlank(rackId)) return "RackId can't be empty.";
   if (memberEpoch === 0) return joinError(request);
-  if (memberEpoch === leaveStaticEpoch) return instanceId === null ? "InstanceId can't be null." : null;
-  return memberEpoch < leaveStaticEpoch ? 'MemberEpoch is invalid.' : null;
+  if (memberEpoch === leaveGroupStaticMemberEpoch) return instanceId === null ? "InstanceId can't be null." : null;
+  return memberEpoch < leaveGroupStaticMemberEpoch ? 'MemberEpoch is invalid.' : null;
 }
 
 function joinError(request: ConsumerGroupHeartbeatRequest): string | null {

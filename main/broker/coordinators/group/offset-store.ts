@@ -27,7 +27,7 @@ type Topics = Map<string, Map<number, Entry>>;
 type PendingOffset = { readonly value: OffsetAndMetadata; readonly offset: number };
 type PendingTopics = Map<string, Map<number, PendingOffset>>;
 
-export type OffsetLayer = 'newest' | 'committed';
+export type OffsetReadVisibility = 'newest' | 'committed';
 
 export class OffsetStore {
   readonly #groups = new Map<string, Topics>();
@@ -41,11 +41,14 @@ export class OffsetStore {
    */
   isTracking = false;
 
-  get(groupId: string, topic: string, partition: number, layer: OffsetLayer): OffsetAndMetadata | null {
+  get(groupId: string, topic: string, partition: number, layer: OffsetReadVisibility): OffsetAndMetadata | null {
     return this.#groups.get(groupId)?.get(topic)?.get(partition)?.[layer] ?? null;
   }
 
-  *all(groupId: string, layer: OffsetLayer): Generator<readonly [topic: string, partition: number, OffsetAndMetadata]> {
+  *all(
+    groupId: string,
+    layer: OffsetReadVisibility,
+  ): Generator<readonly [topic: string, partition: number, OffsetAndMetadata]> {
     for (const [topic, partitions] of this.#groups.get(groupId) ?? []) {
       for (const [partition, entry] of partitions) {
         const value = entry[layer];

@@ -15,7 +15,8 @@ import {
 } from './consumer-group-member.ts';
 
 /** The partitions that the member reports as owned, or null if the heartbeat omits them. */
-export type ReportedPartitions = readonly { readonly topicId: string; readonly partitions: readonly number[] }[] | null;
+export type ReportedOwnedPartitions =
+  readonly { readonly topicId: string; readonly partitions: readonly number[] }[] | null;
 
 export type ReconcileInput = {
   readonly member: ConsumerGroupMember;
@@ -28,11 +29,11 @@ export type ReconcileInput = {
    */
   readonly hasSubscriptionChanged: boolean;
   readonly isOwned: (topicId: string, partition: number) => boolean;
-  readonly reported: ReportedPartitions;
+  readonly reported: ReportedOwnedPartitions;
 };
 
 /** Returns the member's next state, or the same object if nothing changes. */
-export function reconcile(input: ReconcileInput): ConsumerGroupMember {
+export function reconcileMemberAssignment(input: ReconcileInput): ConsumerGroupMember {
   const { member, targetEpoch, hasSubscriptionChanged, reported } = input;
   switch (member.state) {
     case 'stable':
@@ -60,7 +61,7 @@ export function reconcile(input: ReconcileInput): ConsumerGroupMember {
  * Whether the member may still own any of the revoked partitions. True if its heartbeat did not list its owned
  * partitions.
  */
-function stillHolds(reported: ReportedPartitions, revoked: OwnedPartitions): boolean {
+function stillHolds(reported: ReportedOwnedPartitions, revoked: OwnedPartitions): boolean {
   if (reported === null) return true;
   return reported.some(({ topicId, partitions }) => {
     const pending = revoked.get(topicId);

@@ -11,8 +11,8 @@ import { regexRecord, regexTombstone, type ResolvedRegex } from './consumer-grou
 import type { ConsumerMembership } from './consumer-membership.ts';
 import type { MemberUpdate } from './consumer-member-update.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
-import { type GroupDecision, noOpDecision } from './group-records.ts';
-import { membersAfterChanges, type MetadataHashes, computeGroupSubscription } from './group-subscription.ts';
+import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
+import { membersAfterChanges, type TopicMetadataHashes, computeGroupSubscription } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/protocol/topic-regex.ts';
 
 /**
@@ -45,11 +45,11 @@ type Matching = {
 export class RegexSubscriptions {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
-  readonly #hashes: MetadataHashes;
+  readonly #hashes: TopicMetadataHashes;
   /** The metadata offset at which a topic was most recently created. */
   #newTopicsVersion = 0;
 
-  constructor(context: GroupContext, membership: ConsumerMembership, hashes: MetadataHashes) {
+  constructor(context: GroupContext, membership: ConsumerMembership, hashes: TopicMetadataHashes) {
     this.#context = context;
     this.#membership = membership;
     this.#hashes = hashes;
@@ -139,9 +139,9 @@ export class RegexSubscriptions {
    * Writes the results. As in Kafka, topics are filtered by the permissions of the member whose heartbeat triggered the
    * resolution.
    */
-  #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupDecision<null> {
+  #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupCoordinatorResult<null> {
     const group = this.#context.groups.consumer(groupId);
-    if (group === null) return noOpDecision;
+    if (group === null) return noOpResult;
     const image = this.#context.image();
     const timestampMs = this.#context.clock.wallMs();
     const records: GroupCoordinatorRecord[] = [];

@@ -59,7 +59,7 @@ export function resolveAssignorNames(configured: readonly string[]): string[] {
 }
 
 /** Returns the assignor that most members request, or `fallback` if none requests one. */
-export function preferredAssignor(members: Iterable<ConsumerGroupMember>, fallback: string): string {
+export function choosePreferredAssignor(members: Iterable<ConsumerGroupMember>, fallback: string): string {
   const votes = new Map<string, number>();
   for (const { serverAssignor } of members) {
     if (serverAssignor !== null) votes.set(serverAssignor, (votes.get(serverAssignor) ?? 0) + 1);

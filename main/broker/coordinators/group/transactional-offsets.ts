@@ -13,7 +13,7 @@ import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
 import type { GroupContext } from './group-context.ts';
 import type { OffsetCommitTopics } from './group-offsets.ts';
-import { type GroupDecision, offsetCommitRecord } from './group-records.ts';
+import { type GroupCoordinatorResult, offsetCommitRecord } from './group-records.ts';
 import type { Group } from './group-registry.ts';
 
 /**
@@ -29,7 +29,7 @@ export class TransactionalOffsets {
     this.#context = context;
   }
 
-  commit(request: TxnOffsetCommitRequest): GroupDecision<Writable<TxnOffsetCommitResponse>> {
+  commit(request: TxnOffsetCommitRequest): GroupCoordinatorResult<Writable<TxnOffsetCommitResponse>> {
     const group = this.#context.groups.get(request.groupId);
     const idOf = (name: string): string => this.#context.image().topics.byName.get(name)?.id ?? zeroUuid;
     const named = request.topics.map((topic) => ({ ...topic, topicId: idOf(topic.name) }));

@@ -5,7 +5,7 @@
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 
-export type CommitWait = {
+export type HighWatermarkWaiter = {
   /** The entry is released when the high watermark reaches this offset. */
   readonly requiredOffset: number;
   readonly deadlineMs: number;
@@ -14,7 +14,7 @@ export type CommitWait = {
 
 export class CommitQueue {
   readonly #clock: Clock;
-  #waits: CommitWait[] = [];
+  #waits: HighWatermarkWaiter[] = [];
   #head = 0;
   #timer: Timer | null = null;
 
@@ -26,7 +26,7 @@ export class CommitQueue {
     return this.#waits.length - this.#head;
   }
 
-  add(wait: CommitWait): void {
+  add(wait: HighWatermarkWaiter): void {
     this.#waits.push(wait);
     this.#arm();
   }
@@ -68,7 +68,7 @@ export class CommitQueue {
     this.#timer = null;
   }
 
-  #first(): CommitWait | null {
+  #first(): HighWatermarkWaiter | null {
     return this.#waits[this.#head] ?? null;
   }
 

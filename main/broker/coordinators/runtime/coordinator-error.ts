@@ -14,7 +14,7 @@ export class CoordinatorError extends Error {
 }
 
 /** Maps a log or replication error to the coordinator error that clients expect from these APIs. */
-export function responseErrorCode(code: number): number {
+export function toCoordinatorErrorCode(code: number): number {
   switch (code) {
     case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:
     case ErrorCode.NOT_ENOUGH_REPLICAS:

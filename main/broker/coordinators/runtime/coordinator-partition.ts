@@ -28,7 +28,7 @@ import { CommitQueue } from './commit-queue.ts';
 import { CoordinatorError } from './coordinator-error.ts';
 import { KeyedTimers } from './keyed-timers.ts';
 import { PartitionLoader } from './partition-loader.ts';
-import type { Decision, MachineFactory, StateMachine } from './state-machine.ts';
+import type { CoordinatorResult, StateMachineFactory, StateMachine } from './state-machine.ts';
 
 export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M extends StateMachine<R>> = {
   readonly topic: string;
@@ -36,7 +36,7 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
   readonly clock: Clock;
   readonly journal: Journal;
   readonly family: CoordinatorRecordFamily<R>;
-  readonly createMachine: MachineFactory<R, M>;
+  readonly createMachine: StateMachineFactory<R, M>;
   readonly compression: CompressionType;
   /** The maximum batch size that the topic accepts (`max.message.bytes`). */
   readonly batchBytesMax: number;
@@ -103,7 +103,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    */
   #readableFrom = 0;
   #batch: OpenBatch | null = null;
-  readonly #onceLoaded: ((machine: M) => Decision<R, null>)[] = [];
+  readonly #onceLoaded: ((machine: M) => CoordinatorResult<R, null>)[] = [];
 
   constructor(
     partition: PartitionId,
@@ -203,13 +203,13 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /** Runs `operation` on the latest state. `settle` is called exactly once, possibly before this method returns. */
-  write<Response>(operation: (machine: M) => Decision<R, Response>, settle: SettleCallback<Response>): void {
+  write<Response>(operation: (machine: M) => CoordinatorResult<R, Response>, settle: SettleCallback<Response>): void {
     const machine = this.#machine;
     if (this.state !== 'active' || machine === null) {
       settle(this.#inactiveCode(), null);
       return;
     }
-    let decision: Decision<R, Response>;
+    let decision: CoordinatorResult<R, Response>;
     try {
       decision = operation(machine);
     } catch (error) {
@@ -235,7 +235,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    * Runs an internal operation that must not be rejected during loading, because no client would retry it. While the
    * partition is loading, the operation is queued and then runs before any other.
    */
-  writeOnceLoaded(operation: (machine: M) => Decision<R, null>): void {
+  writeOnceLoaded(operation: (machine: M) => CoordinatorResult<R, null>): void {
     if (this.state === 'initial' || this.state === 'loading') this.#onceLoaded.push(operation);
     else this.write(operation, () => {});
   }
@@ -246,7 +246,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    */
   writeInTransaction<Response>(
     terms: TransactionContext,
-    operation: (machine: M) => Decision<R, Response>,
+    operation: (machine: M) => CoordinatorResult<R, Response>,
     settle: SettleCallback<Response>,
   ): void {
     this.#flush();
@@ -338,7 +338,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#commits.add({ requiredOffset: this.#nextOffset, deadlineMs, settle });
   }
 
-  #stage(machine: M, decision: Decision<R, unknown>, done: (errorCode: number) => void): void {
+  #stage(machine: M, decision: CoordinatorResult<R, unknown>, done: (errorCode: number) => void): void {
     const timestamp = this.#options.clock.wallMs();
     const encoded = decision.records.map((record) => this.#encode(record, timestamp));
     let bytes = 0;
@@ -373,7 +373,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     batch.waits.push(done);
   }
 
-  #stageInHalves(machine: M, decision: Decision<R, unknown>, done: (errorCode: number) => void): void {
+  #stageInHalves(machine: M, decision: CoordinatorResult<R, unknown>, done: (errorCode: number) => void): void {
     const { records } = decision;
     const middle = Math.ceil(records.length / 2);
     let failure: number = ErrorCode.NONE;

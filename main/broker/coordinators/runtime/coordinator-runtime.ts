@@ -11,7 +11,7 @@ import {
   type SettleCallback,
   type TransactionContext,
 } from './coordinator-partition.ts';
-import type { Decision, StateMachine } from './state-machine.ts';
+import type { CoordinatorResult, StateMachine } from './state-machine.ts';
 
 export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends StateMachine<R>> {
   readonly #options: CoordinatorPartitionOptions<R, M>;
@@ -61,7 +61,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
 
   write<Response>(
     partition: number,
-    operation: (machine: M) => Decision<R, Response>,
+    operation: (machine: M) => CoordinatorResult<R, Response>,
     settle: SettleCallback<Response>,
   ): void {
     const known = this.#partitions.get(partition);
@@ -70,7 +70,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
   }
 
   /** Runs the operation on every partition. Partitions that are loading run it once they are loaded. */
-  writeEverywhere(operation: (machine: M) => Decision<R, null>): void {
+  writeEverywhere(operation: (machine: M) => CoordinatorResult<R, null>): void {
     for (const partition of [...this.#partitions.values()]) partition.writeOnceLoaded(operation);
   }
 
@@ -84,7 +84,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
   writeInTransaction<Response>(
     partition: number,
     terms: TransactionContext,
-    operation: (machine: M) => Decision<R, Response>,
+    operation: (machine: M) => CoordinatorResult<R, Response>,
     settle: SettleCallback<Response>,
   ): void {
     const known = this.#partitions.get(partition);

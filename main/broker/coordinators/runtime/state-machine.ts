@@ -5,7 +5,7 @@ import type { CoordinatorRecordShape } from '../../../wire/protocol/coordinator-
 import type { KeyedTimers } from './keyed-timers.ts';
 
 /** The result of an operation: records to append, and the response to send once they are committed. */
-export type Decision<Record, Response> = {
+export type CoordinatorResult<Record, Response> = {
   readonly records: readonly Record[];
   readonly response: Response;
   /**
@@ -41,15 +41,15 @@ export type StateMachine<R extends CoordinatorRecordShape> = {
 };
 
 /** The services that the runtime provides to one partition's state machine. */
-export type MachineServices<Record, M> = {
+export type StateMachineServices<Record, M> = {
   readonly partition: number;
   readonly timers: KeyedTimers;
   /** Runs an operation from a timer. The result is discarded, so the operation must handle failures in `onSettled`. */
-  readonly run: (operation: (machine: M) => Decision<Record, null>) => void;
+  readonly run: (operation: (machine: M) => CoordinatorResult<Record, null>) => void;
   /** Returns the offset that the current operation's next record will get. */
   readonly nextOffset: () => number;
 };
 
-export type MachineFactory<R extends CoordinatorRecordShape, M extends StateMachine<R>> = (
-  services: MachineServices<R, M>,
+export type StateMachineFactory<R extends CoordinatorRecordShape, M extends StateMachine<R>> = (
+  services: StateMachineServices<R, M>,
 ) => M;

@@ -17,7 +17,7 @@ export type ShareCoordinatorConfig = {
 
 const compressionTypes: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
-export function shareCoordinatorConfig(settings: BrokerSettings): ShareCoordinatorConfig {
+export function readShareCoordinatorConfig(settings: BrokerSettings): ShareCoordinatorConfig {
   const number = (name: string): number => settings.number(`share.coordinator.${name}`);
   return {
     stateTopicNumPartitions: number('state.topic.num.partitions'),

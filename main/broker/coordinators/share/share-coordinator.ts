@@ -34,11 +34,11 @@ import { coordinatorPartition, shareCoordinatorKey } from '../../../wire/protoco
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { PartitionHost } from '../../replication/contract.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
-import { responseErrorCode } from '../runtime/coordinator-error.ts';
+import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
-import type { Decision } from '../runtime/state-machine.ts';
+import type { CoordinatorResult } from '../runtime/state-machine.ts';
 import type { ShareCoordinatorConfig } from './share-coordinator-config.ts';
-import { ShareMachine, type ShareStateError, type ShareOutcome } from './share-machine.ts';
+import { ShareStateMachine, type ShareStateError, type ShareStateResult } from './share-machine.ts';
 import type { SharePartitionKey, ShareState } from './share-state.ts';
 
 export const shareStateTopic = '__share_group_state';
@@ -67,11 +67,11 @@ type RequestedTopics<Partition> = readonly {
   readonly partitions: readonly Partition[];
 }[];
 
-type Outcome<Result> = ShareOutcome<Result>;
+type Outcome<Result> = ShareStateResult<Result>;
 
 export class ShareCoordinator {
   readonly #options: ShareCoordinatorOptions;
-  readonly #runtime: CoordinatorRuntime<ShareCoordinatorRecord, ShareMachine>;
+  readonly #runtime: CoordinatorRuntime<ShareCoordinatorRecord, ShareStateMachine>;
   readonly #timers: Timer[] = [];
   /** The offset that each state topic partition was last pruned up to. */
   readonly #prunedBefore = new Map<number, number>();
@@ -86,7 +86,7 @@ export class ShareCoordinator {
       clock,
       journal,
       family: shareCoordinatorRecords,
-      createMachine: () => new ShareMachine({ config, clock, image }),
+      createMachine: () => new ShareStateMachine({ config, clock, image }),
       compression: config.stateTopicCompression,
       batchBytesMax: config.messageMaxBytes,
       loadBytes: Math.min(config.loadBufferSize, loadChunkBytesMax),
@@ -209,10 +209,10 @@ export class ShareCoordinator {
     topics: RequestedTopics<Partition>,
     what: keyof typeof failures,
     operation: (
-      machine: ShareMachine,
+      machine: ShareStateMachine,
       key: SharePartitionKey,
       partition: Partition,
-    ) => Decision<ShareCoordinatorRecord, Outcome<Result>>,
+    ) => CoordinatorResult<ShareCoordinatorRecord, Outcome<Result>>,
     rowOf: (result: Result) => Row | null = () => null,
   ) {
     // Like Kafka, return no results if the group id or a partition list is empty.
@@ -236,7 +236,7 @@ export class ShareCoordinator {
   #run<Result>(
     partition: number,
     what: keyof typeof failures,
-    operation: (machine: ShareMachine) => Decision<ShareCoordinatorRecord, Outcome<Result>>,
+    operation: (machine: ShareStateMachine) => CoordinatorResult<ShareCoordinatorRecord, Outcome<Result>>,
   ): Promise<Outcome<Result>> {
     if (!this.#isActive) {
       return Promise.resolve({
@@ -247,7 +247,7 @@ export class ShareCoordinator {
     return new Promise((resolve) =>
       this.#runtime.write(partition, operation, (code, outcome) => {
         if (outcome !== null) return resolve(outcome);
-        const errorCode = responseErrorCode(code);
+        const errorCode = toCoordinatorErrorCode(code);
         resolve({ errorCode, errorMessage: `${failures[what]}: ${errorName(errorCode)}` });
       }),
     );
@@ -272,7 +272,7 @@ export class ShareCoordinator {
     this.#writeEverywhere((machine) => machine.coldSnapshots());
   }
 
-  #writeEverywhere(recordsOf: (machine: ShareMachine) => ShareCoordinatorRecord[]): void {
+  #writeEverywhere(recordsOf: (machine: ShareStateMachine) => ShareCoordinatorRecord[]): void {
     this.#runtime.writeEverywhere((machine) => ({ records: recordsOf(machine), response: null, isAtomic: false }));
   }
 

@@ -5,8 +5,8 @@ import { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import { MetadataDelta } from '../../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import { shareCoordinatorConfig } from './share-coordinator-config.ts';
-import { ShareMachine, type ShareStateWriteRequest } from './share-machine.ts';
+import { readShareCoordinatorConfig } from './share-coordinator-config.ts';
+import { ShareStateMachine, type ShareStateWriteRequest } from './share-machine.ts';
 
 const topicId = 'fZOYrdsgQeS0sd3Y312nGQ';
 const key = { groupId: 'workers', topicId, partition: 0 };
@@ -25,10 +25,10 @@ function imageWithTopic(): MetadataImage {
 
 it('a delayed write does not move the start offset backwards', () => {
   const image = imageWithTopic();
-  const config = shareCoordinatorConfig(new BrokerSettings({}));
-  const machine = new ShareMachine({ config, clock: { wallMs: () => 0 }, image: () => image });
+  const config = readShareCoordinatorConfig(new BrokerSettings({}));
+  const machine = new ShareStateMachine({ config, clock: { wallMs: () => 0 }, image: () => image });
   let offset = 0;
-  const replay = ({ records }: ReturnType<ShareMachine['write']>): void => {
+  const replay = ({ records }: ReturnType<ShareStateMachine['write']>): void => {
     for (const record of records) machine.replay(record, offset++);
   };
   const write = (startOffset: number, firstOffset: number, lastOffset: number): ShareStateWriteRequest => {

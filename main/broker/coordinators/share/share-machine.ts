@@ -7,7 +7,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { ShareCoordinatorRecord } from '../../../wire/protocol/messages/share-coordinator-records.ts';
 import { shareCoordinatorKey } from '../../../wire/protocol/partitioning.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
-import type { Decision, StateMachine } from '../runtime/state-machine.ts';
+import type { CoordinatorResult, StateMachine } from '../runtime/state-machine.ts';
 import type { ShareCoordinatorConfig } from './share-coordinator-config.ts';
 import {
   snapshotRecord,
@@ -19,7 +19,7 @@ import {
 } from './share-state.ts';
 import { combineStateBatches, type StateBatch } from './state-batches.ts';
 
-export type ShareMachineOptions = {
+export type ShareStateMachineOptions = {
   readonly config: ShareCoordinatorConfig;
   readonly clock: Pick<Clock, 'wallMs'>;
   readonly image: () => MetadataImage;
@@ -27,8 +27,8 @@ export type ShareMachineOptions = {
 
 /** The error for one share partition. */
 export type ShareStateError = { readonly errorCode: number; readonly errorMessage: string };
-export type ShareOutcome<Result> = ShareStateError | (Result & { readonly errorCode: typeof ErrorCode.NONE });
-type ShareDecision<Result> = Decision<ShareCoordinatorRecord, ShareOutcome<Result>>;
+export type ShareStateResult<Result> = ShareStateError | (Result & { readonly errorCode: typeof ErrorCode.NONE });
+type ShareDecision<Result> = CoordinatorResult<ShareCoordinatorRecord, ShareStateResult<Result>>;
 
 export type ShareStateWriteRequest = {
   readonly stateEpoch: number;
@@ -52,15 +52,15 @@ const messages = {
 
 type Undo = { readonly offset: number; readonly id: string; readonly before: ShareState | null };
 
-export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
-  readonly #options: ShareMachineOptions;
+export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
+  readonly #options: ShareStateMachineOptions;
   readonly #states = new Map<string, ShareState>();
   /** Undo entries for the uncommitted records, in offset order. */
   #undos: Undo[] = [];
   #isTracking = false;
   #tombstoneOffset = 0;
 
-  constructor(options: ShareMachineOptions) {
+  constructor(options: ShareStateMachineOptions) {
     this.#options = options;
   }
 

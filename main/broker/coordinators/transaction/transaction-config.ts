@@ -15,7 +15,7 @@ export type TransactionCoordinatorConfig = {
   readonly messageMaxBytes: number;
 };
 
-export function transactionCoordinatorConfig(settings: BrokerSettings): TransactionCoordinatorConfig {
+export function readTransactionCoordinatorConfig(settings: BrokerSettings): TransactionCoordinatorConfig {
   return {
     transactionMaxTimeoutMs: settings.number('transaction.max.timeout.ms'),
     transactionalIdExpirationMs: settings.number('transactional.id.expiration.ms'),

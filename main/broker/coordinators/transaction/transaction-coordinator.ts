@@ -21,19 +21,19 @@ import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { PartitionHost } from '../../replication/contract.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
-import { responseErrorCode } from '../runtime/coordinator-error.ts';
+import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import { listTransactions } from './list-transactions.ts';
 import type { TransactionCoordinatorConfig } from './transaction-config.ts';
 import {
-  TransactionMachine,
+  TransactionStateMachine,
   type InitProducerRequest,
   type ProducerIdAndEpoch,
   type TransactionIdentity,
 } from './transaction-machine.ts';
 import { TransactionMarkers, type TransactionMarkersOptions } from './transaction-markers.ts';
 import type { TransactionMetadata, TransactionPartitions } from './transaction-metadata.ts';
-import type { TransactionDecision } from './transaction-records.ts';
+import type { TransactionCoordinatorResult } from './transaction-records.ts';
 
 export const transactionsTopic = '__transaction_state';
 /** Bytes read and replayed per event-loop iteration while loading. */
@@ -71,7 +71,7 @@ export type VerificationResult =
 
 export class TransactionCoordinator {
   readonly #options: TransactionCoordinatorOptions;
-  readonly #runtime: CoordinatorRuntime<TransactionCoordinatorRecord, TransactionMachine>;
+  readonly #runtime: CoordinatorRuntime<TransactionCoordinatorRecord, TransactionStateMachine>;
   readonly #markers: TransactionMarkers;
   readonly #timers: Timer[] = [];
   #isActive = true;
@@ -93,7 +93,7 @@ export class TransactionCoordinator {
       journal,
       family: transactionCoordinatorRecords,
       createMachine: (services) =>
-        new TransactionMachine(
+        new TransactionStateMachine(
           {
             config,
             clock,
@@ -325,14 +325,14 @@ export class TransactionCoordinator {
 
   #write<T>(
     partition: number,
-    operation: (machine: TransactionMachine) => TransactionDecision<T>,
+    operation: (machine: TransactionStateMachine) => TransactionCoordinatorResult<T>,
   ): Promise<Settled<T>> {
     return new Promise((resolve) =>
       this.#runtime.write(partition, operation, (code, value) => resolve(settled(code, value))),
     );
   }
 
-  #read<T>(partition: number, query: (machine: TransactionMachine) => T): Promise<Settled<T>> {
+  #read<T>(partition: number, query: (machine: TransactionStateMachine) => T): Promise<Settled<T>> {
     return new Promise((resolve) =>
       this.#runtime.read(partition, query, (code, value) => resolve(settled(code, value))),
     );
@@ -340,7 +340,7 @@ export class TransactionCoordinator {
 }
 
 function settled<T>(code: number, value: T | null): Settled<T> {
-  if (code !== ErrorCode.NONE) return { errorCode: responseErrorCode(code), value: null };
+  if (code !== ErrorCode.NONE) return { errorCode: toCoordinatorErrorCode(code), value: null };
   // Cast instead of checking for null, because null is a valid response of a successful operation.
   return { errorCode: ErrorCode.NONE, value: value as T };
 }

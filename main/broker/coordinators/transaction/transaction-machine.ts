@@ -9,7 +9,7 @@ import type { InitProducerIdResponse } from '../../../wire/protocol/messages/ini
 import type { TransactionCoordinatorRecord } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
-import type { MachineServices, StateMachine } from '../runtime/state-machine.ts';
+import type { StateMachineServices, StateMachine } from '../runtime/state-machine.ts';
 import {
   decideEndTransaction,
   decideFencingAbort,
@@ -35,10 +35,10 @@ import {
   transactionMetadataFromRecord,
   transactionRecord,
   transactionTombstone,
-  type TransactionDecision,
+  type TransactionCoordinatorResult,
 } from './transaction-records.ts';
 
-export type TransactionMachineOptions = {
+export type TransactionStateMachineOptions = {
   readonly config: Pick<TransactionCoordinatorConfig, 'transactionalIdExpirationMs'>;
   readonly clock: Pick<Clock, 'wallMs' | 'monotonicMs'>;
   readonly journal: Journal;
@@ -75,8 +75,8 @@ const noProducer = { producerId: -1, producerEpoch: noProducerEpoch };
 /** The maximum number of ids expired in one operation. Their tombstones share a batch. */
 const expiredMax = 1000;
 
-export class TransactionMachine implements StateMachine<TransactionCoordinatorRecord> {
-  readonly #options: TransactionMachineOptions;
+export class TransactionStateMachine implements StateMachine<TransactionCoordinatorRecord> {
+  readonly #options: TransactionStateMachineOptions;
   readonly #partition: number;
   readonly #journal: TransactionJournal;
   readonly #entries = new Map<string, Entry>();
@@ -85,8 +85,8 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   #isLoaded = false;
 
   constructor(
-    options: TransactionMachineOptions,
-    services: Pick<MachineServices<TransactionCoordinatorRecord, TransactionMachine>, 'partition'>,
+    options: TransactionStateMachineOptions,
+    services: Pick<StateMachineServices<TransactionCoordinatorRecord, TransactionStateMachine>, 'partition'>,
   ) {
     this.#options = options;
     this.#partition = services.partition;
@@ -176,7 +176,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return committed;
   }
 
-  #step<Response>(metadata: TransactionMetadata, response: Response): TransactionDecision<Response> {
+  #step<Response>(metadata: TransactionMetadata, response: Response): TransactionCoordinatorResult<Response> {
     return { records: [transactionRecord(metadata, this.#options.transactionVersion())], response };
   }
 
@@ -188,7 +188,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return known === null || isEpochExhausted(known.producerEpoch);
   }
 
-  init(request: InitProducerRequest, freshId: number | null): TransactionDecision<ProducerIdAndEpoch> {
+  init(request: InitProducerRequest, freshId: number | null): TransactionCoordinatorResult<ProducerIdAndEpoch> {
     const { transactionalId, timeoutMs, expected } = request;
     const nowMs = this.#options.clock.wallMs();
     const known = this.#requireIdle(transactionalId);
@@ -215,7 +215,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return this.#begin(bumpProducerEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
   }
 
-  #begin(metadata: TransactionMetadata): TransactionDecision<ProducerIdAndEpoch> {
+  #begin(metadata: TransactionMetadata): TransactionCoordinatorResult<ProducerIdAndEpoch> {
     const { producerId, producerEpoch } = metadata;
     return this.#step(metadata, { errorCode: ErrorCode.NONE, producerId, producerEpoch });
   }
@@ -226,7 +226,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     identity: TransactionIdentity,
     added: TransactionPartitions,
     clientVersion: number,
-  ): TransactionDecision<number> {
+  ): TransactionCoordinatorResult<number> {
     const { transactionalId, producerId, producerEpoch } = identity;
     const current = checked(this.#requireIdle(transactionalId), producerId, producerEpoch);
     if (current.state === 'Ongoing' && containsAllPartitions(current.partitions, added)) {
@@ -259,7 +259,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     transactionalId: string,
     request: EndTransactionRequest,
     freshId: number | null,
-  ): TransactionDecision<{ readonly producerId: number; readonly producerEpoch: number }> {
+  ): TransactionCoordinatorResult<{ readonly producerId: number; readonly producerEpoch: number }> {
     const entry = this.#entries.get(transactionalId);
     const current = entry?.committed ?? null;
     if (current === null) throw new CoordinatorError(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
@@ -285,7 +285,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
    * Aborts a timed-out transaction, unless the transaction has changed since the timeout check took the snapshot
    * `seen`.
    */
-  abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionDecision<boolean> {
+  abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionCoordinatorResult<boolean> {
     const entry = this.#entries.get(seen.transactionalId);
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
     const version = this.#options.transactionVersion();
@@ -294,7 +294,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   }
 
   /** Completes a prepared transaction after all its markers have been written. */
-  complete(decided: TransactionMetadata): TransactionDecision<null> {
+  complete(decided: TransactionMetadata): TransactionCoordinatorResult<null> {
     const entry = this.#entries.get(decided.transactionalId);
     if (entry !== undefined && entry.pending !== null) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
     if (entry?.committed !== decided) return { records: [], response: null };
@@ -304,7 +304,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   // ── expiry of transactional ids ──
 
   /** Removes up to `expiredMax` idle transactional ids. The response is true if more remain. */
-  expire(): TransactionDecision<boolean> {
+  expire(): TransactionCoordinatorResult<boolean> {
     const before = this.#options.clock.wallMs() - this.#options.config.transactionalIdExpirationMs;
     const expired: string[] = [];
     for (const { transactionalId, state, lastUpdateMs } of this.#all()) {

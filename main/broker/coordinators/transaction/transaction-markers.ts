@@ -11,11 +11,11 @@ import { NetworkError, type Clock, type Timer } from '../../../runtime/runtime.t
 import { supportsEpochBump, type TransactionMetadata } from './transaction-metadata.ts';
 
 /** The broker id of a partition's leader, null if it currently has none, or 'gone' if the partition was deleted. */
-export type MarkerLeader = number | null | 'gone';
+export type PartitionLeaderLookupResult = number | null | 'gone';
 
 export type TransactionMarkersOptions = {
   readonly clock: Clock;
-  readonly leaderOf: (topic: string, partition: number) => MarkerLeader;
+  readonly leaderOf: (topic: string, partition: number) => PartitionLeaderLookupResult;
   readonly send: (brokerId: number, request: WriteTxnMarkersRequest) => Promise<WriteTxnMarkersResponse>;
   /** Returns the leader epoch of a `__transaction_state` partition, or null if this broker no longer leads it. */
   readonly coordinatorEpoch: (partition: number) => number | null;

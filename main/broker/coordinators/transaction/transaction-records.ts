@@ -4,7 +4,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { TransactionCoordinatorRecord } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
 import { javaStringHash } from '../../../wire/protocol/partitioning.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
-import type { Decision } from '../runtime/state-machine.ts';
+import type { CoordinatorResult } from '../runtime/state-machine.ts';
 import {
   noProducerEpoch,
   noProducerId,
@@ -20,7 +20,7 @@ import {
  */
 type LiveRecord = TransactionCoordinatorRecord & { readonly lastProducerEpoch: number };
 
-export type TransactionDecision<Response> = Decision<TransactionCoordinatorRecord, Response>;
+export type TransactionCoordinatorResult<Response> = CoordinatorResult<TransactionCoordinatorRecord, Response>;
 
 const tombstoneVersion = -1;
 /** The record version with compact strings and tagged fields, written from transaction.version 1 on. */

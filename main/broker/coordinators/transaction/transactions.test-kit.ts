@@ -17,7 +17,7 @@ import { recordsOf } from '../../../wire/records/record.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../../runtime/simulated/simulated-world.ts';
 import { MemoryHost } from '../coordinators.test-kit.ts';
-import { transactionCoordinatorConfig } from './transaction-config.ts';
+import { readTransactionCoordinatorConfig } from './transaction-config.ts';
 import { TransactionCoordinator } from './transaction-coordinator.ts';
 import type { ProducerIdAndEpoch } from './transaction-machine.ts';
 import type { TransactionMetadata } from './transaction-metadata.ts';
@@ -69,7 +69,7 @@ export class TransactionHarness {
     });
     return new TransactionCoordinator({
       nodeId: 1,
-      config: transactionCoordinatorConfig(settings),
+      config: readTransactionCoordinatorConfig(settings),
       host: this.host,
       clock: this.clock,
       journal: { record: (entry) => `broker-1:${this.events.push(entry)}` },

@@ -9,9 +9,9 @@ import type { Clock } from '../../../runtime/runtime.ts';
 import type { SaslCredentials } from '../../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster-error.ts';
 import { readAwsProfile } from './aws-profile.ts';
-import { mskToken, awsRegionOfHost } from './msk-token.ts';
+import { createMskIamToken, awsRegionOfHost } from './msk-token.ts';
 import type { AwsCredentials } from './sigv4.ts';
-import { tokenSource } from './token-endpoint.ts';
+import { createOAuthTokenProvider } from './token-endpoint.ts';
 
 /** Access to the credential sources outside the form: environment variables and files. */
 export type CredentialSources = {
@@ -47,7 +47,7 @@ export function resolveSaslCredentials(
   const next =
     url === ''
       ? () => Promise.resolve(password)
-      : tokenSource({ clock, url, clientId: user, clientSecret: password, scope, trusted });
+      : createOAuthTokenProvider({ clock, url, clientId: user, clientSecret: password, scope, trusted });
   return { mechanism, user, token: async () => ({ value: await next(), extensions }) };
 }
 
@@ -90,7 +90,7 @@ function awsLogin(
   // Read the AWS credentials again for every login, because temporary credentials may have been renewed in the
   // meantime.
   const now = (): AwsCredentials => awsCredentials(settings, secrets, places);
-  const value = (): string => mskToken(region, now(), places.clock.wallMs());
+  const value = (): string => createMskIamToken(region, now(), places.clock.wallMs());
   return {
     mechanism: 'OAUTHBEARER',
     user: now().accessKeyId,

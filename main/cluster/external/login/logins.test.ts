@@ -11,8 +11,8 @@ import { nodeNetwork } from '../../../runtime/node/node-network.ts';
 import { nodeRuntime } from '../../../runtime/node/node-runtime.ts';
 import { createApiVersionsHandler } from '../../../wire/net/api-versions-handler.ts';
 import { route } from '../../../wire/net/route.ts';
-import { oauthbearerMechanism, TokenRefused } from '../../../wire/net/sasl/oauthbearer-mechanism.ts';
-import { plainMechanism } from '../../../wire/net/sasl/plain-mechanism.ts';
+import { createOauthbearerSaslMechanism, TokenRefused } from '../../../wire/net/sasl/oauthbearer-mechanism.ts';
+import { createPlainSaslMechanism } from '../../../wire/net/sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from '../../../wire/net/sasl/sasl-authenticator.ts';
 import { RpcServer } from '../../../wire/net/server.ts';
 import { apiVersionsApi } from '../../../wire/protocol/messages/api-versions.ts';
@@ -33,8 +33,8 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
   const clock = nodeClock();
   const validate = (token: string) => ({ user: judge(token), endsMs: clock.wallMs() + 60_000 });
   const mechanisms = [
-    oauthbearerMechanism({ validate, sessionMsMax: 0, log: () => undefined }),
-    plainMechanism({ users: new Map([['eve', 'from outside']]), sessionMsMax: 0 }),
+    createOauthbearerSaslMechanism({ validate, sessionMsMax: 0, log: () => undefined }),
+    createPlainSaslMechanism({ users: new Map([['eve', 'from outside']]), sessionMsMax: 0 }),
   ];
   const server: RpcServer = new RpcServer({
     clock,

@@ -1,15 +1,15 @@
 // Builds the Amazon MSK IAM login: a presigned URL sent as an OAUTHBEARER token. AWS's signers for non-Java clients
 // work the same way.
 
-import { presign, type AwsCredentials } from './sigv4.ts';
+import { presignAwsUrl, type AwsCredentials } from './sigv4.ts';
 
 const service = 'kafka-cluster';
 /** The lifetime of the presigned URL. This is the longest that AWS accepts. */
 const expiresSeconds = 900;
 
-export function mskToken(region: string, credentials: AwsCredentials, atMs: number): string {
+export function createMskIamToken(region: string, credentials: AwsCredentials, atMs: number): string {
   const url = new URL(`https://kafka.${region}.amazonaws.com/?Action=${service}%3AConnect`);
-  const signed = presign({ url, region, service, credentials, atMs, expiresSeconds });
+  const signed = presignAwsUrl({ url, region, service, credentials, atMs, expiresSeconds });
   // The user agent is not signed. It identifies the program in AWS's logs.
   return Buffer.from(`${signed.href}&User-Agent=highwater`).toString('base64url');
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { presign } from './sigv4.ts';
+import { presignAwsUrl } from './sigv4.ts';
 
 test('the signature matches the example in the AWS documentation', () => {
-  const url = presign({
+  const url = presignAwsUrl({
     url: new URL('https://examplebucket.s3.amazonaws.com/test.txt'),
     region: 'us-east-1',
     service: 's3',

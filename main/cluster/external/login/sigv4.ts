@@ -24,7 +24,15 @@ export type PresignOptions = {
 const algorithm = 'AWS4-HMAC-SHA256';
 
 /** Returns the signed URL for a GET request. `host` is the only signed header. */
-export function presign({ url, region, service, credentials, atMs, expiresSeconds, payloadHash }: PresignOptions): URL {
+export function presignAwsUrl({
+  url,
+  region,
+  service,
+  credentials,
+  atMs,
+  expiresSeconds,
+  payloadHash,
+}: PresignOptions): URL {
   const time = `${new Date(atMs).toISOString().replaceAll(/[-:]|\.\d+/g, '')}`;
   const date = time.slice(0, 8);
   const scope = `${date}/${region}/${service}/aws4_request`;

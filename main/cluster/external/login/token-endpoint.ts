@@ -26,7 +26,7 @@ const usualSeconds = 300;
  * Returns a function that resolves with a cached OAuth token, and fetches a new token when renewal is due. If no token
  * can be obtained, the function rejects with LoginError.
  */
-export function tokenSource(endpoint: TokenEndpoint): () => Promise<string> {
+export function createOAuthTokenProvider(endpoint: TokenEndpoint): () => Promise<string> {
   const { clock, trusted } = endpoint;
   const connections = new HttpConnectionPool({ trusted, certificateChain: null, privateKey: null });
   let known: { readonly token: string; readonly untilMs: number } | null = null;

@@ -17,7 +17,12 @@ import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';
 import { LeavingBrokerCordon, type CordonStore } from './leaving-cordon.ts';
-import { brokerNotEmptyError, ReplicaHandover, handoverRoundsMax, type HandoverCallbacks } from './replica-handover.ts';
+import {
+  brokerNotEmptyError,
+  ReplicaHandover,
+  replicaHandoverRoundsMax,
+  type HandoverCallbacks,
+} from './replica-handover.ts';
 
 export type FleetEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
@@ -166,7 +171,7 @@ export class BrokerFleet {
   }
 
   async #leave(brokerId: number, move: Move): Promise<void> {
-    for (let round = 0; round < handoverRoundsMax; round++) {
+    for (let round = 0; round < replicaHandoverRoundsMax; round++) {
       await this.#empty(brokerId, move);
       if (await this.#retire(brokerId)) return;
     }

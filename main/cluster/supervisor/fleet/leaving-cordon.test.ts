@@ -4,7 +4,7 @@ import { describeConfigsApi } from '../../../wire/protocol/messages/describe-con
 import { alterBrokerConfig } from '../../admin/alter-broker-config.ts';
 import { configResourceType } from '../../admin/config-views.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { LeavingBrokerCordon, type CordonRecord } from './leaving-cordon.ts';
+import { LeavingBrokerCordon, type OriginalCordonedLogDirs } from './leaving-cordon.ts';
 
 const name = 'cordoned.log.dirs';
 const id = 2;
@@ -18,8 +18,8 @@ async function started() {
   const runtime = cluster.world.runtimeFor(200);
   const bootstrap = [1, 2, 3].map((each) => ({ host: `node-${each}`, port: 19091 + each }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'test' });
-  let noted: CordonRecord = {};
-  const memory = { read: () => noted, write: (record: CordonRecord) => void (noted = record) };
+  let noted: OriginalCordonedLogDirs = {};
+  const memory = { read: () => noted, write: (record: OriginalCordonedLogDirs) => void (noted = record) };
   const settle = <Found>(work: Promise<Found>): Promise<Found> => cluster.world.settle(work);
   return {
     begin: () => new LeavingBrokerCordon(client, runtime.clock, memory),

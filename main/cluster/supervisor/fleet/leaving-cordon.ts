@@ -5,18 +5,18 @@
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
 import { alterBrokerConfig, requireKnownBroker } from '../../admin/alter-broker-config.ts';
-import { configView, configResourceType } from '../../admin/config-views.ts';
+import { toConfigView, configResourceType } from '../../admin/config-views.ts';
 import type { ClusterClient } from '../../client/cluster-client.ts';
 import { pollUntil } from '../../client/poll-until.ts';
 import { requireOk } from '../../cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 
 /** Each broker's original `cordoned.log.dirs` value, or null if it was not set. */
-export type CordonRecord = Readonly<Record<string, string | null>>;
+export type OriginalCordonedLogDirs = Readonly<Record<string, string | null>>;
 
 export type CordonStore = {
-  read(): CordonRecord;
-  write(record: CordonRecord): void;
+  read(): OriginalCordonedLogDirs;
+  write(record: OriginalCordonedLogDirs): void;
 };
 
 const setting = 'cordoned.log.dirs';
@@ -89,7 +89,7 @@ export class LeavingBrokerCordon {
     const answer = await this.#client.send(brokerId, describeConfigsApi, { resources, includeSynonyms: true });
     const result = answer.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
-    const own = (result?.configs ?? []).map(configView).filter(({ source }) => source === 'broker');
+    const own = (result?.configs ?? []).map(toConfigView).filter(({ source }) => source === 'broker');
     return new Map(own.map(({ name, value }) => [name, value]));
   }
 }

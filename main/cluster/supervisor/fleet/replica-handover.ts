@@ -25,7 +25,7 @@ const movesAtOnceMax = 200;
  * The maximum number of attempts to move all replicas off a broker. One attempt may not be enough, because new topics
  * can be placed on the broker meanwhile.
  */
-export const handoverRoundsMax = 10;
+export const replicaHandoverRoundsMax = 10;
 
 /**
  * Errors that indicate a stale reassignment plan: the partition was deleted, has already moved, or has different
@@ -71,7 +71,7 @@ export class ReplicaHandover {
    * redirects those that add one. Throws ClusterError.
    */
   async empty(brokerId: number, others: readonly BrokerWithRack[], watch: HandoverCallbacks): Promise<void> {
-    for (let round = 0; round < handoverRoundsMax; round++) {
+    for (let round = 0; round < replicaHandoverRoundsMax; round++) {
       const moving = await this.#moving();
       const { moves, stuck } = planBrokerRemoval(await this.#targets(moving), brokerId, others);
       const [first] = stuck;

@@ -25,7 +25,7 @@ const promotions: Readonly<Partial<Record<Type['kind'], readonly Type['kind'][]>
   string: ['bytes'],
 };
 
-export function avroIncompatibilities(reader: AvroType, writer: AvroType): readonly Incompatibility[] {
+export function findAvroIncompatibilities(reader: AvroType, writer: AvroType): readonly Incompatibility[] {
   return new Comparison().compare(reader, writer, []);
 }
 

@@ -11,7 +11,7 @@ import {
   type AvroProperties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
-export function avroOutline(root: AvroType): readonly OutlineEntry[] {
+export function buildAvroOutline(root: AvroType): readonly OutlineEntry[] {
   const own = resolveType(root);
   const parts = mergeOutlineEntries(fieldsOf(own, '', new OutlineExpansionLimiter()));
   return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];

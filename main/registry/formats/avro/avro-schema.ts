@@ -1,10 +1,10 @@
 // Parses an Avro schema and its references into a ParsedSchema. Pure.
 
 import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
-import { avroIncompatibilities } from './avro-compatibility.ts';
-import { avroOutline } from './avro-outline.ts';
+import { findAvroIncompatibilities } from './avro-compatibility.ts';
+import { buildAvroOutline } from './avro-outline.ts';
 import { AvroParser } from '../../../serde/schemas/avro/avro-parser.ts';
-import { avroText } from './avro-text.ts';
+import { printAvroSchema } from './avro-text.ts';
 import { fullName, type AvroType } from '../../../serde/schemas/avro/avro-types.ts';
 
 class AvroSchema implements ParsedSchema {
@@ -20,11 +20,11 @@ class AvroSchema implements ParsedSchema {
       return 'name' in type ? [fullName(type.name)] : [];
     });
     this.#root = parser.parse(text);
-    this.canonical = avroText(this.#root, { known: this.#referenced, isNormalized: false });
+    this.canonical = printAvroSchema(this.#root, { known: this.#referenced, isNormalized: false });
   }
 
   normalized(): string {
-    return avroText(this.#root, { known: this.#referenced, isNormalized: true });
+    return printAvroSchema(this.#root, { known: this.#referenced, isNormalized: true });
   }
 
   formatted(format: string): string {
@@ -32,21 +32,21 @@ class AvroSchema implements ParsedSchema {
   }
 
   standalone(): string {
-    return avroText(this.#root, { known: [], isNormalized: false });
+    return printAvroSchema(this.#root, { known: [], isNormalized: false });
   }
 
   /** Returns a key for comparing schemas, with references inlined and properties sorted. */
   meaning(): string {
-    return avroText(this.#root, { known: [], isNormalized: true });
+    return printAvroSchema(this.#root, { known: [], isNormalized: true });
   }
 
   outline(): ReturnType<ParsedSchema['outline']> {
-    return avroOutline(this.#root);
+    return buildAvroOutline(this.#root);
   }
 
   incompatibilities(writer: ParsedSchema): ReturnType<ParsedSchema['incompatibilities']> {
     if (!(writer instanceof AvroSchema)) throw new InvalidSchema('only Avro schemas can be compared with this one');
-    return avroIncompatibilities(this.#root, writer.#root);
+    return findAvroIncompatibilities(this.#root, writer.#root);
   }
 }
 

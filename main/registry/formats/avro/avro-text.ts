@@ -13,13 +13,13 @@ import {
   type AvroProperties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
-export type TextOptions = {
+export type AvroPrintOptions = {
   /** The full names of types that are defined elsewhere and printed by name only. */
   readonly known: Iterable<string>;
   readonly isNormalized: boolean;
 };
 
-export function avroText(type: AvroType, { known, isNormalized }: TextOptions): string {
+export function printAvroSchema(type: AvroType, { known, isNormalized }: AvroPrintOptions): string {
   return printJson(new Printer(known, isNormalized).type(type, ''));
 }
 

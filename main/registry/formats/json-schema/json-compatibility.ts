@@ -3,11 +3,11 @@
 // old data may already have that property with any value. Pure.
 
 import {
-  changedPattern,
-  removedEnumValues,
-  numberChanges,
+  findIncompatiblePatternChange,
+  findRemovedEnumValues,
+  findIncompatibleNumberChanges,
   createIncompatibility,
-  tightenedLimits,
+  findTightenedLimits,
   type Incompatibilities,
   type SchemaPath,
 } from './keyword-changes.ts';
@@ -21,7 +21,11 @@ import type {
   Subschema,
 } from './schema-node.ts';
 
-export function jsonIncompatibilities(reader: Subschema, writer: Subschema, isLenient: boolean): Incompatibilities {
+export function findJsonSchemaIncompatibilities(
+  reader: Subschema,
+  writer: Subschema,
+  isLenient: boolean,
+): Incompatibilities {
   const verdicts = new Verdicts();
   let found: Incompatibilities;
   do found = new Comparison(verdicts, 'reports').compare(writer, reader, []);
@@ -125,12 +129,15 @@ class Comparison {
     if (old.kind === 'combined' && this.#wasCombined(old, next)) return [];
     if (old.kind === 'never' || next.kind === 'any' || (old.kind !== next.kind && areBytes)) return [];
     if (old.kind === 'string' && next.kind === 'string') {
-      return [...tightenedLimits(old.limits, next.limits, path), ...changedPattern(old.pattern, next.pattern, path)];
+      return [
+        ...findTightenedLimits(old.limits, next.limits, path),
+        ...findIncompatiblePatternChange(old.pattern, next.pattern, path),
+      ];
     }
-    if (old.kind === 'number' && next.kind === 'number') return numberChanges(old, next, path);
+    if (old.kind === 'number' && next.kind === 'number') return findIncompatibleNumberChanges(old, next, path);
     if (old.kind === 'object' && next.kind === 'object') return this.#objects(old, next, path);
     if (old.kind === 'array' && next.kind === 'array') return this.#arrays(old, next, path);
-    if (old.kind === 'enum' && next.kind === 'enum') return removedEnumValues(old.values, next.values, path);
+    if (old.kind === 'enum' && next.kind === 'enum') return findRemovedEnumValues(old.values, next.values, path);
     if (old.kind === 'const' && next.kind === 'const') {
       return old.value === next.value
         ? []
@@ -196,7 +203,7 @@ class Comparison {
       ...[...names].flatMap((name) => this.#property(name, old, next, [...path, 'properties', name])),
       ...this.#dependencies(old, next, [...path, 'dependencies']),
       ...this.#rests(old.rest, next.rest, [...path, 'additionalProperties'], 'ADDITIONAL_PROPERTIES'),
-      ...tightenedLimits(old.limits, next.limits, path),
+      ...findTightenedLimits(old.limits, next.limits, path),
     ];
   }
 
@@ -305,7 +312,7 @@ class Comparison {
       ...this.#items(old.items, next.items, [...path, 'items']),
       ...places.flat(),
       ...this.#rests(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
-      ...tightenedLimits(old.limits, next.limits, path),
+      ...findTightenedLimits(old.limits, next.limits, path),
       ...(isUniqueNow
         ? [createIncompatibility('UNIQUE_ITEMS_ADDED', [...path, 'uniqueItems'], 'items must now be unique')]
         : []),

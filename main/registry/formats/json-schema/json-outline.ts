@@ -3,7 +3,7 @@
 import { mergeOutlineEntries, OutlineExpansionLimiter, type OutlineEntry } from '../outline.ts';
 import type { SchemaNode, Subschema } from './schema-node.ts';
 
-export function jsonOutline(root: Subschema): readonly OutlineEntry[] {
+export function buildJsonSchemaOutline(root: Subschema): readonly OutlineEntry[] {
   const node = root.node();
   const itself = { key: '', name: 'the schema', text: nodeText(node), unit: null };
   return mergeOutlineEntries([itself, ...propertiesOf(node, '', new OutlineExpansionLimiter())]);

@@ -4,8 +4,8 @@ import { isArray, isObject, JsonNumber, parseJson, printJson, type Json } from '
 import { asBigDecimal } from '../../../serde/schemas/java-numbers.ts';
 import { bundleJsonSchema } from '../../../serde/schemas/json/json-bundle.ts';
 import { InvalidSchema, type ParsedSchema, type ParseOptions, type ResolvedReference } from '../parsed-schema.ts';
-import { jsonIncompatibilities } from './json-compatibility.ts';
-import { jsonOutline } from './json-outline.ts';
+import { findJsonSchemaIncompatibilities } from './json-compatibility.ts';
+import { buildJsonSchemaOutline } from './json-outline.ts';
 import { SchemaLoader } from './schema-loader.ts';
 import type { Subschema } from './schema-node.ts';
 
@@ -41,12 +41,12 @@ class JsonSchema implements ParsedSchema {
   }
 
   outline(): ReturnType<ParsedSchema['outline']> {
-    return jsonOutline(this.#root);
+    return buildJsonSchemaOutline(this.#root);
   }
 
   incompatibilities(writer: ParsedSchema, isLenient: boolean): ReturnType<ParsedSchema['incompatibilities']> {
     if (!(writer instanceof JsonSchema)) throw new InvalidSchema('only JSON Schemas can be compared with this one');
-    return jsonIncompatibilities(this.#root, writer.#root, isLenient);
+    return findJsonSchemaIncompatibilities(this.#root, writer.#root, isLenient);
   }
 }
 

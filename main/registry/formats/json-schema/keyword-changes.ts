@@ -6,7 +6,7 @@ import type { KeywordLimits, NumberNode } from './schema-node.ts';
 export type SchemaPath = readonly (string | number)[];
 export type Incompatibilities = readonly Incompatibility[];
 
-export function tightenedLimits(old: KeywordLimits, next: KeywordLimits, path: SchemaPath): Incompatibilities {
+export function findTightenedLimits(old: KeywordLimits, next: KeywordLimits, path: SchemaPath): Incompatibilities {
   return [...next].flatMap(([keyword, is]) => {
     const was = old.get(keyword);
     // For example, maxLength becomes MAX_LENGTH.
@@ -21,15 +21,19 @@ export function tightenedLimits(old: KeywordLimits, next: KeywordLimits, path: S
   });
 }
 
-export function changedPattern(was: string | null, is: string | null, path: SchemaPath): Incompatibilities {
+export function findIncompatiblePatternChange(
+  was: string | null,
+  is: string | null,
+  path: SchemaPath,
+): Incompatibilities {
   if (is === null || was === is) return [];
   const type = was === null ? 'PATTERN_ADDED' : 'PATTERN_CHANGED';
   return [createIncompatibility(type, [...path, 'pattern'], `strings must now match ${is}`)];
 }
 
-export function numberChanges(old: NumberNode, next: NumberNode, path: SchemaPath): Incompatibilities {
+export function findIncompatibleNumberChanges(old: NumberNode, next: NumberNode, path: SchemaPath): Incompatibilities {
   return [
-    ...tightenedLimits(old.limits, next.limits, path),
+    ...findTightenedLimits(old.limits, next.limits, path),
     ...multiples(old.multipleOf, next.multipleOf, [...path, 'multipleOf']),
     ...(next.isInteger && !old.isInteger
       ? [createIncompatibility('TYPE_NARROWED', path, 'numbers must now be integers')]
@@ -52,7 +56,11 @@ function isMultiple(number: string, of: string): boolean {
   return whole(of) !== 0 && whole(number) % whole(of) === 0;
 }
 
-export function removedEnumValues(was: readonly string[], is: readonly string[], path: SchemaPath): Incompatibilities {
+export function findRemovedEnumValues(
+  was: readonly string[],
+  is: readonly string[],
+  path: SchemaPath,
+): Incompatibilities {
   if (was.every((value) => is.includes(value))) return [];
   const type = is.every((value) => was.includes(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED';
   const missing = was.filter((value) => !is.includes(value)).join(', ');

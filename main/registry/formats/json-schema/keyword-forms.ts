@@ -5,7 +5,7 @@ import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../..
 import { InvalidSchema } from '../parsed-schema.ts';
 
 /** Draft 6 is treated as 7, and 2019-09 as 2020-12. */
-export type Draft = 4 | 7 | 2020;
+export type JsonSchemaDraft = 4 | 7 | 2020;
 
 type Form = readonly [what: string, fits: (value: Json) => boolean];
 
@@ -52,7 +52,7 @@ const since7 = {
   if: schema,
 };
 
-const forms: Readonly<Record<Draft, Readonly<Record<string, Form>>>> = {
+const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, Form>>>> = {
   4: { ...always, ...countsAs(whole), multipleOf: notZero, id: text, exclusiveMaximum: flag, exclusiveMinimum: flag },
   7: { ...always, ...countsAs(whole), multipleOf: notZero, ...since7, $id: text, then: schema, else: schema },
   2020: {
@@ -72,13 +72,13 @@ const forms: Readonly<Record<Draft, Readonly<Record<string, Form>>>> = {
 };
 
 /** Keywords whose subschemas do not affect compatibility but must still be valid. */
-const further: Readonly<Record<Draft, readonly string[]>> = {
+const further: Readonly<Record<JsonSchemaDraft, readonly string[]>> = {
   4: [],
   7: ['contains', 'propertyNames', 'if', 'then', 'else'],
   2020: ['contains', 'propertyNames', 'if', 'unevaluatedItems', 'unevaluatedProperties'],
 };
 
-export function detectDraft(schema: Json): Draft {
+export function detectDraft(schema: Json): JsonSchemaDraft {
   const named = isObject(schema) ? schema.get('$schema') : undefined;
   if (typeof named !== 'string') return 7;
   if (/draft\/20\d\d-\d\d\//.test(named)) return 2020;
@@ -89,7 +89,7 @@ export function detectDraft(schema: Json): Draft {
  * Throws InvalidSchema for a malformed keyword. Returns the subschemas that compatibility checks do not visit, so that
  * they can be validated too.
  */
-export function validateKeywords(json: JsonObject, draft: Draft): readonly Json[] {
+export function validateKeywords(json: JsonObject, draft: JsonSchemaDraft): readonly Json[] {
   for (const [keyword, value] of json) {
     const form = Object.hasOwn(forms[draft], keyword) ? forms[draft][keyword] : undefined;
     if (form !== undefined && !form[1](value)) throw new InvalidSchema(`"${keyword}" must be ${form[0]}`);

@@ -4,7 +4,7 @@
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
 import { JsonSchemaRefResolver, type JsonLocation } from '../../../serde/schemas/json/json-documents.ts';
-import { validateKeywords, detectDraft, type Draft } from './keyword-forms.ts';
+import { validateKeywords, detectDraft, type JsonSchemaDraft } from './keyword-forms.ts';
 import {
   limitKeywords,
   type ArrayNode,
@@ -49,7 +49,7 @@ const nothing: SchemaNode = { kind: 'never' };
 
 export class SchemaLoader {
   readonly #documents: JsonSchemaRefResolver;
-  readonly #draft: Draft;
+  readonly #draft: JsonSchemaDraft;
   readonly #isNew: boolean;
   /** Subschemas that comparisons skip but that still need validating. */
   readonly #further: Subschema[] = [];

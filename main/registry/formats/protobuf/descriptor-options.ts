@@ -26,7 +26,7 @@ const words: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 type Values = { readonly [name: string]: Value | undefined };
 type Value = string | number | boolean | Values;
 
-export function readOptions(options: Values | undefined): ProtoOption[] {
+export function readDescriptorOptions(options: Values | undefined): ProtoOption[] {
   return Object.entries(options ?? {}).flatMap(([name, value]) => {
     const read = value === undefined || passedOver.includes(name) ? null : readValue(name, value);
     return read === null ? [] : [{ name, value: read }];
@@ -35,7 +35,7 @@ export function readOptions(options: Values | undefined): ProtoOption[] {
 
 function readValue(name: string, value: Value): OptionValue | null {
   if (typeof value === 'object') {
-    return { kind: 'fields', fields: readOptions(value).map((option) => [option.name, option.value]) };
+    return { kind: 'fields', fields: readDescriptorOptions(value).map((option) => [option.name, option.value]) };
   }
   if (typeof value === 'string') return { kind: 'text', text: value };
   if (typeof value === 'boolean') return { kind: 'word', word: String(value) };
@@ -54,7 +54,7 @@ function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
 }
 
 /** Returns undefined if none of the options is a standard one. */
-export function writeOptions<Name extends OptionsMessageName>(
+export function writeDescriptorOptions<Name extends OptionsMessageName>(
   kind: Name,
   options: readonly ProtoOption[],
 ): WritableDescriptor<Name> | undefined {

@@ -2,7 +2,7 @@
 
 import { SchemaProblem } from '../../../serde/schemas/byte-reader.ts';
 import { fieldTypes, fieldLabels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
-import { readOptions } from './descriptor-options.ts';
+import { readDescriptorOptions } from './descriptor-options.ts';
 import type {
   ExtendDeclaration,
   FieldDeclaration,
@@ -28,7 +28,7 @@ export function readDescriptor(bytes: Uint8Array): ProtoFile | null {
     packageName: file.package || null,
     imports: file.imports.filter((_path, index) => isPlain(index)),
     publicImports: file.imports.filter((_path, index) => isPublic(index)),
-    options: readOptions(file.options),
+    options: readDescriptorOptions(file.options),
     types: [...file.messages.map((each) => messageOf(each, isProto3)), ...file.enums.map(enumOf)],
     extensions: extensionsOf(file.extensions, isProto3),
     services: file.services.map(serviceOf),
@@ -53,7 +53,7 @@ function messageOf(message: Descriptor<'message'>, isProto3: boolean): MessageDe
       ...message.reservedRanges.map(({ start, end }) => rangeOf(start, end - 1)),
       ...message.reservedNames.map((name) => [name]),
     ],
-    options: readOptions(message.options),
+    options: readDescriptorOptions(message.options),
     fields: fields.flatMap(({ field, oneof }) =>
       oneof === null ? [fieldOf(field, labelOf(field, isProto3), isProto3)] : [],
     ),
@@ -83,7 +83,7 @@ function labelOf(field: Descriptor<'field'>, isProto3: boolean): FieldDeclaratio
 }
 
 function fieldOf(field: Descriptor<'field'>, label: FieldDeclaration['label'], isProto3: boolean): FieldDeclaration {
-  const options: ProtoOption[] = readOptions(field.options);
+  const options: ProtoOption[] = readDescriptorOptions(field.options);
   if (!isProto3 && field.fallback !== undefined) {
     const isText = field.type === fieldTypes.string;
     const text = field.fallback;
@@ -112,11 +112,11 @@ function enumOf(type: Descriptor<'enum'>): ProtoEnum {
       ...type.reservedRanges.map(({ start, end }) => rangeOf(start, end)),
       ...type.reservedNames.map((name) => [name]),
     ],
-    options: readOptions(type.options),
+    options: readDescriptorOptions(type.options),
     values: type.values.map(({ name, number, options }) => ({
       name,
       number,
-      options: readOptions(options),
+      options: readDescriptorOptions(options),
     })),
   };
 }
@@ -124,14 +124,14 @@ function enumOf(type: Descriptor<'enum'>): ProtoEnum {
 function serviceOf({ name, options, methods }: Descriptor<'service'>): ServiceDeclaration {
   return {
     name,
-    options: readOptions(options),
+    options: readDescriptorOptions(options),
     methods: methods.map((each) => ({
       name: each.name,
       input: each.input,
       output: each.output,
       isInputStream: each.isInputStream ?? false,
       isOutputStream: each.isOutputStream ?? false,
-      options: readOptions(each.options),
+      options: readDescriptorOptions(each.options),
     })),
   };
 }

@@ -1,7 +1,7 @@
 // Compiles a .proto file to a descriptor (FileDescriptorProto), so that clients need no parser. Pure.
 
 import { fieldTypes, fieldLabels, writeDescriptorBytes, type WritableDescriptor } from './descriptor-codec.ts';
-import { writeOptions } from './descriptor-options.ts';
+import { writeDescriptorOptions } from './descriptor-options.ts';
 import {
   mapTypeOf,
   optionText,
@@ -47,17 +47,17 @@ class DescriptorWriter {
       extensions: this.#extensions(extensions, scope),
       services: services.map(({ name, options, methods }) => ({
         name,
-        options: writeOptions('serviceOptions', options),
+        options: writeDescriptorOptions('serviceOptions', options),
         methods: methods.map((method) => ({
           name: method.name,
           input: method.input,
           output: method.output,
           isInputStream: method.isInputStream || undefined,
           isOutputStream: method.isOutputStream || undefined,
-          options: writeOptions('methodOptions', method.options),
+          options: writeDescriptorOptions('methodOptions', method.options),
         })),
       })),
-      options: writeOptions('fileOptions', this.#file.options),
+      options: writeDescriptorOptions('fileOptions', this.#file.options),
       syntax: syntax ?? undefined,
     };
   }
@@ -85,7 +85,7 @@ class DescriptorWriter {
       extensions: this.#extensions(message.extensions, scope),
       reservedRanges: message.reserved.flatMap((numbers) => rangesOf(numbers, 1)),
       reservedNames: message.reserved.flatMap(namesOf),
-      options: writeOptions('messageOptions', message.options),
+      options: writeDescriptorOptions('messageOptions', message.options),
     };
   }
 
@@ -108,7 +108,7 @@ class DescriptorWriter {
       oneof,
       jsonName: optionText(field.options, 'json_name') ?? undefined,
       isProto3Optional,
-      options: writeOptions('fieldOptions', field.options),
+      options: writeDescriptorOptions('fieldOptions', field.options),
     };
   }
 
@@ -139,11 +139,11 @@ function newEnum(type: ProtoEnum): WritableDescriptor<'enum'> {
     values: type.values.map(({ name, number, options }) => ({
       name,
       number,
-      options: writeOptions('enumValueOptions', options),
+      options: writeDescriptorOptions('enumValueOptions', options),
     })),
     reservedRanges: type.reserved.flatMap((numbers) => rangesOf(numbers, 0)),
     reservedNames: type.reserved.flatMap(namesOf),
-    options: writeOptions('enumOptions', type.options),
+    options: writeDescriptorOptions('enumOptions', type.options),
   };
 }
 

@@ -30,7 +30,7 @@ const wireGroups: readonly (readonly string[])[] = [
   ['double'],
 ];
 
-export function protoIncompatibilities(
+export function findProtoIncompatibilities(
   reader: ProtoFileWithNames,
   writer: ProtoFileWithNames,
 ): readonly Incompatibility[] {

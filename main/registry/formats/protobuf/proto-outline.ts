@@ -4,7 +4,7 @@ import type { OutlineEntry } from '../outline.ts';
 import type { FieldDeclaration, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { isMapEntry } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-export function protoOutline({ types }: ProtoFile): readonly OutlineEntry[] {
+export function buildProtoOutline({ types }: ProtoFile): readonly OutlineEntry[] {
   return types.flatMap((type) => typeParts(type, ''));
 }
 

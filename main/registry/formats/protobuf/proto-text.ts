@@ -17,7 +17,7 @@ import {
 
 type Lines = readonly string[];
 
-export function protoText(file: ProtoFile): string {
+export function printProtoFile(file: ProtoFile): string {
   const head = [
     ...(file.syntax === null ? [] : [`syntax = "${file.syntax}";`]),
     ...(file.packageName === null ? [] : [`package ${file.packageName};`]),

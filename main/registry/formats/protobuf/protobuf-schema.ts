@@ -3,13 +3,13 @@
 import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
 import { readDescriptor } from './descriptor-reader.ts';
 import { writeDescriptor } from './descriptor-writer.ts';
-import { protoIncompatibilities } from './proto-compatibility.ts';
+import { findProtoIncompatibilities } from './proto-compatibility.ts';
 import type { ProtoFile } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { ProtoNameResolver } from '../../../serde/schemas/protobuf/proto-names.ts';
 import { normalizeProto } from './proto-normal.ts';
-import { protoOutline } from './proto-outline.ts';
+import { buildProtoOutline } from './proto-outline.ts';
 import { parseProto } from '../../../serde/schemas/protobuf/proto-parser.ts';
-import { protoText } from './proto-text.ts';
+import { printProtoFile } from './proto-text.ts';
 
 class ProtobufSchema implements ParsedSchema {
   readonly type = 'PROTOBUF';
@@ -24,11 +24,11 @@ class ProtobufSchema implements ParsedSchema {
     this.#names = new ProtoNameResolver(this.#file, this.#references);
     // Normalizing throws if a type cannot be resolved.
     if (isNew) normalizeProto(this.#file, this.#names);
-    this.canonical = protoText(this.#file);
+    this.canonical = printProtoFile(this.#file);
   }
 
   normalized(): string {
-    return protoText(normalizeProto(this.#file, this.#names));
+    return printProtoFile(normalizeProto(this.#file, this.#names));
   }
 
   formatted(format: string): string {
@@ -40,7 +40,7 @@ class ProtobufSchema implements ParsedSchema {
   standalone(): string {
     // Give every referenced file a `syntax` line, which marks where a file starts in the concatenated text.
     const references = this.#references.map((file) => ({ ...file, syntax: file.syntax ?? 'proto2' }));
-    return [this.#file, ...references].map(protoText).join('\n');
+    return [this.#file, ...references].map(printProtoFile).join('\n');
   }
 
   meaning(): string {
@@ -48,14 +48,14 @@ class ProtobufSchema implements ParsedSchema {
   }
 
   outline(): ReturnType<ParsedSchema['outline']> {
-    return protoOutline(this.#file);
+    return buildProtoOutline(this.#file);
   }
 
   incompatibilities(writer: ParsedSchema): ReturnType<ParsedSchema['incompatibilities']> {
     if (!(writer instanceof ProtobufSchema))
       throw new InvalidSchema('only Protobuf schemas can be compared with this one');
     const sideOf = (schema: ProtobufSchema) => ({ file: schema.#file, names: schema.#names });
-    return protoIncompatibilities(sideOf(this), sideOf(writer));
+    return findProtoIncompatibilities(sideOf(this), sideOf(writer));
   }
 }
 

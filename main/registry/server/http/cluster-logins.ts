@@ -9,7 +9,7 @@ import { RpcClient } from '../../../wire/net/rpc-client.ts';
 import { LoginError, logIn, type SaslCredentials } from '../../../wire/net/sasl/sasl-client.ts';
 import { RegistryError } from '../../registry-error.ts';
 
-export type ClusterLoginsOptions = {
+export type BrokerBackedAuthenticatorOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   /** Listeners that require SASL authentication. */
   readonly brokers: readonly NodeEndpoint[];
@@ -30,11 +30,11 @@ const requestTimeoutMs = 5000;
  */
 const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 
-export class ClusterLogins {
-  readonly #options: ClusterLoginsOptions;
+export class BrokerBackedAuthenticator {
+  readonly #options: BrokerBackedAuthenticatorOptions;
   readonly #acceptedUntilMs = new Map<string, number>();
 
-  constructor(options: ClusterLoginsOptions) {
+  constructor(options: BrokerBackedAuthenticatorOptions) {
     this.#options = options;
   }
 

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { request } from 'node:http';
-import { serveHttp, type HttpServer } from './http-server.ts';
+import { startHttpServer, type HttpServer } from './http-server.ts';
 
 let server: HttpServer;
 
 beforeEach(async () => {
-  server = await serveHttp({ host: '127.0.0.1', port: 0 }, ({ method, url, body }) =>
+  server = await startHttpServer({ host: '127.0.0.1', port: 0 }, ({ method, url, body }) =>
     Promise.resolve({ method, url, body }),
   );
 });

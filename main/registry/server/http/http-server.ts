@@ -39,7 +39,7 @@ const bodyBytesMax = 4 * 1024 * 1024;
  */
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
-export async function serveHttp(
+export async function startHttpServer(
   { host, port, tls = null, requireLogin = null }: HttpServerOptions,
   answer: (request: RegistryRequest) => Promise<RouteResponse>,
 ): Promise<HttpServer> {

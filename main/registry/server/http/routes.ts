@@ -5,14 +5,18 @@ import type { Registry } from '../operations/registry.ts';
 import { joinSubject } from '../../subjects.ts';
 import { RouteRequest } from './route-request.ts';
 import { matchRouteParameters, pathSegments, type RouteResponse, type Route, type RegistryWriter } from './route.ts';
-import { compatibilityRoutes, schemaRoutes } from './schema-routes.ts';
-import { settingRoutes } from './setting-routes.ts';
-import { subjectRoutes } from './subject-routes.ts';
+import { createCompatibilityRoutes, createSchemaRoutes } from './schema-routes.ts';
+import { createConfigAndModeRoutes } from './setting-routes.ts';
+import { createSubjectRoutes } from './subject-routes.ts';
 
 /** The reported API version. Some clients use it to decide which endpoints to call. */
 const apiVersion = '8.5.0-0';
 
-export function registryRoutes(registry: Registry, write: RegistryWriter, clusterId: () => string): readonly Route[] {
+export function createRegistryRoutes(
+  registry: Registry,
+  write: RegistryWriter,
+  clusterId: () => string,
+): readonly Route[] {
   return [
     { method: 'GET', path: '/', answer: () => ({}) },
     { method: 'GET', path: '/schemas/types', answer: () => registry.schemaTypes },
@@ -24,10 +28,10 @@ export function registryRoutes(registry: Registry, write: RegistryWriter, cluste
       }),
     },
     { method: 'GET', path: '/v1/metadata/version', answer: () => ({ version: apiVersion, commitId: 'highwater' }) },
-    ...subjectRoutes(registry, write),
-    ...schemaRoutes(registry),
-    ...compatibilityRoutes(registry),
-    ...settingRoutes(registry, write),
+    ...createSubjectRoutes(registry, write),
+    ...createSchemaRoutes(registry),
+    ...createCompatibilityRoutes(registry),
+    ...createConfigAndModeRoutes(registry, write),
   ];
 }
 

@@ -2,19 +2,19 @@
 
 import type { PrintableJson } from '../../../serde/json/json-tree.ts';
 import { errorCodes, RegistryError } from '../../registry-error.ts';
-import { conflictMessages } from '../operations/compatibility.ts';
+import { formatConflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { subjectContext, canonicalSubject, splitSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route } from './route.ts';
 import { matchesSubjectPrefix } from './subject-prefix.ts';
-import { versionView } from './views.ts';
+import { toSchemaVersionResponse } from './views.ts';
 
 /** The page size limit of Confluent's registry. */
 const schemasMax = 1000;
 
-export function schemaRoutes(registry: Registry): readonly Route[] {
+export function createSchemaRoutes(registry: Registry): readonly Route[] {
   const { state } = registry;
   const withId = (call: RouteRequest) => registry.withId(call.id, canonicalSubject(call.text('subject')));
   const first = (call: RouteRequest): SchemaVersion => {
@@ -40,7 +40,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
           const all = state.versions(subject, call.filter);
           return call.isSet('latestOnly') ? all.slice(-1) : all;
         });
-        return call.page(versions, schemasMax).map((version) => versionView(version));
+        return call.page(versions, schemasMax).map((version) => toSchemaVersionResponse(version));
       },
     },
     {
@@ -49,7 +49,11 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
       answer: (call) => {
         const version = first(call);
         const maxId = call.isSet('fetchMaxId') ? registry.maxIdInContextOf(version) : undefined;
-        return versionView(version, { id: undefined, schema: registry.textOf(version, call.text('format')), maxId });
+        return toSchemaVersionResponse(version, {
+          id: undefined,
+          schema: registry.textOf(version, call.text('format')),
+          maxId,
+        });
       },
     },
     {
@@ -74,7 +78,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
         const [version] = registry.withGuid(call.parameter('guid'));
         if (version === undefined) throw new RegistryError('schemaNotFound', 'there is no schema with this GUID');
         const schema = registry.textOf(version, call.text('format'));
-        return versionView(version, { subject: undefined, version: undefined, id: undefined, schema });
+        return toSchemaVersionResponse(version, { subject: undefined, version: undefined, id: undefined, schema });
       },
     },
     {
@@ -86,13 +90,13 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
   ];
 }
 
-export function compatibilityRoutes(registry: Registry): readonly Route[] {
+export function createCompatibilityRoutes(registry: Registry): readonly Route[] {
   const answer = (call: RouteRequest, previous: readonly SchemaVersion[]): PrintableJson => {
     const isVerbose = call.isSet('verbose');
     const subject = canonicalSubject(call.parameter('subject'));
     try {
       const conflict = registry.registration.conflictWith(subject, call.schema, previous, call.isSet('normalize'));
-      const messages = conflict === null ? [] : conflictMessages(conflict);
+      const messages = conflict === null ? [] : formatConflictMessages(conflict);
       return { is_compatible: messages.length === 0, messages: isVerbose ? messages : undefined };
     } catch (error) {
       if (!isVerbose || !(error instanceof RegistryError) || error.code !== errorCodes.invalidSchema) throw error;

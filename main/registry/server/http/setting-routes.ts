@@ -17,7 +17,7 @@ import type { RouteRequest } from './route-request.ts';
 import type { Route, RegistryWriter } from './route.ts';
 import { configUpdateResponse } from './views.ts';
 
-export function settingRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
+export function createConfigAndModeRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
   const { state } = registry;
   const both = (path: string, routes: readonly Omit<Route, 'path'>[]): readonly Route[] =>
     [path, `${path}/{subject}`].flatMap((each) => routes.map((route) => ({ ...route, path: each })));

@@ -8,14 +8,14 @@ import { canonicalSubject, resolveSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route, type RegistryWriter } from './route.ts';
 import { matchesSubjectPrefix } from './subject-prefix.ts';
-import { schemaResponseFields, versionView } from './views.ts';
+import { schemaResponseFields, toSchemaVersionResponse } from './views.ts';
 
-export function subjectRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
+export function createSubjectRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
   const { state, registration } = registry;
   const subjectOf = (call: RouteRequest) => aliased(registry, canonicalSubject(call.parameter('subject')));
   const chosen = (call: RouteRequest) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
   const view = (call: RouteRequest, version: SchemaVersion) =>
-    versionView(version, { schema: registry.textOf(version, call.text('format')) });
+    toSchemaVersionResponse(version, { schema: registry.textOf(version, call.text('format')) });
   return [
     {
       method: 'GET',

@@ -23,7 +23,7 @@ type Changes = { readonly [key: string]: PrintableJson };
  * Builds the full response for a stored schema version. `changes` overrides fields, and an undefined value omits the
  * field.
  */
-export function versionView(version: SchemaVersion, { maxId, ...changes }: Changes = {}): PrintableJson {
+export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...changes }: Changes = {}): PrintableJson {
   const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
   const { schema, ...parts } = schemaResponseFields(version);
   return {

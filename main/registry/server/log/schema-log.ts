@@ -15,15 +15,15 @@ import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../../wire/records/compression/compression.ts';
-import { requiredCodec } from '../../../wire/records/validation.ts';
+import { findCodecToLoad } from '../../../wire/records/validation.ts';
 import { batchesIn } from '../../../wire/records/record-batch.ts';
 import { recordsOf } from '../../../wire/records/record.ts';
 import { RegistryError } from '../../registry-error.ts';
-import type { RecordText } from '../state/records.ts';
+import type { SerializedRegistryRecord } from '../state/records.ts';
 import { ensureSchemasTopic } from './schemas-topic.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
 
-export type LoggedRecord = RecordText & { readonly timestamp: number };
+export type LoggedRecord = SerializedRegistryRecord & { readonly timestamp: number };
 
 /** The state machine that the records are applied to. */
 export type SchemaLogStateMachine = {
@@ -85,7 +85,7 @@ export class SchemaLog {
    * Appends the records atomically. Resolves once all in-sync replicas have the records and they are applied to the
    * registry's state. Calls must not overlap. Throws RegistryError on a non-retriable error or when the log is closed.
    */
-  async append(texts: readonly RecordText[]): Promise<void> {
+  async append(texts: readonly SerializedRegistryRecord[]): Promise<void> {
     const timestamp = Math.floor(this.#clock.wallMs());
     const records = texts.map(({ key, value }) => ({
       key: Buffer.from(key),
@@ -195,7 +195,7 @@ export class SchemaLog {
       : (found.records as Buffer | null);
     // Load a compression codec only if a batch needs one. Loading a codec takes longer than the rest of the registry's
     // startup, and registries normally do not compress.
-    const codec = bytes === null ? null : requiredCodec(bytes);
+    const codec = bytes === null ? null : findCodecToLoad(bytes);
     if (codec !== null) await prepareCompression(codec);
     const records: LoggedRecord[] = [];
     let nextOffset = fetchOffset;

@@ -43,7 +43,7 @@ export function findCompatibilityConflict(
  * Formats a compatibility conflict for an HTTP response. Tools parse the `errorType` field, whereas the rest of the
  * text is for people.
  */
-export function conflictMessages({ with: old, level, reasons }: CompatibilityConflict): readonly string[] {
+export function formatConflictMessages({ with: old, level, reasons }: CompatibilityConflict): readonly string[] {
   const texts = reasons.map(({ type, path, message }) => {
     const where = path === null ? '' : ` at path '${path}'`;
     return `{errorType:'${type}', description:'${message}${where}'}`;

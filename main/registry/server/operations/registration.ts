@@ -13,7 +13,7 @@ import {
 } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { subjectContext, defaultContext, requireValidSubject } from '../../subjects.ts';
-import { findCompatibilityConflict, conflictMessages, type CompatibilityConflict } from './compatibility.ts';
+import { findCompatibilityConflict, formatConflictMessages, type CompatibilityConflict } from './compatibility.ts';
 import type { SchemaReader } from './schema-reader.ts';
 import { effectiveConfig, isImportMode, effectiveMode, requireWritable, type WriteDecision } from './settings.ts';
 
@@ -169,7 +169,7 @@ export class SchemaRegistrationService {
     const { parsed, stored } = prepared;
     const conflict = findCompatibilityConflict({ parsed, metadata: stored.metadata }, live, config, this.#reader);
     if (conflict === null) return;
-    const reasons = conflictMessages(conflict).join(', ');
+    const reasons = formatConflictMessages(conflict).join(', ');
     const message = `the schema is not compatible with an earlier one of "${subject}": [${reasons}]`;
     throw new RegistryError('incompatible', message);
   }

@@ -6,7 +6,7 @@ import { RegistryError } from '../../registry-error.ts';
 import type { RegistryState, SchemaVersion, VersionFilter } from '../state/registry-state.ts';
 import { subjectContext, defaultContext, joinSubject, splitSubject } from '../../subjects.ts';
 import { SchemaRegistrationService } from './registration.ts';
-import { SchemaReader, type SchemaText } from './schema-reader.ts';
+import { SchemaReader, type SchemaTextWithReferences } from './schema-reader.ts';
 
 export class Registry {
   readonly state: RegistryState;
@@ -80,7 +80,7 @@ export class Registry {
   }
 
   /** Parses a stored version or a submitted schema. Throws RegistryError. */
-  parsed(schema: SchemaVersion | SchemaText): ParsedSchema {
+  parsed(schema: SchemaVersion | SchemaTextWithReferences): ParsedSchema {
     return 'guid' in schema ? this.#reader.parseVersion(schema) : this.#reader.parse(schema, false);
   }
 

@@ -12,7 +12,7 @@ import { RegistryError } from '../../registry-error.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { resolveSubject } from '../../subjects.ts';
 
-export type SchemaText = {
+export type SchemaTextWithReferences = {
   readonly subject: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
@@ -31,7 +31,7 @@ export class SchemaReader {
   }
 
   /** Throws RegistryError if the schema is invalid or a reference is missing. */
-  parse(text: SchemaText, isNew: boolean): ParsedSchema {
+  parse(text: SchemaTextWithReferences, isNew: boolean): ParsedSchema {
     const references = new Map<string, ResolvedReference>();
     this.#collect(text.subject, text.references, references);
     try {

@@ -1,7 +1,7 @@
 // Tests reading `_schemas` records that other registry implementations wrote.
 
 import { expect, test } from 'vitest';
-import { readRecord } from './records.ts';
+import { parseRegistryRecord } from './records.ts';
 import { RegistryState } from './registry-state.ts';
 
 test('reads Karapace’s records, including its deletions and global settings', () => {
@@ -16,7 +16,7 @@ test('reads Karapace’s records, including its deletions and global settings', 
   ] as const;
   const state = new RegistryState();
   for (const [key, value] of records) {
-    const record = readRecord({ key, value });
+    const record = parseRegistryRecord({ key, value });
     if (record !== null) state.apply(record, 0);
   }
   expect(state.config('orders')).toBeNull();
@@ -25,7 +25,9 @@ test('reads Karapace’s records, including its deletions and global settings', 
 });
 
 test('skips unreadable records', () => {
-  expect(readRecord({ key: 'hello', value: 'world' })).toBeNull();
-  expect(readRecord({ key: '{"keytype":"SCHEMA","subject":"a","version":1,"magic":1}', value: '{"id":' })).toBeNull();
-  expect(readRecord({ key: '', value: null })).toBeNull();
+  expect(parseRegistryRecord({ key: 'hello', value: 'world' })).toBeNull();
+  expect(
+    parseRegistryRecord({ key: '{"keytype":"SCHEMA","subject":"a","version":1,"magic":1}', value: '{"id":' }),
+  ).toBeNull();
+  expect(parseRegistryRecord({ key: '', value: null })).toBeNull();
 });

@@ -62,11 +62,11 @@ export type RegistryRecord =
   | { readonly type: 'clear-subject'; readonly subject: string | null }
   | { readonly type: 'context'; readonly context: string; readonly isDeleted: boolean };
 
-export type RecordText = { readonly key: string; readonly value: string | null };
+export type SerializedRegistryRecord = { readonly key: string; readonly value: string | null };
 
 const tenant = 'default';
 
-export function writeRecord(record: RegistryRecord): RecordText {
+export function serializeRegistryRecord(record: RegistryRecord): SerializedRegistryRecord {
   switch (record.type) {
     case 'schema': {
       const { subject, version, value } = record;
@@ -104,7 +104,7 @@ export function writeRecord(record: RegistryRecord): RecordText {
 
 type Printed = Parameters<typeof printJson>[0];
 
-function written(key: Printed, value: Printed): RecordText {
+function written(key: Printed, value: Printed): SerializedRegistryRecord {
   return { key: printJson(key), value: value === null ? null : printJson(value) };
 }
 
@@ -141,7 +141,7 @@ export function orderedConfigFields(config: StoredConfig): { readonly [key: stri
 }
 
 /** Returns null for a malformed record or an unknown type. Such records are skipped, as in Confluent's registry. */
-export function readRecord({ key, value }: RecordText): RegistryRecord | null {
+export function parseRegistryRecord({ key, value }: SerializedRegistryRecord): RegistryRecord | null {
   try {
     // Karapace writes an empty value instead of a tombstone.
     return recordOf(parseJson(key), value === null || value === '' ? null : parseJson(value));

@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
-import { topicInResponse } from '../../../cluster/client/topic-in-response.ts';
+import { findTopicInResponse } from '../../../cluster/client/topic-in-response.ts';
 import { NetworkError, type Runtime, type Timer } from '../../../runtime/runtime.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../../wire/protocol/errors.ts';
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
@@ -267,7 +267,7 @@ export class Sender {
     this.#endRequest(node, entries);
     for (const { queue, batch } of entries) {
       const topicId = this.#client.topic(queue.topic)?.topicId;
-      const topic = topicInResponse(answer.responses, { name: queue.topic, topicId });
+      const topic = findTopicInResponse(answer.responses, { name: queue.topic, topicId });
       const part = topic?.partitionResponses.find((each) => each.index === queue.partition);
       const errorCode = part?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
       if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {

@@ -1,6 +1,6 @@
 // Converts each step of a drill file into one action.
 
-import { faultProblem } from '../../../cluster/faults/fault-plan.ts';
+import { findFaultValidationError } from '../../../cluster/faults/fault-plan.ts';
 import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
 import { actionNames, isActionName, type DrillValuePath, type DrillFileStep } from '../drill-file.ts';
 import type { DrillAction, LinkPeer, PlannedStep } from '../drill-plan.ts';
@@ -74,7 +74,9 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
     direction,
     amounts: producer === undefined ? amounts : { ...amounts, clientId: producer },
   } as const;
-  const refusal = faultProblem(makeFault(fault, { brokerId: 0, peer: 'brokers', direction }, action.amounts));
+  const refusal = findFaultValidationError(
+    makeFault(fault, { brokerId: 0, peer: 'brokers', direction }, action.amounts),
+  );
   if (refusal !== null) problem(path, refusal);
   return action;
 }

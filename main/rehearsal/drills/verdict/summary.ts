@@ -1,7 +1,7 @@
 // Summarizes a verdict in one sentence.
 
 import type { ExpectationResult, ProducerVerdict } from '../../../contract/drill-views.ts';
-import { outcomeText, type IncidentReport } from '../../../contract/incident-views.ts';
+import { describeIncidentOutcome, type IncidentReport } from '../../../contract/incident-views.ts';
 import { formatCount } from '../../timeline/format.ts';
 import { describeConsumerFailures, measureLabel, measureText } from '../../timeline/measure-words.ts';
 import type { DrillMetrics } from './metrics.ts';
@@ -22,7 +22,7 @@ export function summarizeVerdict(
   // processed.
   const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, asked)].join('; ');
   const broken = expectations.filter((each) => !each.passed);
-  const outcome = incident === null ? null : outcomeText(incident);
+  const outcome = incident === null ? null : describeIncidentOutcome(incident);
   if (broken.length === 0) return `${outcome ?? 'As expected'}: ${counted}.`;
   const reasons = broken.map(
     ({ measure, expected, actual }) =>

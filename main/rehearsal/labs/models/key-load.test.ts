@@ -1,4 +1,4 @@
-import type { KeyLabSetup, KeyStream, KeyLabLayout } from '../../../contract/lab-views.ts';
+import type { KeyLabSetup, KeyDistribution, KeyLabLayout } from '../../../contract/lab-views.ts';
 import { expect, test } from 'vitest';
 import { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from './key-load.ts';
 import { createWeightedKeyPicker, expandKeyStream } from './key-stream.ts';
 
-const blackFriday: KeyStream = {
+const blackFriday: KeyDistribution = {
   kind: 'hot',
   keys: 2000,
   hot: [
@@ -26,7 +26,7 @@ const keys = expandKeyStream(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
 test('expandKeyStream returns normalized shares, hottest first, for every kind of stream', () => {
-  const streams: KeyStream[] = [
+  const streams: KeyDistribution[] = [
     blackFriday,
     { kind: 'uniform', keys: 100 },
     { kind: 'zipf', keys: 100, exponent: 1.2 },
@@ -40,11 +40,11 @@ test('expandKeyStream returns normalized shares, hottest first, for every kind o
     },
   ];
   for (const stream of streams) expect(sum(expandKeyStream(stream).map(({ share }) => share))).toBeCloseTo(1, 9);
-  expect(expandKeyStream(streams[3] as KeyStream).map(({ key, share }) => [key, share])).toEqual([
+  expect(expandKeyStream(streams[3] as KeyDistribution).map(({ key, share }) => [key, share])).toEqual([
     ['b', 0.75],
     ['a', 0.25],
   ]);
-  const zipf = expandKeyStream(streams[2] as KeyStream);
+  const zipf = expandKeyStream(streams[2] as KeyDistribution);
   expect((zipf[0]?.share ?? 0) / (zipf[1]?.share ?? 1)).toBeCloseTo(2 ** 1.2, 9);
 });
 

@@ -1,11 +1,11 @@
 // Key streams for the key-skew lab: the keys and each one's exact share of the records. The page predicts loads from a
 // stream, and a run on a real cluster sends it.
 
-import type { KeyShare, KeyStream } from '../../../contract/lab-views.ts';
+import type { KeyTrafficShare, KeyDistribution } from '../../../contract/lab-views.ts';
 import { murmur2 } from '../../../wire/protocol/partitioning.ts';
 
 /** A key with its murmur2 hash, which is independent of the partition count. */
-export type HashedKey = KeyShare & { readonly hash: number };
+export type HashedKey = KeyTrafficShare & { readonly hash: number };
 
 const encoder = new TextEncoder();
 const ascii = new Uint8Array(64);
@@ -25,7 +25,7 @@ export function hashOfKey(key: string): number {
 }
 
 /** Returns the keys, hottest first. Their shares sum to 1 unless there are none. */
-export function expandKeyStream(stream: KeyStream): readonly HashedKey[] {
+export function expandKeyStream(stream: KeyDistribution): readonly HashedKey[] {
   const weighed = weightsOf(stream).filter(({ weight }) => weight > 0);
   const total = weighed.reduce((sum, { weight }) => sum + weight, 0);
   return weighed
@@ -33,7 +33,7 @@ export function expandKeyStream(stream: KeyStream): readonly HashedKey[] {
     .sort((a, b) => b.share - a.share);
 }
 
-function weightsOf(stream: KeyStream): readonly { readonly key: string; readonly weight: number }[] {
+function weightsOf(stream: KeyDistribution): readonly { readonly key: string; readonly weight: number }[] {
   switch (stream.kind) {
     case 'uniform':
       return customers(stream.keys, () => 1);
@@ -54,7 +54,7 @@ function customers(count: number, weight: (index: number) => number): { key: str
 }
 
 /** Returns a function that maps a number between 0 and 1 to a key, in proportion to the shares. */
-export function createWeightedKeyPicker(keys: readonly KeyShare[]): (point: number) => string {
+export function createWeightedKeyPicker(keys: readonly KeyTrafficShare[]): (point: number) => string {
   const ends = new Float64Array(keys.length);
   let end = 0;
   keys.forEach(({ share }, index) => {

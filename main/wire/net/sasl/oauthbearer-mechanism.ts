@@ -27,7 +27,7 @@ export type OauthbearerOptions = {
   readonly log: (text: string) => void;
 };
 
-export function oauthbearerMechanism(options: OauthbearerOptions): SaslMechanism {
+export function createOauthbearerSaslMechanism(options: OauthbearerOptions): SaslMechanism {
   const { sessionMsMax } = options;
   return { name: 'OAUTHBEARER', sessionMsMax, begin: () => new BearerExchange(options) };
 }

@@ -14,7 +14,7 @@ export type PlainMechanismOptions = {
 /** Kafka splits a PLAIN authentication message at NUL bytes into at most this many parts. */
 const partsMax = 4;
 
-export function plainMechanism({ users, sessionMsMax }: PlainMechanismOptions): SaslMechanism {
+export function createPlainSaslMechanism({ users, sessionMsMax }: PlainMechanismOptions): SaslMechanism {
   const exchange: SaslExchange = {
     evaluate: (token) => ({ token: Buffer.alloc(0), user: userOf(token, users) }),
   };

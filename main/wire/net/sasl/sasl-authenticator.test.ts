@@ -14,10 +14,10 @@ import { WireReader } from '../../protocol/wire-reader.ts';
 import { SimulatedWorld } from '../../../runtime/simulated/simulated-world.ts';
 import type { AuthenticationStep } from '../authentication.ts';
 import type { RequestSource } from '../router.ts';
-import { plainMechanism } from './plain-mechanism.ts';
+import { createPlainSaslMechanism } from './plain-mechanism.ts';
 import { SaslAuthenticator } from './sasl-authenticator.ts';
-import { hmac, saltedPassword, scramMechanisms, deriveServerKey, deriveStoredKey } from './scram-keys.ts';
-import { scramMechanism } from './scram-mechanism.ts';
+import { hmac, deriveSaltedPassword, scramMechanisms, deriveServerKey, deriveStoredKey } from './scram-keys.ts';
+import { createScramSaslMechanism } from './scram-mechanism.ts';
 
 const sha256 = present(scramMechanisms[0], 'SCRAM-SHA-256');
 /** The example exchange from RFC 7677. */
@@ -30,7 +30,7 @@ const rfc = {
     'c=biws,r=rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0,p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=',
   serverFinal: 'v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=',
 };
-const salted = saltedPassword(sha256, 'pencil', rfc.salt, 4096);
+const salted = deriveSaltedPassword(sha256, 'pencil', rfc.salt, 4096);
 const credential = {
   salt: rfc.salt,
   iterations: 4096,
@@ -57,8 +57,8 @@ class Client {
     this.authenticator = new SaslAuthenticator({
       clock: this.clock,
       mechanisms: [
-        plainMechanism({ users, sessionMsMax }),
-        scramMechanism({
+        createPlainSaslMechanism({ users, sessionMsMax }),
+        createScramSaslMechanism({
           mechanism: sha256,
           credentialOf: (user) => (user === 'user' ? credential : null),
           tokenOf: (id) => (id === 'token' ? { owner: 'bob', credential, endsMs: this.clock.wallMs() + 1000 } : null),

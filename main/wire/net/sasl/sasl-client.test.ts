@@ -2,14 +2,14 @@
 
 import { describe, expect, test } from 'vitest';
 import { ScramLogin } from './sasl-client.ts';
-import { saltedPassword, scramMechanisms, deriveServerKey, deriveStoredKey } from './scram-keys.ts';
-import { scramMechanism } from './scram-mechanism.ts';
+import { deriveSaltedPassword, scramMechanisms, deriveServerKey, deriveStoredKey } from './scram-keys.ts';
+import { createScramSaslMechanism } from './scram-mechanism.ts';
 
 const salt = Buffer.from('a salt of some length');
 
 describe.each(scramMechanisms)('$name', (mechanism) => {
   const keys = (password: string) => {
-    const salted = saltedPassword(mechanism, password, salt, 4096);
+    const salted = deriveSaltedPassword(mechanism, password, salt, 4096);
     return {
       salt,
       iterations: 4096,
@@ -18,7 +18,7 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
     };
   };
   const server = (user: string, password: string) =>
-    scramMechanism({
+    createScramSaslMechanism({
       mechanism,
       credentialOf: (name) => (name === user ? keys(password) : null),
       tokenOf: () => null,

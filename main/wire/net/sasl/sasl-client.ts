@@ -9,8 +9,8 @@ import type { LoginChannel } from '../peer-security.ts';
 import {
   hmac,
   isSameSecret,
-  clientProof,
-  saltedPassword,
+  computeClientProof,
+  deriveSaltedPassword,
   findScramMechanism,
   deriveServerKey,
   type ScramMechanism,
@@ -142,7 +142,7 @@ export class ScramLogin {
     if (iterations < this.#mechanism.iterationsMin || iterations > iterationsMax) {
       throw notProved(`it asks for ${iterations} iterations`);
     }
-    const salted = saltedPassword(
+    const salted = deriveSaltedPassword(
       this.#mechanism,
       this.#password,
       Buffer.from(parts?.['salt'] ?? '', 'base64'),
@@ -151,7 +151,7 @@ export class ScramLogin {
     const unproved = `c=biws,r=${nonce}`;
     const authMessage = `${this.#bare},${challenge},${unproved}`;
     this.#expected = hmac(this.#mechanism, deriveServerKey(this.#mechanism, salted), authMessage);
-    return `${unproved},p=${clientProof(this.#mechanism, salted, authMessage).toString('base64')}`;
+    return `${unproved},p=${computeClientProof(this.#mechanism, salted, authMessage).toString('base64')}`;
   }
 
   verify(final: string): void {

@@ -46,7 +46,7 @@ function digest({ hash }: ScramMechanism, bytes: Uint8Array): Buffer {
 }
 
 /** Derives the salted password. Clients compute it to log in, and admin clients send it in place of the password. */
-export function saltedPassword(
+export function deriveSaltedPassword(
   { hash }: ScramMechanism,
   password: string,
   salt: Uint8Array,
@@ -57,14 +57,14 @@ export function saltedPassword(
 }
 
 /** The HMAC-SHA-512 of a delegation token's id, which serves as the token's password (KIP-48). */
-export function tokenHmac(secret: string, tokenId: string): Buffer {
+export function computeDelegationTokenHmac(secret: string, tokenId: string): Buffer {
   return createHmac('sha512', secret).update(tokenId, 'utf8').digest();
 }
 
 /** Derives a stored credential from a password, using the mechanism's minimum iteration count. */
 export function deriveScramCredential(mechanism: ScramMechanism, password: string, salt: Buffer): ScramCredential {
   const iterations = mechanism.iterationsMin;
-  const salted = saltedPassword(mechanism, password, salt, iterations);
+  const salted = deriveSaltedPassword(mechanism, password, salt, iterations);
   return {
     salt,
     storedKey: deriveStoredKey(mechanism, salted),
@@ -94,7 +94,7 @@ export function recoverStoredKeyFromProof(
 }
 
 /** Computes the ClientProof (RFC 5802), which the client sends instead of the password. */
-export function clientProof(mechanism: ScramMechanism, salted: Uint8Array, authMessage: string): Buffer {
+export function computeClientProof(mechanism: ScramMechanism, salted: Uint8Array, authMessage: string): Buffer {
   const clientKey = hmac(mechanism, salted, 'Client Key');
   return xor(clientKey, hmac(mechanism, digest(mechanism, clientKey), authMessage));
 }

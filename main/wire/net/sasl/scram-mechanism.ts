@@ -33,7 +33,7 @@ export type DelegationTokenLogin = {
   readonly endsMs: number;
 };
 
-export function scramMechanism(options: ScramMechanismOptions): SaslMechanism {
+export function createScramSaslMechanism(options: ScramMechanismOptions): SaslMechanism {
   return {
     name: options.mechanism.name,
     sessionMsMax: options.sessionMsMax,

@@ -8,7 +8,7 @@ export class DerError extends Error {
 export type DerElement = { readonly tag: number; readonly content: Buffer; readonly whole: Buffer };
 
 /** Parses up to `countMax` consecutive elements. Throws DerError. */
-export function derElements(content: Buffer | undefined, countMax = Infinity): DerElement[] {
+export function parseDerElements(content: Buffer | undefined, countMax = Infinity): DerElement[] {
   const found: DerElement[] = [];
   if (content === undefined) throw new DerError('an element is missing');
   let at = 0;
@@ -30,7 +30,7 @@ function readLength(content: Buffer, at: number, count: number): number {
 }
 
 /** Decodes an object identifier into dotted form, such as `1.2.840.113549.1.7.1`. */
-export function objectIdentifier(content: Buffer): string {
+export function decodeObjectIdentifier(content: Buffer): string {
   const arcs: number[] = [];
   let arc = 0;
   for (const byte of content) {

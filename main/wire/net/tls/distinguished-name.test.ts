@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { DerError } from './der.ts';
-import { certificateSubject } from './distinguished-name.ts';
+import { readCertificateSubject } from './distinguished-name.ts';
 
 /** Pairs of the result of `X509Certificate.getSubjectX500Principal().getName()` and the certificate. */
 const javaNames: readonly (readonly [string, string])[] = [
@@ -33,12 +33,12 @@ const javaNames: readonly (readonly [string, string])[] = [
 ];
 
 it.each(javaNames)('certificateSubject formats %s as Java does', (name, certificate) => {
-  expect(certificateSubject(Buffer.from(certificate, 'base64'))).toBe(name);
+  expect(readCertificateSubject(Buffer.from(certificate, 'base64'))).toBe(name);
 });
 
 it('certificateSubject throws DerError for a certificate truncated at any length', () => {
   const whole = Buffer.from(javaNames[0]?.[1] ?? '', 'base64');
   for (let length = 0; length < whole.length; length++) {
-    expect(() => certificateSubject(whole.subarray(0, length))).toThrow(DerError);
+    expect(() => readCertificateSubject(whole.subarray(0, length))).toThrow(DerError);
   }
 });

@@ -2,7 +2,7 @@
 // match on that form. The most specific part comes first. Only the RFC's attributes have keywords, and all others are
 // written as an object identifier and hex.
 
-import { DerError, derElements, objectIdentifier, type DerElement } from './der.ts';
+import { DerError, parseDerElements, decodeObjectIdentifier, type DerElement } from './der.ts';
 
 /** The keywords defined by RFC 2253. Java uses no others here, not even emailAddress. */
 const keywords: Readonly<Record<string, string>> = {
@@ -23,22 +23,22 @@ const textTags: readonly number[] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
 const explicitVersionTag = 0xa0;
 
 /** Returns the subject of a DER-encoded X.509 certificate. Throws DerError. */
-export function certificateSubject(certificate: Uint8Array): string {
-  const [whole] = derElements(Buffer.from(certificate));
-  const [toBeSigned] = derElements(whole?.content);
-  const fields = derElements(toBeSigned?.content);
+export function readCertificateSubject(certificate: Uint8Array): string {
+  const [whole] = parseDerElements(Buffer.from(certificate));
+  const [toBeSigned] = parseDerElements(whole?.content);
+  const fields = parseDerElements(toBeSigned?.content);
   // The fields are: version (optional), serialNumber, signature, issuer, validity, subject.
   const subject = fields[fields[0]?.tag === explicitVersionTag ? 5 : 4];
-  return derElements(subject?.content)
-    .map((set) => derElements(set.content).map(attribute).join('+'))
+  return parseDerElements(subject?.content)
+    .map((set) => parseDerElements(set.content).map(attribute).join('+'))
     .reverse()
     .join(',');
 }
 
 function attribute(sequence: DerElement): string {
-  const [type, value] = derElements(sequence.content);
+  const [type, value] = parseDerElements(sequence.content);
   if (type === undefined || value === undefined) throw new DerError('a name without its value');
-  const oid = objectIdentifier(type.content);
+  const oid = decodeObjectIdentifier(type.content);
   const keyword = keywords[oid];
   const isText = keyword !== undefined && textTags.includes(value.tag);
   return `${keyword ?? oid}=${isText ? escaped(value.content.toString('utf8')) : `#${value.whole.toString('hex')}`}`;

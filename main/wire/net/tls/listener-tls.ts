@@ -2,7 +2,7 @@
 
 import type { TlsContext, TlsPeer } from '../../../runtime/tls.ts';
 import { anonymousPrincipal } from '../handler.ts';
-import { certificateSubject } from './distinguished-name.ts';
+import { readCertificateSubject } from './distinguished-name.ts';
 
 export type ListenerTls = {
   readonly context: TlsContext;
@@ -11,9 +11,11 @@ export type ListenerTls = {
 };
 
 /** `nameOf` maps a distinguished name to a user name, using the mapping rules. */
-export function certificatePrincipalMapper(nameOf: (distinguishedName: string) => string): ListenerTls['principalOf'] {
+export function createCertificatePrincipalMapper(
+  nameOf: (distinguishedName: string) => string,
+): ListenerTls['principalOf'] {
   return (peer) => {
     const certificate = peer?.certificate ?? null;
-    return certificate === null ? anonymousPrincipal : `User:${nameOf(certificateSubject(certificate))}`;
+    return certificate === null ? anonymousPrincipal : `User:${nameOf(readCertificateSubject(certificate))}`;
   };
 }

@@ -1,7 +1,7 @@
 // Compares mapping results with those of Kafka 4.3.1's SslPrincipalMapper for the same rules and names.
 
 import { describe, expect, it } from 'vitest';
-import { MappingRuleError, NoMatchingRuleError, principalMapping } from './principal-mapping.ts';
+import { MappingRuleError, NoMatchingRuleError, compilePrincipalMappingRules } from './principal-mapping.ts';
 
 describe('principalMapping', () => {
   it.each([
@@ -23,14 +23,14 @@ describe('principalMapping', () => {
     ['RULE:(?i)^cn=(.*?),o=.*$/$1/', 'CN=Ab,O=c', 'Ab'],
     [' DEFAULT , ', 'CN=x', 'CN=x'],
   ])('with rules %s, maps %s to %s', (rules, name, mapped) => {
-    expect(principalMapping(rules)(name)).toBe(mapped);
+    expect(compilePrincipalMappingRules(rules)(name)).toBe(mapped);
   });
 
   it.each([
     ['RULE:CN=/y/', 'CN=x'],
     ['', 'CN=x'],
   ])('throws when no rule in %s matches', (rules, name) => {
-    expect(() => principalMapping(rules)(name)).toThrow(NoMatchingRuleError);
+    expect(() => compilePrincipalMappingRules(rules)(name)).toThrow(NoMatchingRuleError);
   });
 });
 
@@ -41,6 +41,6 @@ it.each([
   ['RULE:^CN=(/$1/', 'Invalid rule: `RULE:^CN=(/$1/`'],
   ['RULE:^CN=(.*)$/$1/Lfoo,DEFAULT', 'unmatched substring: `foo`'],
 ])('rejects the invalid rule %s', (rules, message) => {
-  expect(() => principalMapping(rules)).toThrow(MappingRuleError);
-  expect(() => principalMapping(rules)).toThrow(message);
+  expect(() => compilePrincipalMappingRules(rules)).toThrow(MappingRuleError);
+  expect(() => compilePrincipalMappingRules(rules)).toThrow(message);
 });

@@ -22,7 +22,7 @@ const nextRule = /\s*(DEFAULT|RULE:(?:\\.|[^\\/])*\/(?:\\.|[^\\/])*\/[^,]*?|[^,]
  * Compiles the mapping rules, or throws MappingRuleError. The returned function throws NoMatchingRuleError if no rule
  * matches.
  */
-export function principalMapping(text: string): (distinguishedName: string) => string {
+export function compilePrincipalMappingRules(text: string): (distinguishedName: string) => string {
   const rules = splitRules(text).map(parseRule);
   return (name) => {
     for (const rule of rules) {

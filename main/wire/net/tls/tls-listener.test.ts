@@ -15,8 +15,8 @@ import type { ServerTls } from '../../../runtime/tls.ts';
 import { route } from '../route.ts';
 import type { ConnectionProblem } from '../server-connection.ts';
 import { RpcServer, type ServerLimits } from '../server.ts';
-import { certificatePrincipalMapper } from './listener-tls.ts';
-import { principalMapping } from './principal-mapping.ts';
+import { createCertificatePrincipalMapper } from './listener-tls.ts';
+import { compilePrincipalMappingRules } from './principal-mapping.ts';
 
 const servers: RpcServer[] = [];
 const sockets: { destroy(): void }[] = [];
@@ -59,7 +59,7 @@ async function start(
     listener: 'client',
     name: 'SSL',
     limits,
-    tls: { context, principalOf: certificatePrincipalMapper(principalMapping(rules)) },
+    tls: { context, principalOf: createCertificatePrincipalMapper(compilePrincipalMappingRules(rules)) },
     onProblem: (problem) => {
       problems.push(problem);
       waiting.shift()?.(problem.message);

@@ -4,7 +4,7 @@ import type { CompressionType } from '../compression-type.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
 import { RecordsError } from '../errors.ts';
 import { compress, decompress, isCompressionReady, prepareCompression } from './compression.ts';
-import { lz4Blocks, portableLz4Blocks } from './lz4-blocks.ts';
+import { getLz4BlockCodec, createPortableLz4BlockCodec } from './lz4-blocks.ts';
 import { xxhash32 } from './xxhash32.ts';
 
 // Prepare concurrently, as several connections would.
@@ -132,7 +132,7 @@ test('reports every codec as ready after prepareCompression', () => {
 });
 
 test("the native and WebAssembly LZ4 codecs read each other's blocks", () => {
-  const [native, portable] = [lz4Blocks(), portableLz4Blocks()];
+  const [native, portable] = [getLz4BlockCodec(), createPortableLz4BlockCodec()];
   const text = Buffer.from('a broker, a topic, a partition; '.repeat(2000));
   for (const plain of [Buffer.alloc(0), text.subarray(0, 1), text, noise(70_000)]) {
     expect(portable.uncompressSync(native.compressSync(plain)).equals(plain)).toBe(true);

@@ -3,7 +3,7 @@
 
 import { createRequire } from 'node:module';
 import type * as Wasm from 'lz4-wasm-nodejs';
-import { nativeLibrary } from '../native-library.ts';
+import { createNativeLibraryLoader } from '../native-library.ts';
 
 type Lz4Blocks = {
   compressSync(plain: Buffer): Buffer;
@@ -13,9 +13,9 @@ type Lz4Blocks = {
 
 const load = createRequire(import.meta.url);
 
-export const lz4Blocks = nativeLibrary<Lz4Blocks>('lz4-napi', portableLz4Blocks);
+export const getLz4BlockCodec = createNativeLibraryLoader<Lz4Blocks>('lz4-napi', createPortableLz4BlockCodec);
 
-export function portableLz4Blocks(): Lz4Blocks {
+export function createPortableLz4BlockCodec(): Lz4Blocks {
   const wasm = load('lz4-wasm-nodejs') as typeof Wasm;
   return {
     compressSync: (plain) => toBuffer(wasm.compress(plain)),

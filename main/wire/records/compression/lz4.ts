@@ -1,7 +1,7 @@
 // The LZ4 frame format. Frames are parsed here and only blocks go to the library. This bounds the output, allows
 // skipping the incorrect header checksum of message format 0, and is twice as fast as the library's frame API.
 
-import { lz4Blocks } from './lz4-blocks.ts';
+import { getLz4BlockCodec } from './lz4-blocks.ts';
 import { OutputTooLarge } from './output-too-large.ts';
 import { xxhash32 } from './xxhash32.ts';
 
@@ -77,7 +77,7 @@ function decompressBlock(block: Buffer, blockBytesMax: number): Buffer {
   const sized = Buffer.allocUnsafe(block.length + 4);
   sized.writeUInt32LE(bound, 0);
   block.copy(sized, 4);
-  return lz4Blocks().uncompressSync(sized);
+  return getLz4BlockCodec().uncompressSync(sized);
 }
 
 export function lz4Compress(source: Buffer): Buffer {
@@ -89,7 +89,7 @@ export function lz4Compress(source: Buffer): Buffer {
   const parts: Buffer[] = [header];
   for (let at = 0; at < source.length; at += writtenBlockBytes) {
     const plain = source.subarray(at, at + writtenBlockBytes);
-    const packed = lz4Blocks().compressSync(plain).subarray(4);
+    const packed = getLz4BlockCodec().compressSync(plain).subarray(4);
     const isSmaller = packed.length < plain.length;
     const block = isSmaller ? packed : plain;
     const length = Buffer.alloc(4);

@@ -2,7 +2,7 @@
 // each prefixed with its compressed length. Input without that header is a single raw block.
 
 import snappy from 'snappyjs';
-import { decodeSnappyBlock, snappyBlockHeader } from '../../../core/snappy-block.ts';
+import { decodeSnappyBlock, readSnappyBlockHeader } from '../../../core/snappy-block.ts';
 import { OutputTooLarge } from './output-too-large.ts';
 
 const magic = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]);
@@ -35,7 +35,7 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
 }
 
 function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {
-  const { declared, start } = snappyBlockHeader(block);
+  const { declared, start } = readSnappyBlockHeader(block);
   if (declared > outputBytesMax) throw new OutputTooLarge(outputBytesMax);
   // Snappy expands three input bytes to at most 64 output bytes, so a declared size above 64 times the input is
   // impossible. Reject the block before allocating its output.

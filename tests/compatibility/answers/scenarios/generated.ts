@@ -3,7 +3,7 @@
 
 import { pickRandom } from '../../../fuzz/fuzz-target.ts';
 import { generateRandomStruct, type KnownFieldValues } from '../../../fuzz/schema-values.ts';
-import { advertisedByKafka, ApiKey } from '../../../../main/wire/protocol/api-keys.ts';
+import { listKafkaAdvertisedVersions, ApiKey } from '../../../../main/wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-producer-id.ts';
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
@@ -37,7 +37,7 @@ const left: ReadonlySet<number> = new Set([
   ApiKey.DescribeLogDirs,
 ]);
 
-const asked = advertisedByKafka('broker').filter(({ api }) => !left.has(api.key));
+const asked = listKafkaAdvertisedVersions('broker').filter(({ api }) => !left.has(api.key));
 
 /** Builds a scenario of `count` requests generated from the seed. */
 export function generateRandomRequestScenario(seed: number, count: number): Scenario {

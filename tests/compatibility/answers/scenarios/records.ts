@@ -2,7 +2,7 @@
 // for clock values.
 
 import { buildBatch, type BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
-import { legacyChecksum } from '../../../../main/wire/records/legacy.ts';
+import { computeLegacyChecksum } from '../../../../main/wire/records/legacy.ts';
 import { RecordBatch } from '../../../../main/wire/records/record-batch.ts';
 
 export const pastTimestampMs = Date.UTC(2023, 10, 14);
@@ -49,6 +49,6 @@ export function buildLegacyMessage(magic: 0 | 1): Buffer {
   const head = Buffer.alloc(16);
   head.writeInt32BE(body.length + 4, 8);
   const message = Buffer.concat([head, body]);
-  message.writeUInt32BE(legacyChecksum(message, 0), 12);
+  message.writeUInt32BE(computeLegacyChecksum(message, 0), 12);
   return message;
 }

@@ -4,7 +4,7 @@
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../../metadata/settings-image.ts';
-import { type BoundedSetting, boundedSettingReader, groupSettingReader } from '../group-limits.ts';
+import { type BoundedSetting, createBoundedSettingReader, createGroupSettingReader } from '../group-limits.ts';
 
 export type ShareGroupConfig = {
   readonly sessionTimeoutMs: BoundedSetting;
@@ -20,9 +20,9 @@ export type ShareGroupConfig = {
 };
 
 /** Reads the broker's share group settings. Pass `image` to include dynamic config changes. */
-export function shareGroupConfig(settings: BrokerSettings, image?: MetadataImage): ShareGroupConfig {
+export function readShareGroupConfig(settings: BrokerSettings, image?: MetadataImage): ShareGroupConfig {
   const number = (name: string): number => settings.number(`group.share.${name}`, image);
-  const limited = boundedSettingReader(number);
+  const limited = createBoundedSettingReader(number);
   return {
     sessionTimeoutMs: limited('session.timeout.ms'),
     heartbeatIntervalMs: limited('heartbeat.interval.ms'),
@@ -49,13 +49,13 @@ export type ShareGroupSettings = {
   readonly autoOffsetReset: string;
 };
 
-export function shareGroupSettings(
+export function resolveShareGroupSettings(
   config: ShareGroupConfig,
   image: MetadataImage,
   groupId: string,
 ): ShareGroupSettings {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  const within = groupSettingReader(image, groupId, 'share');
+  const within = createGroupSettingReader(image, groupId, 'share');
   return {
     sessionTimeoutMs: within('session.timeout.ms', config.sessionTimeoutMs),
     heartbeatIntervalMs: within('heartbeat.interval.ms', config.heartbeatIntervalMs),

@@ -7,7 +7,7 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { emptyTargetAssignment, type TopicPartitions } from '../consumer-group-member.ts';
-import type { Undo } from '../consumer-group.ts';
+import type { UndoReplay } from '../consumer-group.ts';
 import {
   newShareGroupMember,
   type ShareGroupMember,
@@ -15,7 +15,7 @@ import {
   applyShareMemberMetadataRecord,
 } from './share-group-member.ts';
 import { shareGroupTombstones } from './share-group-records.ts';
-import { noShareTopics, type ShareTopics, shareTopicsFromRecord } from './share-topics.ts';
+import { noShareTopics, type ShareStatePartitionMetadata, shareTopicsFromRecord } from './share-topics.ts';
 
 export type ShareGroupState = 'Empty' | 'Stable';
 
@@ -33,7 +33,7 @@ export class ShareGroup {
   /** The group epoch that the target assignment was computed for. */
   assignmentEpoch = firstEpoch;
   assignmentTimestampMs = 0;
-  topics: ShareTopics = noShareTopics;
+  topics: ShareStatePartitionMetadata = noShareTopics;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
   /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
@@ -98,7 +98,7 @@ export class ShareGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ShareGroupRecord, nowMs: number): Undo {
+  apply(record: ShareGroupRecord, nowMs: number): UndoReplay {
     switch (record.name) {
       case 'ShareGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -144,7 +144,7 @@ export class ShareGroup {
     values: Partial<
       Pick<ShareGroup, 'epoch' | 'metadataHash' | 'assignmentEpoch' | 'assignmentTimestampMs' | 'topics'>
     >,
-  ): Undo {
+  ): UndoReplay {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
@@ -153,14 +153,14 @@ export class ShareGroup {
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 
-  #setMember(memberId: string, member: ShareGroupMember | null): Undo {
+  #setMember(memberId: string, member: ShareGroupMember | null): UndoReplay {
     const before = this.#members.get(memberId) ?? null;
     if (member === null) this.#members.delete(memberId);
     else this.#members.set(memberId, member);
     return () => void this.#setMember(memberId, before);
   }
 
-  #setTarget(memberId: string, target: TopicPartitions | null): Undo {
+  #setTarget(memberId: string, target: TopicPartitions | null): UndoReplay {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

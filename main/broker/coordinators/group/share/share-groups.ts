@@ -23,17 +23,17 @@ import type {
 } from '../../../../wire/protocol/messages/share-group-heartbeat.ts';
 import type { Writable } from '../../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../wire/protocol/uuid.ts';
-import { CoordinatorError, responseErrorCode } from '../../runtime/coordinator-error.ts';
+import { CoordinatorError, toCoordinatorErrorCode } from '../../runtime/coordinator-error.ts';
 import type { CoordinatorRuntime } from '../../runtime/coordinator-runtime.ts';
 import type { ShareStateStore } from '../../share/share-state-store.ts';
 import type { ClientIdentity } from '../group-context.ts';
-import type { GroupMachine } from '../group-machine.ts';
-import type { GroupDecision } from '../group-records.ts';
+import type { GroupStateMachine } from '../group-machine.ts';
+import type { GroupCoordinatorResult } from '../group-records.ts';
 import { describeShareGroup } from './share-group-description.ts';
 import { isShareMemberId } from './share-group-member.ts';
 import { validateShareHeartbeat, type ShareHeartbeatOutcome } from './share-heartbeat.ts';
 import { unknownTopicMessage } from './share-offsets.ts';
-import type { SharePartitions } from './share-topics.ts';
+import type { PartitionIndexesByTopic } from './share-topics.ts';
 
 type DescribedOffsets = NonNullable<Writable<DescribeShareGroupOffsetsResponse>['groups']>[number];
 type DescribedTopic = NonNullable<DescribedOffsets['topics']>[number];
@@ -43,7 +43,7 @@ export type PartitionEndOffsetResult =
   { readonly errorCode: typeof ErrorCode.NONE; readonly endOffset: number } | { readonly errorCode: number };
 
 export type ShareGroupsOptions = {
-  readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupMachine>;
+  readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupStateMachine>;
   readonly state: ShareStateStore;
   /** Fetches the readable end offsets from the partition leaders. The results are in the order of the input. */
   readonly endOffsets: (
@@ -100,7 +100,7 @@ export class ShareGroups {
     return response;
   }
 
-  async #initialize(groupId: string, stateEpoch: number, partitions: SharePartitions): Promise<void> {
+  async #initialize(groupId: string, stateEpoch: number, partitions: PartitionIndexesByTopic): Promise<void> {
     const topics = [...partitions].map(([topicId, indexes]) => ({
       topicId,
       partitions: [...indexes].map((partition) => ({ partition, stateEpoch, startOffset: -1 })),
@@ -121,7 +121,7 @@ export class ShareGroups {
       runtime.read(
         partitionFor(groupId),
         (machine) => describeShareGroup(machine.groups.get(groupId), groupId, image()),
-        (code, described) => resolve(described ?? { groupId, errorCode: responseErrorCode(code) }),
+        (code, described) => resolve(described ?? { groupId, errorCode: toCoordinatorErrorCode(code) }),
       ),
     );
   }
@@ -272,7 +272,7 @@ export class ShareGroups {
   }
 
   /** Deletes share state. The result for each topic is the first error among its partitions, or NONE. */
-  async #deleteState(groupId: string, partitions: SharePartitions) {
+  async #deleteState(groupId: string, partitions: PartitionIndexesByTopic) {
     const { results } = await this.#options.state.delete({
       groupId,
       topics: [...partitions].map(([topicId, indexes]) => ({
@@ -288,7 +288,10 @@ export class ShareGroups {
 
   // ── access to the group's log ──
 
-  #write<T>(groupId: string, operation: (machine: GroupMachine) => GroupDecision<T>): Promise<Settled<T>> {
+  #write<T>(
+    groupId: string,
+    operation: (machine: GroupStateMachine) => GroupCoordinatorResult<T>,
+  ): Promise<Settled<T>> {
     const { runtime, partitionFor } = this.#options;
     // Capture any CoordinatorError that the operation throws, because the runtime passes only the error code to the
     // callback and the response also needs the message.
@@ -309,7 +312,7 @@ export class ShareGroups {
     );
   }
 
-  #read<T>(groupId: string, query: (machine: GroupMachine) => T): Promise<Settled<T>> {
+  #read<T>(groupId: string, query: (machine: GroupStateMachine) => T): Promise<Settled<T>> {
     const { runtime, partitionFor } = this.#options;
     return new Promise((resolve) =>
       runtime.read(partitionFor(groupId), query, (code, value) => resolve(settled(code, value, null))),
@@ -319,7 +322,7 @@ export class ShareGroups {
 
 function settled<T>(code: number, value: T | null, refusal: CoordinatorError | null): Settled<T> {
   if (code === ErrorCode.NONE) return { errorCode: ErrorCode.NONE, value: value as T };
-  const errorCode = responseErrorCode(code);
+  const errorCode = toCoordinatorErrorCode(code);
   return { errorCode, errorMessage: refusal?.message ?? errorName(errorCode), value: null };
 }
 
@@ -333,8 +336,8 @@ type PartitionResults = readonly {
 }[];
 
 function splitByOutcome(results: PartitionResults): {
-  readonly done: SharePartitions;
-  readonly failed: SharePartitions;
+  readonly done: PartitionIndexesByTopic;
+  readonly failed: PartitionIndexesByTopic;
 } {
   const done = new Map<string, Set<number>>();
   const failed = new Map<string, Set<number>>();

@@ -15,15 +15,15 @@ import { assignSimple } from '../assignors/simple.ts';
 import { sameNames, isSameTargetAssignment, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
 import { isBlank } from '../heartbeat-validation.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
-import { type GroupDecision, groupTombstone } from '../group-records.ts';
+import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
 import { ClassicGroup } from '../classic-group.ts';
 import {
-  type MetadataHashes,
+  type TopicMetadataHashes,
   computeGroupSubscription,
   resolveTopicIds,
-  type Subscription,
+  type ConsumerGroupSubscription,
 } from '../group-subscription.ts';
-import { shareGroupSettings } from './share-group-config.ts';
+import { resolveShareGroupSettings } from './share-group-config.ts';
 import {
   toMemberSubscription,
   isSameShareMember,
@@ -41,9 +41,9 @@ import {
 import { ShareGroup } from './share-group.ts';
 import type { ShareMembership } from './share-membership.ts';
 import {
-  type SharePartitions,
+  type PartitionIndexesByTopic,
   shareTopicsRecord,
-  toSharePartitions,
+  toPartitionIndexesByTopic,
   uninitializedPartitions,
   markPartitionsInitializing,
 } from './share-topics.ts';
@@ -54,7 +54,7 @@ export type ShareHeartbeatOutcome = {
    * The partitions that the caller must initialize at the share coordinator after the records are committed.
    * `stateEpoch` is the group epoch.
    */
-  readonly initialize: { readonly stateEpoch: number; readonly partitions: SharePartitions } | null;
+  readonly initialize: { readonly stateEpoch: number; readonly partitions: PartitionIndexesByTopic } | null;
 };
 
 /** Subscribed topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
@@ -82,12 +82,12 @@ export function validateShareHeartbeat(request: ShareGroupHeartbeatRequest): str
   return memberEpoch < leaveEpoch ? 'MemberEpoch is invalid.' : null;
 }
 
-export class ShareHeartbeat {
+export class ShareHeartbeatHandler {
   readonly #context: GroupContext;
   readonly #membership: ShareMembership;
-  readonly #hashes: MetadataHashes;
+  readonly #hashes: TopicMetadataHashes;
 
-  constructor(context: GroupContext, membership: ShareMembership, hashes: MetadataHashes) {
+  constructor(context: GroupContext, membership: ShareMembership, hashes: TopicMetadataHashes) {
     this.#context = context;
     this.#membership = membership;
     this.#hashes = hashes;
@@ -97,7 +97,10 @@ export class ShareHeartbeat {
    * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
    * error message as well as the code.
    */
-  heartbeat(client: ClientIdentity, request: ShareGroupHeartbeatRequest): GroupDecision<ShareHeartbeatOutcome> {
+  heartbeat(
+    client: ClientIdentity,
+    request: ShareGroupHeartbeatRequest,
+  ): GroupCoordinatorResult<ShareHeartbeatOutcome> {
     try {
       return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
     } catch (error) {
@@ -107,7 +110,11 @@ export class ShareHeartbeat {
     }
   }
 
-  #leave({ groupId, memberId, memberEpoch }: ShareGroupHeartbeatRequest): GroupDecision<ShareHeartbeatOutcome> {
+  #leave({
+    groupId,
+    memberId,
+    memberEpoch,
+  }: ShareGroupHeartbeatRequest): GroupCoordinatorResult<ShareHeartbeatOutcome> {
     const group = this.#existing(groupId, 'Group');
     const { records } = this.#membership.remove(group, group.member(memberId), 'the member left');
     return { records, response: { response: { memberId, memberEpoch }, initialize: null } };
@@ -133,7 +140,7 @@ export class ShareHeartbeat {
     return new ShareGroup(groupId);
   }
 
-  #beat(client: ClientIdentity, request: ShareGroupHeartbeatRequest): GroupDecision<ShareHeartbeatOutcome> {
+  #beat(client: ClientIdentity, request: ShareGroupHeartbeatRequest): GroupCoordinatorResult<ShareHeartbeatOutcome> {
     const { groupId, memberId, memberEpoch } = request;
     const { config } = this.#context;
     const records: GroupCoordinatorRecord[] = [];
@@ -151,7 +158,7 @@ export class ShareHeartbeat {
     this.#membership.touch(groupId, memberId);
     const includesAssignment =
       isNew || request.subscribedTopicNames !== null || !isSameTargetAssignment(before.assigned, member.assigned);
-    const { heartbeatIntervalMs } = shareGroupSettings(config.share, this.#context.image(), groupId);
+    const { heartbeatIntervalMs } = resolveShareGroupSettings(config.share, this.#context.image(), groupId);
     const response = {
       memberId,
       memberEpoch: member.memberEpoch,
@@ -211,12 +218,12 @@ export class ShareHeartbeat {
   #targetIfDue(
     { group, before, after, records }: MemberUpdate,
     epoch: number,
-    { isHomogeneous }: Subscription,
+    { isHomogeneous }: ConsumerGroupSubscription,
   ): Target {
     const last: Target = { epoch: group.assignmentEpoch, partitions: group.targetOf(after.memberId) };
     if (group.assignmentEpoch >= epoch) return last;
     const image = this.#context.image();
-    const { assignmentIntervalMs } = shareGroupSettings(this.#context.config.share, image, group.groupId);
+    const { assignmentIntervalMs } = resolveShareGroupSettings(this.#context.config.share, image, group.groupId);
     const nowMs = this.#context.clock.wallMs();
     const isTooSoon = assignmentIntervalMs > 0 && nowMs < group.assignmentTimestampMs + assignmentIntervalMs;
     if (group.assignmentTimestampMs !== 0 && isTooSoon) return last;
@@ -251,14 +258,14 @@ export class ShareHeartbeat {
   #initializeIfDue(
     { group, records }: MemberUpdate,
     stateEpoch: number,
-    { topicNames }: Subscription,
+    { topicNames }: ConsumerGroupSubscription,
   ): ShareHeartbeatOutcome['initialize'] {
     const { config, clock, image } = this.#context;
     const terms = { nowMs: clock.monotonicMs(), retryIntervalMs: config.share.initializeRetryIntervalMs };
     const added = uninitializedPartitions(group.topics, topicNames, image(), terms);
     if (added.size === 0) return null;
     records.push(shareTopicsRecord(group.groupId, markPartitionsInitializing(group.topics, added), image()));
-    return { stateEpoch, partitions: toSharePartitions(added) };
+    return { stateEpoch, partitions: toPartitionIndexesByTopic(added) };
   }
 }
 
@@ -314,5 +321,5 @@ function computeTargets(
     subscribedTopicIds: resolveTopicIds(subscribedTopicNames, image),
     target: group.targetOf(memberId),
   }));
-  return assignSimple(sharing, toSharePartitions(group.topics.initialized), isHomogeneous);
+  return assignSimple(sharing, toPartitionIndexesByTopic(group.topics.initialized), isHomogeneous);
 }

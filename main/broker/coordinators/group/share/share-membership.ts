@@ -2,11 +2,11 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { consumerTimers } from '../consumer-timers.ts';
+import { createConsumerMemberTimers } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
-import { type GroupDecision, noOpDecision } from '../group-records.ts';
-import { type MetadataHashes, computeGroupSubscription } from '../group-subscription.ts';
-import { shareGroupSettings } from './share-group-config.ts';
+import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
+import { type TopicMetadataHashes, computeGroupSubscription } from '../group-subscription.ts';
+import { resolveShareGroupSettings } from './share-group-config.ts';
 import { toMemberSubscription, type ShareGroupMember } from './share-group-member.ts';
 import { shareEpochRecord, shareMemberTombstones } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
@@ -16,9 +16,9 @@ const fenceRetryMs = 500;
 
 export class ShareMembership {
   readonly #context: GroupContext;
-  readonly #hashes: MetadataHashes;
+  readonly #hashes: TopicMetadataHashes;
 
-  constructor(context: GroupContext, hashes: MetadataHashes) {
+  constructor(context: GroupContext, hashes: TopicMetadataHashes) {
     this.#context = context;
     this.#hashes = hashes;
   }
@@ -33,7 +33,7 @@ export class ShareMembership {
   }
 
   /** Removes a member and bumps the group epoch. */
-  remove(group: ShareGroup, { memberId }: ShareGroupMember, reason: string): GroupDecision<null> {
+  remove(group: ShareGroup, { memberId }: ShareGroupMember, reason: string): GroupCoordinatorResult<null> {
     const { groupId } = group;
     const gone = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
     group.lastEvent = this.#context.journal.record(gone, group.lastEvent);
@@ -52,7 +52,7 @@ export class ShareMembership {
   // ── timers ──
 
   get #timers() {
-    return consumerTimers(this.#context.timers);
+    return createConsumerMemberTimers(this.#context.timers);
   }
 
   /** Restarts the member's session timer. */
@@ -61,14 +61,14 @@ export class ShareMembership {
   }
 
   #sessionTimeoutMs(groupId: string): number {
-    return shareGroupSettings(this.#context.config.share, this.#context.image(), groupId).sessionTimeoutMs;
+    return resolveShareGroupSettings(this.#context.config.share, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
   #removeLater(groupId: string, memberId: string, timeoutMs: number): void {
     this.#context.run(() => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof ShareGroup ? group.members.get(memberId) : undefined;
-      if (!(group instanceof ShareGroup) || member === undefined) return noOpDecision;
+      if (!(group instanceof ShareGroup) || member === undefined) return noOpResult;
       return {
         ...this.remove(group, member, `no heartbeat within ${timeoutMs} ms`),
         // If the removal could not be written, the member is still in the group. Schedule another attempt, or the

@@ -9,14 +9,14 @@ import type { AlterShareGroupOffsetsRequest } from '../../../../wire/protocol/me
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import type { GroupContext } from '../group-context.ts';
-import type { GroupDecision } from '../group-records.ts';
+import type { GroupCoordinatorResult } from '../group-records.ts';
 import { ShareGroup } from './share-group.ts';
 import {
   markAllForDeletion,
   hasAnyTopic,
-  type SharePartitions,
-  type ShareTopic,
-  type ShareTopics,
+  type PartitionIndexesByTopic,
+  type ShareTopicPartitions,
+  type ShareStatePartitionMetadata,
   shareTopicsRecord,
   markPartitionsInitialized,
   markPartitionsInitializing,
@@ -34,7 +34,7 @@ export type PendingOffsetAlteration = {
 
 /** The partitions whose state must be deleted, and the requested topics that have no state. */
 export type PendingStateDeletion = {
-  readonly partitions: SharePartitions;
+  readonly partitions: PartitionIndexesByTopic;
   readonly unknownTopics: readonly UnknownTopic[];
 };
 export type UnknownTopic = { readonly topicName: string; readonly errorMessage: string };
@@ -49,14 +49,14 @@ export class ShareOffsets {
     this.#context = context;
   }
 
-  initialized(groupId: string, done: SharePartitions): GroupDecision<null> {
+  initialized(groupId: string, done: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null || done.size === 0) return { records: [], response: null };
     const topics = markPartitionsInitialized(group.topics, done, this.#image, this.#context.clock.monotonicMs());
     return { records: [this.#record(groupId, topics)], response: null };
   }
 
-  notInitialized(groupId: string, failed: SharePartitions): GroupDecision<null> {
+  notInitialized(groupId: string, failed: PartitionIndexesByTopic): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null || group.topics.initializing.size === 0) return { records: [], response: null };
     return { records: [this.#record(groupId, dropFailedInitializations(group.topics, failed))], response: null };
@@ -65,12 +65,12 @@ export class ShareOffsets {
   beginAlteration(
     groupId: string,
     topics: AlterShareGroupOffsetsRequest['topics'],
-  ): GroupDecision<PendingOffsetAlteration> {
+  ): GroupCoordinatorResult<PendingOffsetAlteration> {
     const known = this.#context.groups.get(groupId);
     const group = known === null ? new ShareGroup(groupId) : this.#share(groupId);
     refuseMembers(group);
     const nowMs = this.#context.clock.monotonicMs();
-    const initializing = new Map<string, ShareTopic>();
+    const initializing = new Map<string, ShareTopicPartitions>();
     const offsets = new Map<string, ReadonlyMap<number, number>>();
     for (const { topicName: name, partitions } of topics) {
       const topic = this.#image.topics.byName.get(name);
@@ -86,7 +86,7 @@ export class ShareOffsets {
     return { records: [this.#record(groupId, markPartitionsInitializing(group.topics, initializing))], response };
   }
 
-  beginDeletion(groupId: string, topicNames: readonly string[]): GroupDecision<PendingStateDeletion> {
+  beginDeletion(groupId: string, topicNames: readonly string[]): GroupCoordinatorResult<PendingStateDeletion> {
     const group = this.#share(groupId);
     refuseMembers(group);
     const { topics } = group;
@@ -107,7 +107,7 @@ export class ShareOffsets {
     return { records: [this.#record(groupId, { ...topics, initialized, deleting })], response };
   }
 
-  deleted(groupId: string, topicIds: ReadonlySet<string>): GroupDecision<null> {
+  deleted(groupId: string, topicIds: ReadonlySet<string>): GroupCoordinatorResult<null> {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
     const deleting = new Set([...group.topics.deleting].filter((topicId) => !topicIds.has(topicId)));
@@ -118,7 +118,7 @@ export class ShareOffsets {
    * Marks all of a group's state for deletion and returns its partitions. Returns null if it has none or is not a share
    * group.
    */
-  beginGroupDeletion(groupId: string): GroupDecision<SharePartitions | null> {
+  beginGroupDeletion(groupId: string): GroupCoordinatorResult<PartitionIndexesByTopic | null> {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
     refuseMembers(group);
@@ -141,7 +141,7 @@ export class ShareOffsets {
     return this.#context.image();
   }
 
-  #record(groupId: string, topics: ShareTopics): GroupCoordinatorRecord {
+  #record(groupId: string, topics: ShareStatePartitionMetadata): GroupCoordinatorRecord {
     return shareTopicsRecord(groupId, topics, this.#image);
   }
 

@@ -5,28 +5,37 @@ import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { ShareGroupStatePartitionMetadataValue } from '../../../../wire/protocol/messages/share-group-records.ts';
 
-export type ShareTopic = {
+export type ShareTopicPartitions = {
   readonly name: string;
   readonly partitions: ReadonlySet<number>;
   /** Monotonic time at which the entry was created or its record replayed. Not persisted. */
   readonly sinceMs: number;
 };
 
-export type ShareTopics = {
+export type ShareStatePartitionMetadata = {
   /** Keyed by topic id. */
-  readonly initializing: ReadonlyMap<string, ShareTopic>;
-  readonly initialized: ReadonlyMap<string, ShareTopic>;
+  readonly initializing: ReadonlyMap<string, ShareTopicPartitions>;
+  readonly initialized: ReadonlyMap<string, ShareTopicPartitions>;
   readonly deleting: ReadonlySet<string>;
 };
 
 /** Partition indexes keyed by topic id. */
-export type SharePartitions = ReadonlyMap<string, ReadonlySet<number>>;
+export type PartitionIndexesByTopic = ReadonlyMap<string, ReadonlySet<number>>;
 
-export const noShareTopics: ShareTopics = { initializing: new Map(), initialized: new Map(), deleting: new Set() };
+export const noShareTopics: ShareStatePartitionMetadata = {
+  initializing: new Map(),
+  initialized: new Map(),
+  deleting: new Set(),
+};
 const unknownTopic = '<UNKNOWN>';
 
-export function shareTopicsFromRecord(value: ShareGroupStatePartitionMetadataValue, nowMs: number): ShareTopics {
-  const read = (stored: ShareGroupStatePartitionMetadataValue['initializedTopics']): ReadonlyMap<string, ShareTopic> =>
+export function shareTopicsFromRecord(
+  value: ShareGroupStatePartitionMetadataValue,
+  nowMs: number,
+): ShareStatePartitionMetadata {
+  const read = (
+    stored: ShareGroupStatePartitionMetadataValue['initializedTopics'],
+  ): ReadonlyMap<string, ShareTopicPartitions> =>
     new Map(
       stored.map(({ topicId, topicName, partitions }) => [
         topicId,
@@ -40,8 +49,12 @@ export function shareTopicsFromRecord(value: ShareGroupStatePartitionMetadataVal
   };
 }
 
-export function shareTopicsRecord(groupId: string, topics: ShareTopics, image: MetadataImage): GroupCoordinatorRecord {
-  const stored = (each: ReadonlyMap<string, ShareTopic>) =>
+export function shareTopicsRecord(
+  groupId: string,
+  topics: ShareStatePartitionMetadata,
+  image: MetadataImage,
+): GroupCoordinatorRecord {
+  const stored = (each: ReadonlyMap<string, ShareTopicPartitions>) =>
     [...each].map(([topicId, { name, partitions }]) => ({
       topicId,
       topicName: name,
@@ -67,12 +80,12 @@ export function shareTopicsRecord(groupId: string, topics: ShareTopics, image: M
  * so long ago that it is assumed to have failed.
  */
 export function uninitializedPartitions(
-  topics: ShareTopics,
+  topics: ShareStatePartitionMetadata,
   subscribedNames: Iterable<string>,
   image: MetadataImage,
   { nowMs, retryIntervalMs }: { readonly nowMs: number; readonly retryIntervalMs: number },
-): ReadonlyMap<string, ShareTopic> {
-  const found = new Map<string, ShareTopic>();
+): ReadonlyMap<string, ShareTopicPartitions> {
+  const found = new Map<string, ShareTopicPartitions>();
   for (const name of subscribedNames) {
     const topic = image.topics.byName.get(name);
     if (topic === undefined) continue;
@@ -88,18 +101,21 @@ export function uninitializedPartitions(
   return found;
 }
 
-export function markPartitionsInitializing(topics: ShareTopics, added: ReadonlyMap<string, ShareTopic>): ShareTopics {
+export function markPartitionsInitializing(
+  topics: ShareStatePartitionMetadata,
+  added: ReadonlyMap<string, ShareTopicPartitions>,
+): ShareStatePartitionMetadata {
   const initializing = united(topics.initializing, added);
   return { ...topics, initializing, deleting: without(topics.deleting, initializing.keys()) };
 }
 
 /** Marks partitions as initialized at the share coordinator. */
 export function markPartitionsInitialized(
-  topics: ShareTopics,
-  done: SharePartitions,
+  topics: ShareStatePartitionMetadata,
+  done: PartitionIndexesByTopic,
   image: MetadataImage,
   nowMs: number,
-): ShareTopics {
+): ShareStatePartitionMetadata {
   const added = new Map(
     [...done].map(([topicId, partitions]) => [
       topicId,
@@ -114,11 +130,17 @@ export function markPartitionsInitialized(
 }
 
 /** Drops partitions whose initialization failed, so that the next heartbeat retries it. */
-export function dropFailedInitializations(topics: ShareTopics, failed: SharePartitions): ShareTopics {
+export function dropFailedInitializations(
+  topics: ShareStatePartitionMetadata,
+  failed: PartitionIndexesByTopic,
+): ShareStatePartitionMetadata {
   return { ...topics, initializing: lessPartitions(topics.initializing, failed) };
 }
 
-export function removeShareTopics(topics: ShareTopics, topicIds: ReadonlySet<string>): ShareTopics {
+export function removeShareTopics(
+  topics: ShareStatePartitionMetadata,
+  topicIds: ReadonlySet<string>,
+): ShareStatePartitionMetadata {
   const keep = <T>(each: ReadonlyMap<string, T>): Map<string, T> =>
     new Map([...each].filter(([topicId]) => !topicIds.has(topicId)));
   return {
@@ -128,7 +150,7 @@ export function removeShareTopics(topics: ShareTopics, topicIds: ReadonlySet<str
   };
 }
 
-export function hasAnyTopic(topics: ShareTopics, topicIds: ReadonlySet<string>): boolean {
+export function hasAnyTopic(topics: ShareStatePartitionMetadata, topicIds: ReadonlySet<string>): boolean {
   for (const topicId of topicIds) {
     if (topics.initializing.has(topicId) || topics.initialized.has(topicId) || topics.deleting.has(topicId))
       return true;
@@ -141,9 +163,9 @@ export function hasAnyTopic(topics: ShareTopics, topicIds: ReadonlySet<string>):
  * again.
  */
 export function markAllForDeletion(
-  topics: ShareTopics,
+  topics: ShareStatePartitionMetadata,
   image: MetadataImage,
-): { readonly topics: ShareTopics; readonly partitions: SharePartitions } {
+): { readonly topics: ShareStatePartitionMetadata; readonly partitions: PartitionIndexesByTopic } {
   const partitions = new Map<string, ReadonlySet<number>>();
   for (const [topicId, topic] of united(topics.initialized, topics.initializing)) {
     partitions.set(topicId, topic.partitions);
@@ -155,14 +177,14 @@ export function markAllForDeletion(
   return { topics: { ...noShareTopics, deleting: new Set(partitions.keys()) }, partitions };
 }
 
-export function toSharePartitions(topics: ReadonlyMap<string, ShareTopic>): SharePartitions {
+export function toPartitionIndexesByTopic(topics: ReadonlyMap<string, ShareTopicPartitions>): PartitionIndexesByTopic {
   return new Map([...topics].map(([topicId, { partitions }]) => [topicId, partitions]));
 }
 
 function united(
-  a: ReadonlyMap<string, ShareTopic>,
-  b: ReadonlyMap<string, ShareTopic>,
-): ReadonlyMap<string, ShareTopic> {
+  a: ReadonlyMap<string, ShareTopicPartitions>,
+  b: ReadonlyMap<string, ShareTopicPartitions>,
+): ReadonlyMap<string, ShareTopicPartitions> {
   const result = new Map(a);
   for (const [topicId, topic] of b) {
     const partitions = new Set([...(a.get(topicId)?.partitions ?? []), ...topic.partitions]);
@@ -172,10 +194,10 @@ function united(
 }
 
 function lessPartitions(
-  topics: ReadonlyMap<string, ShareTopic>,
-  gone: SharePartitions,
-): ReadonlyMap<string, ShareTopic> {
-  const result = new Map<string, ShareTopic>();
+  topics: ReadonlyMap<string, ShareTopicPartitions>,
+  gone: PartitionIndexesByTopic,
+): ReadonlyMap<string, ShareTopicPartitions> {
+  const result = new Map<string, ShareTopicPartitions>();
   for (const [topicId, topic] of topics) {
     const removed = gone.get(topicId);
     const partitions = removed === undefined ? topic.partitions : without(topic.partitions, removed);

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { assignSticky, type StreamsAssignorMember } from './sticky-assignor.ts';
-import { noTasks, toStoredTasks, type Tasks, type TaskSet } from './tasks.ts';
+import { noTasks, toStoredTasks, type TasksByRole, type TaskSet } from './tasks.ts';
 
 const parts = (taskCount: number, isStateful = false) => new Map([['0', { taskCount, isStateful }]]);
 
 /** Creates members, each in its own process unless `processOf` is given. */
 function members(
   ids: readonly string[],
-  targets: ReadonlyMap<string, Tasks> = new Map(),
+  targets: ReadonlyMap<string, TasksByRole> = new Map(),
   processOf: (id: string) => string = (id) => id,
 ): StreamsAssignorMember[] {
   return ids.map((memberId) => ({
@@ -18,8 +18,8 @@ function members(
 }
 
 const listed = (tasks: TaskSet | undefined): number[] => toStoredTasks(tasks ?? new Map())[0]?.partitions ?? [];
-const active = (targets: ReadonlyMap<string, Tasks>, id: string): number[] => listed(targets.get(id)?.active);
-const standby = (targets: ReadonlyMap<string, Tasks>, id: string): number[] => listed(targets.get(id)?.standby);
+const active = (targets: ReadonlyMap<string, TasksByRole>, id: string): number[] => listed(targets.get(id)?.active);
+const standby = (targets: ReadonlyMap<string, TasksByRole>, id: string): number[] => listed(targets.get(id)?.standby);
 
 describe('active tasks', () => {
   it('are spread evenly and assigned exactly once', () => {
@@ -54,7 +54,7 @@ describe('active tasks', () => {
   });
 
   it('move to a member that has a standby of them, if there is one', () => {
-    const of = (activeTasks: readonly number[], standbys: readonly number[]): Tasks => ({
+    const of = (activeTasks: readonly number[], standbys: readonly number[]): TasksByRole => ({
       active: new Map([['0', new Set(activeTasks)]]),
       standby: new Map([['0', new Set(standbys)]]),
       warmup: new Map(),

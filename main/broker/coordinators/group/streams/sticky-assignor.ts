@@ -2,13 +2,13 @@
 // balance allows, and the rest go to the least loaded processes. A standby is never in the same process as its active
 // task. Pure and deterministic.
 
-import type { Tasks } from './tasks.ts';
+import type { TasksByRole } from './tasks.ts';
 
 export type StreamsAssignorMember = {
   readonly memberId: string;
   readonly processId: string;
   /** The member's current target assignment. */
-  readonly target: Tasks;
+  readonly target: TasksByRole;
 };
 
 export type SubtopologyTasks = { readonly taskCount: number; readonly isStateful: boolean };
@@ -27,7 +27,7 @@ export function assignSticky(
   members: readonly StreamsAssignorMember[],
   subtopologies: ReadonlyMap<string, SubtopologyTasks>,
   standbyReplicas: number,
-): Map<string, Tasks> {
+): Map<string, TasksByRole> {
   const shares = sharesOf(members);
   const active = tasksOf(subtopologies, () => true);
   const stateful = tasksOf(subtopologies, ({ isStateful }) => isStateful);

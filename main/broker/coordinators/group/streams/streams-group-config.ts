@@ -4,7 +4,7 @@
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../../metadata/settings-image.ts';
-import { type BoundedSetting, boundedSettingReader, groupSettingReader } from '../group-limits.ts';
+import { type BoundedSetting, createBoundedSettingReader, createGroupSettingReader } from '../group-limits.ts';
 
 export type StreamsGroupConfig = {
   readonly sessionTimeoutMs: BoundedSetting;
@@ -24,9 +24,9 @@ export type StreamsGroupSettings = {
 };
 
 /** Reads the broker's streams group settings. Pass `image` to include dynamic config changes. */
-export function streamsGroupConfig(settings: BrokerSettings, image?: MetadataImage): StreamsGroupConfig {
+export function readStreamsGroupConfig(settings: BrokerSettings, image?: MetadataImage): StreamsGroupConfig {
   const number = (name: string): number => settings.number(`group.streams.${name}`, image);
-  const limited = boundedSettingReader(number);
+  const limited = createBoundedSettingReader(number);
   return {
     sessionTimeoutMs: limited('session.timeout.ms'),
     heartbeatIntervalMs: limited('heartbeat.interval.ms'),
@@ -41,13 +41,13 @@ export function streamsGroupConfig(settings: BrokerSettings, image?: MetadataIma
   };
 }
 
-export function streamsGroupSettings(
+export function resolveStreamsGroupSettings(
   config: StreamsGroupConfig,
   image: MetadataImage,
   groupId: string,
 ): StreamsGroupSettings {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  const within = groupSettingReader(image, groupId, 'streams');
+  const within = createGroupSettingReader(image, groupId, 'streams');
   return {
     sessionTimeoutMs: within('session.timeout.ms', config.sessionTimeoutMs),
     heartbeatIntervalMs: within('heartbeat.interval.ms', config.heartbeatIntervalMs),

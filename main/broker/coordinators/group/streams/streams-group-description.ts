@@ -5,7 +5,7 @@ import type { StreamsGroupDescribeResponse } from '../../../../wire/protocol/mes
 import type { Writable } from '../../../../wire/protocol/schema.ts';
 import type { Group } from '../group-registry.ts';
 import { StreamsGroup } from './streams-group.ts';
-import { toStoredTasks, type HeldTasks, type Tasks } from './tasks.ts';
+import { toStoredTasks, type TasksWithEpochs, type TasksByRole } from './tasks.ts';
 import type { InternalTopic, Topology } from './topology.ts';
 
 export type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
@@ -40,7 +40,7 @@ export function describeStreamsGroup(group: Group | null, groupId: string): Desc
   };
 }
 
-function describedTasks({ active, standby, warmup }: Tasks | HeldTasks) {
+function describedTasks({ active, standby, warmup }: TasksByRole | TasksWithEpochs) {
   return {
     activeTasks: toStoredTasks(active),
     standbyTasks: toStoredTasks(standby),

@@ -5,7 +5,7 @@ import type {
   StreamsGroupCurrentMemberAssignmentValue,
   StreamsGroupMemberMetadataValue,
 } from '../../../../wire/protocol/messages/streams-group-records.ts';
-import { type HeldTasks, noHeldTasks, toTaskSet, type TaskEpochs } from './tasks.ts';
+import { type TasksWithEpochs, noTasksWithEpochs, toTaskSet, type TaskEpochs } from './tasks.ts';
 
 /**
  * The reconciliation state of a member:
@@ -16,7 +16,7 @@ import { type HeldTasks, noHeldTasks, toTaskSet, type TaskEpochs } from './tasks
  */
 export type StreamsMemberState = 'stable' | 'unrevoked' | 'unreleased' | 'unknown';
 
-export type Endpoint = { readonly host: string; readonly port: number };
+export type InteractiveQueryEndpoint = { readonly host: string; readonly port: number };
 
 export type StreamsGroupMember = {
   readonly memberId: string;
@@ -29,13 +29,13 @@ export type StreamsGroupMember = {
   /** Members with the same process id share memory and disk. */
   readonly processId: string;
   /** The application's endpoint for interactive queries, or null if it has none. */
-  readonly userEndpoint: Endpoint | null;
+  readonly userEndpoint: InteractiveQueryEndpoint | null;
   readonly clientTags: readonly { readonly key: string; readonly value: string }[];
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
   readonly state: StreamsMemberState;
-  readonly assigned: HeldTasks;
-  readonly pendingRevocation: HeldTasks;
+  readonly assigned: TasksWithEpochs;
+  readonly pendingRevocation: TasksWithEpochs;
 };
 
 const stateCodes: Readonly<Record<Exclude<StreamsMemberState, 'unknown'>, number>> = {
@@ -61,8 +61,8 @@ export function newStreamsGroupMember(memberId: string): StreamsGroupMember {
     memberEpoch: 0,
     previousMemberEpoch: 0,
     state: 'stable',
-    assigned: noHeldTasks,
-    pendingRevocation: noHeldTasks,
+    assigned: noTasksWithEpochs,
+    pendingRevocation: noTasksWithEpochs,
   };
 }
 
@@ -99,7 +99,7 @@ export function applyStreamsAssignmentRecord(
 ): StreamsGroupMember {
   if (value === null) {
     const released = { memberEpoch: releasedEpoch, previousMemberEpoch: releasedEpoch, state: 'stable' } as const;
-    return { ...member, ...released, assigned: noHeldTasks, pendingRevocation: noHeldTasks };
+    return { ...member, ...released, assigned: noTasksWithEpochs, pendingRevocation: noTasksWithEpochs };
   }
   const { memberEpoch, previousMemberEpoch } = value;
   return {

@@ -2,7 +2,7 @@
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { toMemberMetadataValue, streamsMemberStateCode, type StreamsGroupMember } from './streams-group-member.ts';
-import { toStoredTasks, type TaskEpochs, type Tasks } from './tasks.ts';
+import { toStoredTasks, type TaskEpochs, type TasksByRole } from './tasks.ts';
 import type { Topology } from './topology.ts';
 
 const valueVersion = 0;
@@ -41,7 +41,7 @@ export function streamsTopologyRecord(groupId: string, value: Topology): GroupCo
   return { name: 'StreamsGroupTopology', key: { groupId }, valueVersion, value };
 }
 
-export function streamsTargetRecord(groupId: string, memberId: string, target: Tasks): GroupCoordinatorRecord {
+export function streamsTargetRecord(groupId: string, memberId: string, target: TasksByRole): GroupCoordinatorRecord {
   return {
     name: 'StreamsGroupTargetAssignmentMember',
     key: { groupId, memberId },
@@ -69,7 +69,8 @@ export function streamsTargetEpochRecord(
 
 export function streamsAssignmentRecord(groupId: string, member: StreamsGroupMember): GroupCoordinatorRecord {
   const { memberId, memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation } = member;
-  const plain = (tasks: Tasks['standby']) => toStoredTasks(tasks).map((each) => ({ ...each, assignmentEpochs: null }));
+  const plain = (tasks: TasksByRole['standby']) =>
+    toStoredTasks(tasks).map((each) => ({ ...each, assignmentEpochs: null }));
   return {
     name: 'StreamsGroupCurrentMemberAssignment',
     key: { groupId, memberId },

@@ -11,7 +11,7 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { OffsetCommitRequest } from '../../../../wire/protocol/messages/offset-commit.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import type { Undo } from '../consumer-group.ts';
+import type { UndoReplay } from '../consumer-group.ts';
 import {
   isReconciledTo,
   newStreamsGroupMember,
@@ -21,11 +21,11 @@ import {
 } from './streams-group-member.ts';
 import { streamsGroupTombstones } from './streams-group-records.ts';
 import type { TaskOwnershipLookup } from './streams-reconciliation.ts';
-import { type HeldTasks, noTasks, type TaskEpochs, toTaskSet, type TaskSet, type Tasks } from './tasks.ts';
+import { type TasksWithEpochs, noTasks, type TaskEpochs, toTaskSet, type TaskSet, type TasksByRole } from './tasks.ts';
 import {
   type ConfiguredTopology,
   subtopologyForTopic,
-  requiredTopics,
+  listRequiredTopics,
   type Topology,
   subtopologyInputTopics,
 } from './topology.ts';
@@ -68,7 +68,7 @@ export class StreamsGroup {
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, StreamsGroupMember>();
-  readonly #targets = new Map<string, Tasks>();
+  readonly #targets = new Map<string, TasksByRole>();
 
   constructor(groupId: string) {
     this.groupId = groupId;
@@ -80,7 +80,7 @@ export class StreamsGroup {
     return this.#members;
   }
 
-  get targets(): ReadonlyMap<string, Tasks> {
+  get targets(): ReadonlyMap<string, TasksByRole> {
     return this.#targets;
   }
 
@@ -108,7 +108,7 @@ export class StreamsGroup {
     );
   }
 
-  targetOf(memberId: string): Tasks {
+  targetOf(memberId: string): TasksByRole {
     return this.#targets.get(memberId) ?? noTasks;
   }
 
@@ -121,7 +121,7 @@ export class StreamsGroup {
    * keeps its topology.
    */
   requires(topic: string): boolean {
-    return this.topology !== null && requiredTopics(this.topology).has(topic);
+    return this.topology !== null && listRequiredTopics(this.topology).has(topic);
   }
 
   /** Returns the topic partitions that these tasks read. */
@@ -135,14 +135,14 @@ export class StreamsGroup {
   /** Returns the task ownership lookups used to reconcile the given member. */
   taskHoldersForMember(memberId: string): TaskOwnershipLookup {
     const others = [...this.#members.values()].filter((member) => member.memberId !== memberId);
-    const has = (tasks: HeldTasks, kind: keyof HeldTasks, id: string, partition: number): boolean =>
+    const has = (tasks: TasksWithEpochs, kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       tasks[kind].get(id)?.has(partition) === true;
-    const holds = (member: StreamsGroupMember, kind: keyof HeldTasks, id: string, partition: number): boolean =>
+    const holds = (member: StreamsGroupMember, kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
     const own = this.#members.get(memberId);
     // The member's assigned tasks count as owned by its process, but its tasks pending revocation do not. This lets the
     // member receive a revoked task in another role (active or standby) as soon as it reports the revocation.
-    const isAssignedToSelf = (kind: keyof HeldTasks, id: string, partition: number): boolean =>
+    const isAssignedToSelf = (kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {
       isActive: (id, partition) => others.some((member) => holds(member, 'active', id, partition)),
@@ -211,7 +211,7 @@ export class StreamsGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: StreamsRecord): Undo {
+  apply(record: StreamsRecord): UndoReplay {
     switch (record.name) {
       case 'StreamsGroupMetadata': {
         const { epoch, metadataHash, validatedTopologyEpoch, lastAssignmentConfigs } = record.value ?? nothing;
@@ -255,7 +255,7 @@ export class StreamsGroup {
     return this.#members.get(memberId) ?? newStreamsGroupMember(memberId);
   }
 
-  #assign(values: Partial<Recorded>): Undo {
+  #assign(values: Partial<Recorded>): UndoReplay {
     const { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs, topology } = this;
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
@@ -272,7 +272,7 @@ export class StreamsGroup {
       });
   }
 
-  #setMember(memberId: string, member: StreamsGroupMember | null): Undo {
+  #setMember(memberId: string, member: StreamsGroupMember | null): UndoReplay {
     const before = this.#members.get(memberId) ?? null;
     if (member === null) this.#members.delete(memberId);
     else this.#members.set(memberId, member);
@@ -280,7 +280,7 @@ export class StreamsGroup {
     return () => void this.#setMember(memberId, before);
   }
 
-  #setTarget(memberId: string, target: Tasks | null): Undo {
+  #setTarget(memberId: string, target: TasksByRole | null): UndoReplay {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

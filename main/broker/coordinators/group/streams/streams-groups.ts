@@ -3,16 +3,16 @@
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { StreamsGroupHeartbeatRequest } from '../../../../wire/protocol/messages/streams-group-heartbeat.ts';
-import { responseErrorCode } from '../../runtime/coordinator-error.ts';
+import { toCoordinatorErrorCode } from '../../runtime/coordinator-error.ts';
 import type { CoordinatorRuntime } from '../../runtime/coordinator-runtime.ts';
 import type { ClientIdentity } from '../group-context.ts';
-import type { GroupMachine } from '../group-machine.ts';
+import type { GroupStateMachine } from '../group-machine.ts';
 import { describeStreamsGroup, type DescribedStreamsGroup } from './streams-group-description.ts';
 import type { StreamsHeartbeatOutcome } from './streams-heartbeat.ts';
 import { validateStreamsHeartbeat } from './streams-request.ts';
 
 export type StreamsGroupsOptions = {
-  readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupMachine>;
+  readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupStateMachine>;
   readonly partitionFor: (groupId: string) => number;
 };
 
@@ -31,7 +31,8 @@ export class StreamsGroups {
       runtime.write<StreamsHeartbeatOutcome>(
         partitionFor(request.groupId),
         (machine) => machine.streamsHeartbeat.heartbeat(client, request),
-        (code, outcome) => resolve(outcome ?? { response: { errorCode: responseErrorCode(code) }, missingTopics: [] }),
+        (code, outcome) =>
+          resolve(outcome ?? { response: { errorCode: toCoordinatorErrorCode(code) }, missingTopics: [] }),
       ),
     );
   }
@@ -43,7 +44,7 @@ export class StreamsGroups {
       runtime.read(
         partitionFor(groupId),
         (machine) => describeStreamsGroup(machine.groups.get(groupId), groupId),
-        (code, described) => resolve(described ?? { groupId, errorCode: responseErrorCode(code) }),
+        (code, described) => resolve(described ?? { groupId, errorCode: toCoordinatorErrorCode(code) }),
       ),
     );
   }

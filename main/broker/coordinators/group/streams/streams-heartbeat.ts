@@ -12,8 +12,8 @@ import type { Writable } from '../../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { ClassicGroup } from '../classic-group.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
-import { type GroupDecision, groupTombstone } from '../group-records.ts';
-import type { MetadataHashes } from '../group-subscription.ts';
+import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
+import type { TopicMetadataHashes } from '../group-subscription.ts';
 import { isSameMetadata, newStreamsGroupMember, type StreamsGroupMember } from './streams-group-member.ts';
 import {
   streamsAssignmentRecord,
@@ -26,17 +26,24 @@ import type { StreamsMembership } from './streams-membership.ts';
 import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { reconcileTasks } from './streams-reconciliation.ts';
 import { type StreamsTargetAssignment, StreamsTargetAssignments } from './streams-targets.ts';
-import { type HeldTasks, isTaskSubset, sameHeldTasks, toStoredTasks, toTaskSet, type Tasks } from './tasks.ts';
+import {
+  type TasksWithEpochs,
+  isTaskSubset,
+  sameTasksWithEpochs,
+  toStoredTasks,
+  toTaskSet,
+  type TasksByRole,
+} from './tasks.ts';
 import {
   configureTopology,
   type ConfiguredTopology,
   type InternalTopic,
-  requiredTopics,
+  listRequiredTopics,
   sameTopology,
   StreamsStatus,
   type Topology,
 } from './topology.ts';
-import { userEndpoints } from './user-endpoints.ts';
+import { listPartitionsByUserEndpoint } from './user-endpoints.ts';
 
 export type StreamsHeartbeatOutcome = {
   readonly response: Writable<StreamsGroupHeartbeatResponse>;
@@ -51,13 +58,13 @@ const notValidated = -1;
 
 type Request = StreamsGroupHeartbeatRequest;
 
-export class StreamsHeartbeat {
+export class StreamsHeartbeatHandler {
   readonly #context: GroupContext;
   readonly #membership: StreamsMembership;
-  readonly #hashes: MetadataHashes;
+  readonly #hashes: TopicMetadataHashes;
   readonly #targets: StreamsTargetAssignments;
 
-  constructor(context: GroupContext, membership: StreamsMembership, hashes: MetadataHashes) {
+  constructor(context: GroupContext, membership: StreamsMembership, hashes: TopicMetadataHashes) {
     this.#context = context;
     this.#membership = membership;
     this.#hashes = hashes;
@@ -68,7 +75,7 @@ export class StreamsHeartbeat {
    * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
    * error message as well as the code.
    */
-  heartbeat(client: ClientIdentity, request: Request): GroupDecision<StreamsHeartbeatOutcome> {
+  heartbeat(client: ClientIdentity, request: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
     try {
       return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
     } catch (error) {
@@ -78,7 +85,12 @@ export class StreamsHeartbeat {
     }
   }
 
-  #leave({ groupId, memberId, memberEpoch, shutdownApplication }: Request): GroupDecision<StreamsHeartbeatOutcome> {
+  #leave({
+    groupId,
+    memberId,
+    memberEpoch,
+    shutdownApplication,
+  }: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
     const group = this.#existing(groupId);
     if (shutdownApplication) group.shutdownRequestedBy = memberId;
     const { records } = this.#membership.remove(group, group.member(memberId), 'the member left');
@@ -101,7 +113,7 @@ export class StreamsHeartbeat {
     return new StreamsGroup(groupId);
   }
 
-  #beat(client: ClientIdentity, request: Request): GroupDecision<StreamsHeartbeatOutcome> {
+  #beat(client: ClientIdentity, request: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
     const { groupId, memberId, memberEpoch } = request;
     const records: GroupCoordinatorRecord[] = [];
     const isJoining = memberEpoch === 0;
@@ -135,7 +147,7 @@ export class StreamsHeartbeat {
   #newEpochIfDue(
     progress: StreamsMemberUpdate,
     requested: Topology | null,
-    reported: Tasks | null,
+    reported: TasksByRole | null,
     configs: ReadonlyMap<string, string>,
   ): { epoch: number; configured: ConfiguredTopology } {
     const { group, before, after, records } = progress;
@@ -190,7 +202,7 @@ export class StreamsHeartbeat {
     if (known !== null && clock.wallMs() < group.metadataRefreshAtMs) {
       return { configured: known, metadataHash: group.metadataHash };
     }
-    const metadataHash = this.#hashes.of(requiredTopics(topology), image());
+    const metadataHash = this.#hashes.of(listRequiredTopics(topology), image());
     if (known !== null && metadataHash === group.metadataHash) {
       group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
       return { configured: known, metadataHash };
@@ -200,7 +212,11 @@ export class StreamsHeartbeat {
     return { configured, metadataHash };
   }
 
-  #reconcile({ group, after, records }: StreamsMemberUpdate, target: StreamsTargetAssignment, reported: Tasks | null) {
+  #reconcile(
+    { group, after, records }: StreamsMemberUpdate,
+    target: StreamsTargetAssignment,
+    reported: TasksByRole | null,
+  ) {
     const { groupId } = group;
     const holders = group.taskHoldersForMember(after.memberId);
     const input = { member: after, targetEpoch: target.epoch, target: target.tasks, holders, reported };
@@ -219,7 +235,7 @@ export class StreamsHeartbeat {
     { memberEpoch, endpointInformationEpoch: knownEndpointEpoch }: Request,
   ): Writable<StreamsGroupHeartbeatResponse> {
     const { groupId } = group;
-    const includesTasks = memberEpoch === 0 || !sameHeldTasks(before.assigned, member.assigned);
+    const includesTasks = memberEpoch === 0 || !sameTasksWithEpochs(before.assigned, member.assigned);
     if (includesTasks && member.userEndpoint !== null) group.endpointEpoch++;
     const others = [...group.members.values()].filter(({ memberId }) => memberId !== member.memberId);
     const includesEndpoints = group.endpointEpoch !== knownEndpointEpoch;
@@ -233,7 +249,7 @@ export class StreamsHeartbeat {
       // A group that this request is creating has no endpoint epoch yet.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
       partitionsByUserEndpoint: includesEndpoints
-        ? userEndpoints([...others, member], configured, this.#context.image())
+        ? listPartitionsByUserEndpoint([...others, member], configured, this.#context.image())
         : null,
       status: [
         ...status,
@@ -244,7 +260,7 @@ export class StreamsHeartbeat {
   }
 }
 
-function responseTasks({ active, standby, warmup }: HeldTasks) {
+function responseTasks({ active, standby, warmup }: TasksWithEpochs) {
   return {
     activeTasks: toStoredTasks(active),
     standbyTasks: toStoredTasks(standby),
@@ -259,12 +275,12 @@ function shutdownStatus(memberId: string) {
   };
 }
 
-function reportedTasks({ activeTasks, standbyTasks, warmupTasks }: Request): Tasks | null {
+function reportedTasks({ activeTasks, standbyTasks, warmupTasks }: Request): TasksByRole | null {
   if (activeTasks === null || standbyTasks === null || warmupTasks === null) return null;
   return { active: toTaskSet(activeTasks), standby: toTaskSet(standbyTasks), warmup: toTaskSet(warmupTasks) };
 }
 
-function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: Tasks | null): void {
+function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: TasksByRole | null): void {
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isGreater = memberEpoch > member.memberEpoch;
   // The heartbeat response that announced the new epoch may have been lost. Accept the previous epoch, provided that
@@ -277,7 +293,7 @@ function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, repor
   );
 }
 
-function refuseUnknownTasks(reported: Tasks | null, { subtopologies }: ConfiguredTopology): void {
+function refuseUnknownTasks(reported: TasksByRole | null, { subtopologies }: ConfiguredTopology): void {
   if (reported === null || subtopologies === null) return;
   const refuse = (message: string): never => {
     throw new CoordinatorError(ErrorCode.INVALID_REQUEST, message);

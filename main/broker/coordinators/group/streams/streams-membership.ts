@@ -2,10 +2,10 @@
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { consumerTimers } from '../consumer-timers.ts';
+import { createConsumerMemberTimers } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
-import { type GroupDecision, noOpDecision } from '../group-records.ts';
-import { streamsGroupSettings } from './streams-group-config.ts';
+import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
+import { resolveStreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsEpochRecord, streamsMemberTombstones } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
@@ -30,7 +30,7 @@ export class StreamsMembership {
   }
 
   /** Removes a member and bumps the group epoch. */
-  remove(group: StreamsGroup, { memberId }: StreamsGroupMember, reason: string): GroupDecision<null> {
+  remove(group: StreamsGroup, { memberId }: StreamsGroupMember, reason: string): GroupCoordinatorResult<null> {
     const { groupId } = group;
     const gone = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
     group.lastEvent = this.#context.journal.record(gone, group.lastEvent);
@@ -55,7 +55,7 @@ export class StreamsMembership {
   // ── timers ──
 
   get #timers() {
-    return consumerTimers(this.#context.timers);
+    return createConsumerMemberTimers(this.#context.timers);
   }
 
   /** Restarts the member's session timer. */
@@ -66,7 +66,7 @@ export class StreamsMembership {
   }
 
   #sessionTimeoutMs(groupId: string): number {
-    return streamsGroupSettings(this.#context.config.streams, this.#context.image(), groupId).sessionTimeoutMs;
+    return resolveStreamsGroupSettings(this.#context.config.streams, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
   /** Removes the member unless it revokes its tasks within its rebalance timeout. */
@@ -87,7 +87,7 @@ export class StreamsMembership {
     this.#context.run(() => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
-      if (!(group instanceof StreamsGroup) || member === undefined) return noOpDecision;
+      if (!(group instanceof StreamsGroup) || member === undefined) return noOpResult;
       return {
         ...this.remove(group, member, reason),
         // If the removal could not be written, the member is still in the group. Schedule another attempt, or the

@@ -9,11 +9,11 @@ import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import {
   hasAnyTaskInCommon,
-  type HeldTasks,
+  type TasksWithEpochs,
   hasNoTasks,
-  noHeldTasks,
+  noTasksWithEpochs,
   type TaskEpochs,
-  type Tasks,
+  type TasksByRole,
   type TaskSet,
 } from './tasks.ts';
 
@@ -30,10 +30,10 @@ export type TaskOwnershipLookup = {
 export type StreamsReconcileInput = {
   readonly member: StreamsGroupMember;
   readonly targetEpoch: number;
-  readonly target: Tasks;
+  readonly target: TasksByRole;
   readonly holders: TaskOwnershipLookup;
   /** The tasks that the member reports as owned, or null if the heartbeat omits them. */
-  readonly reported: Tasks | null;
+  readonly reported: TasksByRole | null;
 };
 
 /** Returns the member's next state, or the same object if nothing changes. */
@@ -76,8 +76,8 @@ function advance({ member, targetEpoch, target, holders, reported }: StreamsReco
     holders.isActiveAt(id, partition, processId) || holders.isStandbyAt(id, partition, processId);
   const standby = difference(assigned.standby, target.standby, isTaken);
   const warmup = difference(assigned.warmup, target.warmup, isTaken);
-  const revoked: HeldTasks = { active: active.revoked, standby: standby.revoked, warmup: warmup.revoked };
-  const kept: HeldTasks = { active: active.kept, standby: standby.kept, warmup: warmup.kept };
+  const revoked: TasksWithEpochs = { active: active.revoked, standby: standby.revoked, warmup: warmup.revoked };
+  const kept: TasksWithEpochs = { active: active.kept, standby: standby.kept, warmup: warmup.kept };
   const previousMemberEpoch = member.memberEpoch;
   if (!hasNoTasks(revoked) && (reported === null || hasAnyTaskInCommon(reported, revoked))) {
     return {
@@ -100,7 +100,7 @@ function advance({ member, targetEpoch, target, holders, reported }: StreamsReco
       standby: united(kept.standby, standby.added),
       warmup: united(kept.warmup, warmup.added),
     },
-    pendingRevocation: noHeldTasks,
+    pendingRevocation: noTasksWithEpochs,
   } as const;
 }
 

@@ -3,17 +3,17 @@
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { GroupContext } from '../group-context.ts';
-import { type GroupDecision, noOpDecision } from '../group-records.ts';
+import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { assignSticky } from './sticky-assignor.ts';
-import { streamsGroupSettings, type StreamsGroupSettings } from './streams-group-config.ts';
+import { resolveStreamsGroupSettings, type StreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsTargetEpochRecord, streamsTargetRecord } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
 import type { StreamsMemberUpdate } from './streams-member-update.ts';
-import { noTasks, sameTasks, type Tasks } from './tasks.ts';
+import { noTasks, sameTasks, type TasksByRole } from './tasks.ts';
 import { type ConfiguredTopology, type HeartbeatStatus, StreamsStatus } from './topology.ts';
 
-export type StreamsTargetAssignment = { readonly epoch: number; readonly tasks: Tasks };
+export type StreamsTargetAssignment = { readonly epoch: number; readonly tasks: TasksByRole };
 
 const standbyConfig = 'num.standby.replicas';
 
@@ -34,7 +34,7 @@ export class StreamsTargetAssignments {
   }
 
   settingsOf(groupId: string): StreamsGroupSettings {
-    return streamsGroupSettings(this.#context.config.streams, this.#context.image(), groupId);
+    return resolveStreamsGroupSettings(this.#context.config.streams, this.#context.image(), groupId);
   }
 
   /** Returns the configs that affect the assignor. A change to them triggers a new assignment. */
@@ -51,12 +51,12 @@ export class StreamsTargetAssignments {
     timers.schedule(key, initialRebalanceDelayMs, () => run(() => this.#delayedTarget(groupId)));
   }
 
-  #delayedTarget(groupId: string): GroupDecision<null> {
+  #delayedTarget(groupId: string): GroupCoordinatorResult<null> {
     const group = this.#context.groups.get(groupId);
-    if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return noOpDecision;
+    if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return noOpResult;
     // Even after the initial rebalance delay, compute an assignment only if the group epoch is ahead and the assignment
     // interval has passed.
-    if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return noOpDecision;
+    if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return noOpResult;
     const members = [...group.members.values()];
     const { records } = this.#compute(group, members, group.epoch, group.configured, group.assignmentConfigs);
     return { records, response: null };

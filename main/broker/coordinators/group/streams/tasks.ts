@@ -6,16 +6,16 @@ export type TaskSet = ReadonlyMap<string, ReadonlySet<number>>;
 export type TaskEpochs = ReadonlyMap<string, ReadonlyMap<number, number>>;
 
 /** A member's target tasks or reported tasks, by role. */
-export type Tasks = { readonly active: TaskSet; readonly standby: TaskSet; readonly warmup: TaskSet };
+export type TasksByRole = { readonly active: TaskSet; readonly standby: TaskSet; readonly warmup: TaskSet };
 /**
  * A member's current tasks. Active tasks include their assignment epoch, which is used to validate late offset commits.
  */
-export type HeldTasks = { readonly active: TaskEpochs; readonly standby: TaskSet; readonly warmup: TaskSet };
+export type TasksWithEpochs = { readonly active: TaskEpochs; readonly standby: TaskSet; readonly warmup: TaskSet };
 
 export type StoredTasks = readonly { readonly subtopologyId: string; readonly partitions: readonly number[] }[];
 
-export const noTasks: Tasks = { active: new Map(), standby: new Map(), warmup: new Map() };
-export const noHeldTasks: HeldTasks = { active: new Map(), standby: new Map(), warmup: new Map() };
+export const noTasks: TasksByRole = { active: new Map(), standby: new Map(), warmup: new Map() };
+export const noTasksWithEpochs: TasksWithEpochs = { active: new Map(), standby: new Map(), warmup: new Map() };
 
 export function toTaskSet(stored: StoredTasks): TaskSet {
   return new Map(stored.map(({ subtopologyId, partitions }) => [subtopologyId, new Set(partitions)]));
@@ -31,20 +31,20 @@ export function toStoredTasks(tasks: TaskSet | TaskEpochs): { subtopologyId: str
     .sort((a, b) => (a.subtopologyId < b.subtopologyId ? -1 : 1));
 }
 
-export function hasNoTasks({ active, standby, warmup }: Tasks | HeldTasks): boolean {
+export function hasNoTasks({ active, standby, warmup }: TasksByRole | TasksWithEpochs): boolean {
   return active.size === 0 && standby.size === 0 && warmup.size === 0;
 }
 
-export function sameTasks(a: Tasks, b: Tasks): boolean {
+export function sameTasks(a: TasksByRole, b: TasksByRole): boolean {
   return sameSet(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
 }
 
-export function sameHeldTasks(a: HeldTasks, b: HeldTasks): boolean {
+export function sameTasksWithEpochs(a: TasksWithEpochs, b: TasksWithEpochs): boolean {
   return sameEpochs(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
 }
 
 /** Whether the reported tasks include any of `held`, in the same role. */
-export function hasAnyTaskInCommon(reported: Tasks, held: HeldTasks): boolean {
+export function hasAnyTaskInCommon(reported: TasksByRole, held: TasksWithEpochs): boolean {
   return (
     overlaps(reported.active, held.active) ||
     overlaps(reported.standby, held.standby) ||
@@ -53,7 +53,7 @@ export function hasAnyTaskInCommon(reported: Tasks, held: HeldTasks): boolean {
 }
 
 /** Whether all reported tasks are in `held`, in the same role. */
-export function isTaskSubset(reported: Tasks, held: HeldTasks): boolean {
+export function isTaskSubset(reported: TasksByRole, held: TasksWithEpochs): boolean {
   return (
     isSubset(reported.active, held.active) &&
     isSubset(reported.standby, held.standby) &&

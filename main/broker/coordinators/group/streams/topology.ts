@@ -61,7 +61,7 @@ class Misconfigured extends Error {
 const namesShownMax = 3;
 
 /** Returns all topics that must exist before the topology can run. */
-export function requiredTopics({ subtopologies }: Topology): Set<string> {
+export function listRequiredTopics({ subtopologies }: Topology): Set<string> {
   const names = new Set<string>();
   for (const { sourceTopics, repartitionSourceTopics, stateChangelogTopics } of subtopologies) {
     for (const name of sourceTopics) names.add(name);

@@ -9,7 +9,7 @@ import type { ConfiguredSubtopology, ConfiguredTopology } from './topology.ts';
 
 type Endpoints = NonNullable<Writable<StreamsGroupHeartbeatResponse>['partitionsByUserEndpoint']>;
 
-export function userEndpoints(
+export function listPartitionsByUserEndpoint(
   members: readonly StreamsGroupMember[],
   { subtopologies }: ConfiguredTopology,
   image: MetadataImage,

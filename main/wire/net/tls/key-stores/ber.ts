@@ -1,7 +1,7 @@
 // Converts BER to DER, which the other modules read. Bouncy Castle (KeyStore Explorer) and Firefox write key stores in
 // BER, where an element may have an indefinite length ended by a marker, and an octet string may be split into parts.
 
-import { DerError, derElements, type DerElement } from '../der.ts';
+import { DerError, parseDerElements, type DerElement } from '../der.ts';
 
 const constructed = 0x20;
 const octets = 0x04;
@@ -18,7 +18,7 @@ export function berToDer(ber: Buffer): Buffer {
 
 /** Returns the bytes of an octet string, joining its parts if it is constructed. */
 export function readOctetString({ tag, content }: Pick<DerElement, 'tag' | 'content'>): Buffer {
-  return (tag & constructed) === 0 ? content : Buffer.concat(derElements(content).map(readOctetString));
+  return (tag & constructed) === 0 ? content : Buffer.concat(parseDerElements(content).map(readOctetString));
 }
 
 /** If `end` is null, reads until the end-of-contents marker. */
@@ -39,7 +39,7 @@ function elements(ber: Buffer, start: number, end: number | null, depth: number)
 function element(ber: Buffer, at: number, depth: number): Read {
   const tag = ber.readUInt8(at);
   if (ber[at + 1] !== openLength) {
-    const [first] = derElements(ber.subarray(at), 1);
+    const [first] = parseDerElements(ber.subarray(at), 1);
     if (first === undefined) throw new DerError('an element is missing');
     const end = at + first.whole.length;
     if ((tag & constructed) === 0) return { der: first.whole, end };

@@ -4,7 +4,7 @@
 
 import { createHash } from 'node:crypto';
 import { WireReader } from '../../../protocol/wire-reader.ts';
-import { derElements } from '../der.ts';
+import { parseDerElements } from '../der.ts';
 import { KeyStoreError, type KeyStore, type StoredKey } from './stored.ts';
 
 const magic = 0xfeed_feed;
@@ -64,8 +64,8 @@ function bytes(reader: WireReader): Buffer {
  * digest of the password and the key.
  */
 function decryptKey(encryptedKey: Buffer, password: string): Buffer {
-  const [info] = derElements(encryptedKey);
-  const [, data] = derElements(info?.content);
+  const [info] = parseDerElements(encryptedKey);
+  const [, data] = parseDerElements(info?.content);
   const content = data?.content ?? Buffer.alloc(0);
   const secret = secretOf(password);
   let stream = content.subarray(0, digestBytes);

@@ -4,7 +4,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { openKeyStore, encodePem, trustedCertificates } from './key-store.ts';
+import { openKeyStore, encodePem, listTrustedCertificates } from './key-store.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
 const password = 'secret';
@@ -32,16 +32,16 @@ describe('openKeyStore with a private key', () => {
 
 describe('trustedCertificates', () => {
   it.each(['trust.jks', 'trust.p12', 'trust-older.p12'])('finds the trusted authority in %s', (file) => {
-    expect(names(trustedCertificates(open(file)))).toEqual(['CN=Test authority']);
+    expect(names(listTrustedCertificates(open(file)))).toEqual(['CN=Test authority']);
   });
 
   it('finds certificates without the password in JKS but not in PKCS #12', () => {
-    expect(names(trustedCertificates(open('trust.jks', null)))).toEqual(['CN=Test authority']);
-    expect(trustedCertificates(open('trust.p12', null))).toEqual([]);
+    expect(names(listTrustedCertificates(open('trust.jks', null)))).toEqual(['CN=Test authority']);
+    expect(listTrustedCertificates(open('trust.p12', null))).toEqual([]);
   });
 
   it('finds no trusted certificates in a store made by OpenSSL, like Java', () => {
-    expect(trustedCertificates(open('trust-openssl.p12'))).toEqual([]);
+    expect(listTrustedCertificates(open('trust-openssl.p12'))).toEqual([]);
   });
 });
 

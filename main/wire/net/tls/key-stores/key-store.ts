@@ -25,7 +25,7 @@ export function openKeyStore(bytes: Uint8Array, password: string | null): KeySto
  * The certificates that a store trusts when used as a trust store. As in Java, they include the leaf certificate of
  * each key.
  */
-export function trustedCertificates({ keys, trusted }: KeyStore): readonly Buffer[] {
+export function listTrustedCertificates({ keys, trusted }: KeyStore): readonly Buffer[] {
   return [...trusted, ...keys.flatMap(({ chain }) => chain.slice(0, 1))];
 }
 

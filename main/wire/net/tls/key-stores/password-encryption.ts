@@ -2,7 +2,7 @@
 // schemes of RFC 7292, which have their own key derivation and encrypt certificates with RC2.
 
 import { createDecipheriv, hash, pbkdf2Sync } from 'node:crypto';
-import { derElements, objectIdentifier, type DerElement } from '../der.ts';
+import { parseDerElements, decodeObjectIdentifier, type DerElement } from '../der.ts';
 import { decryptRc2 } from './rc2.ts';
 import { KeyStoreError } from './stored.ts';
 
@@ -52,8 +52,8 @@ export function decryptWithPassword(
   encrypted: Buffer | undefined,
   password: string,
 ): Buffer {
-  const [type, parameters] = derElements(algorithm?.content);
-  const scheme = objectIdentifier(type?.content ?? Buffer.alloc(0));
+  const [type, parameters] = parseDerElements(algorithm?.content);
+  const scheme = decodeObjectIdentifier(type?.content ?? Buffer.alloc(0));
   const older = olderSchemes[scheme];
   if (older === undefined && scheme !== pbes2)
     throw new KeyStoreError(`encrypted by ${scheme}, which is not supported`);
@@ -72,14 +72,14 @@ export function decryptWithPassword(
 type Secrets = { readonly name: string; readonly key: Buffer; readonly iv: Buffer };
 
 function keyOfPbes2(parameters: DerElement | undefined, password: string): Secrets {
-  const [derivation, encryption] = derElements(parameters?.content);
-  const [, derivationParameters] = derElements(derivation?.content);
-  const [salt, iterations, ...optional] = derElements(derivationParameters?.content);
-  const [cipherType, iv] = derElements(encryption?.content);
-  const cipher = ciphers[objectIdentifier(cipherType?.content ?? Buffer.alloc(0))];
+  const [derivation, encryption] = parseDerElements(parameters?.content);
+  const [, derivationParameters] = parseDerElements(derivation?.content);
+  const [salt, iterations, ...optional] = parseDerElements(derivationParameters?.content);
+  const [cipherType, iv] = parseDerElements(encryption?.content);
+  const cipher = ciphers[decodeObjectIdentifier(cipherType?.content ?? Buffer.alloc(0))];
   // An optional key length may precede the hash function, which defaults to SHA-1.
-  const [hashType] = derElements(optional.find(({ tag }) => tag === sequenceTag)?.content ?? Buffer.alloc(0));
-  const prf = hashType === undefined ? 'sha1' : pseudoRandomFunctions[objectIdentifier(hashType.content)];
+  const [hashType] = parseDerElements(optional.find(({ tag }) => tag === sequenceTag)?.content ?? Buffer.alloc(0));
+  const prf = hashType === undefined ? 'sha1' : pseudoRandomFunctions[decodeObjectIdentifier(hashType.content)];
   if (cipher === undefined || prf === undefined || salt === undefined || iterations === undefined) {
     throw new KeyStoreError('encrypted by an algorithm that is not supported');
   }
@@ -88,7 +88,7 @@ function keyOfPbes2(parameters: DerElement | undefined, password: string): Secre
 }
 
 function keyOfOlder({ name, keyBytes }: Cipher, parameters: DerElement | undefined, password: string): Secrets {
-  const [salt, iterations] = derElements(parameters?.content);
+  const [salt, iterations] = parseDerElements(parameters?.content);
   if (salt === undefined || iterations === undefined) throw new KeyStoreError('encrypted without a salt');
   const source = { salt: salt.content, iterations: readInteger(iterations) };
   return {
@@ -140,8 +140,8 @@ function addOneMore(block: Buffer, addend: Buffer): void {
 
 /** Returns the digest that an AlgorithmIdentifier names. */
 export function digestForAlgorithm(algorithm: DerElement | undefined): Digest {
-  const [type] = derElements(algorithm?.content);
-  const name = objectIdentifier(type?.content ?? Buffer.alloc(0));
+  const [type] = parseDerElements(algorithm?.content);
+  const name = decodeObjectIdentifier(type?.content ?? Buffer.alloc(0));
   const digest = digests[name];
   if (digest === undefined) throw new KeyStoreError(`protected by ${name}, which is not supported`);
   return digest;

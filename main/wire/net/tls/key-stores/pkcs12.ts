@@ -2,7 +2,7 @@
 // certificates, with attributes that link each key to its certificate.
 
 import { createHmac, X509Certificate } from 'node:crypto';
-import { derElements, objectIdentifier, type DerElement } from '../der.ts';
+import { parseDerElements, decodeObjectIdentifier, type DerElement } from '../der.ts';
 import { berToDer, readOctetString } from './ber.ts';
 import { decryptWithPassword, derivePkcs12Key, digestForAlgorithm, readInteger } from './password-encryption.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
@@ -30,12 +30,12 @@ type Certificate = { readonly der: Buffer; readonly attributes: Bag['attributes'
 
 /** Throws KeyStoreError or DerError. */
 export function openPkcs12(store: Buffer, password: string | null): KeyStore {
-  const [whole] = derElements(berToDer(store));
-  const [, content, mac] = derElements(whole?.content);
+  const [whole] = parseDerElements(berToDer(store));
+  const [, content, mac] = parseDerElements(whole?.content);
   const safes = typed(content).value.content;
   if (password !== null && mac !== undefined) checkMac(mac, safes, password);
-  const [list] = derElements(berToDer(safes));
-  const bags = derElements(list?.content).flatMap((each) => bagsOf(each, password));
+  const [list] = parseDerElements(berToDer(safes));
+  const bags = parseDerElements(list?.content).flatMap((each) => bagsOf(each, password));
   const certificates = bags
     .filter(({ type }) => type === certificateBag)
     .map(({ value, attributes }): Certificate => ({ der: typed(value).value.content, attributes }));
@@ -51,10 +51,10 @@ export function openPkcs12(store: Buffer, password: string | null): KeyStore {
 
 /** Parses a SEQUENCE of an object identifier and a wrapped value, the shape of ContentInfo, SafeBag and CertBag. */
 function typed(element: DerElement | undefined): { type: string; value: DerElement; more: DerElement | undefined } {
-  const [type, wrapping, more] = derElements(element?.content);
-  const [value] = derElements(wrapping?.content);
+  const [type, wrapping, more] = parseDerElements(element?.content);
+  const [value] = parseDerElements(wrapping?.content);
   if (type === undefined || value === undefined) throw new KeyStoreError('Invalid keystore format: an empty element');
-  return { type: objectIdentifier(type.content), value, more };
+  return { type: decodeObjectIdentifier(type.content), value, more };
 }
 
 function bagsOf(contentInfo: DerElement, password: string | null): Bag[] {
@@ -64,23 +64,23 @@ function bagsOf(contentInfo: DerElement, password: string | null): Bag[] {
   else if (type !== encryptedData) throw new KeyStoreError('public key protected PKCS12 not supported');
   else if (password === null) return [];
   else {
-    const [, info] = derElements(value.content);
-    const [, algorithm, encrypted] = derElements(info?.content);
+    const [, info] = parseDerElements(value.content);
+    const [, algorithm, encrypted] = parseDerElements(info?.content);
     content = decryptWithPassword(algorithm, encrypted && readOctetString(encrypted), password);
   }
-  const [list] = derElements(berToDer(content));
-  return derElements(list?.content).map((bag) => {
+  const [list] = parseDerElements(berToDer(content));
+  return parseDerElements(list?.content).map((bag) => {
     const { type: bagType, value: bagValue, more } = typed(bag);
     return { type: bagType, value: bagValue, attributes: attributesOf(more) };
   });
 }
 
 function attributesOf(set: DerElement | undefined): Bag['attributes'] {
-  const attributes = set === undefined ? [] : derElements(set.content);
+  const attributes = set === undefined ? [] : parseDerElements(set.content);
   return new Map(
     attributes.map((attribute) => {
-      const [type, values] = derElements(attribute.content);
-      return [objectIdentifier(type?.content ?? Buffer.alloc(0)), values?.content ?? Buffer.alloc(0)];
+      const [type, values] = parseDerElements(attribute.content);
+      return [decodeObjectIdentifier(type?.content ?? Buffer.alloc(0)), values?.content ?? Buffer.alloc(0)];
     }),
   );
 }
@@ -103,13 +103,13 @@ function chainOf({ attributes }: Bag, certificates: readonly Certificate[]): Buf
 
 /** `value` is an EncryptedPrivateKeyInfo. */
 function decryptedKey(value: DerElement, password: string): Buffer {
-  const [algorithm, encrypted] = derElements(value.content);
+  const [algorithm, encrypted] = parseDerElements(value.content);
   return decryptWithPassword(algorithm, encrypted?.content, password);
 }
 
 function checkMac(mac: DerElement, content: Buffer, password: string): void {
-  const [digestInfo, salt, iterations] = derElements(mac.content);
-  const [algorithm, expected] = derElements(digestInfo?.content);
+  const [digestInfo, salt, iterations] = parseDerElements(mac.content);
+  const [algorithm, expected] = parseDerElements(digestInfo?.content);
   const digest = digestForAlgorithm(algorithm);
   const key = derivePkcs12Key(digest, 'mac', password, {
     salt: salt?.content ?? Buffer.alloc(0),
