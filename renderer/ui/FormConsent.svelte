@@ -1,4 +1,6 @@
-<!-- A warning that the user must confirm. The checkbox is required, so DialogForm does not submit until it is checked. -->
+<!--
+  A warning that the user must confirm. The checkbox is required, so DialogForm does not submit until it is checked.
+-->
 <script lang="ts">
   import FormWarning from './FormWarning.svelte';
 

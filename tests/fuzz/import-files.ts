@@ -1,4 +1,5 @@
-// Imports corrupted files. A file is either rejected with a reason, or yields exactly the records that the scan counted.
+// Imports corrupted files. A file is either rejected with a reason, or yields exactly the records that the scan
+// counted.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';

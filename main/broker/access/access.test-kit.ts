@@ -56,8 +56,8 @@ export type TestAccessOptions = {
 };
 
 /**
- * Creates an `AccessControl` whose default super user is `User:root`. Waits until it is ready, unless the test passes its own
- * `whenReady`.
+ * Creates an `AccessControl` whose default super user is `User:root`. Waits until it is ready, unless the test passes
+ * its own `whenReady`.
  */
 export async function createTestAccessControl(given: TestAccessOptions = {}): Promise<AccessControl> {
   const image = imageWith(given.topics ?? [], given.acls ?? []);

@@ -9,7 +9,7 @@ import { createTestAccessControl } from './access.test-kit.ts';
 import { getApiAuthorizationMode, serveAuthorized } from './guarded-routes.ts';
 import { alice, sendAsAlice, clusterDenied } from './guards/guards.test-kit.ts';
 
-describe('accessRule', () => {
+describe('getApiAuthorizationMode', () => {
   const listeners: readonly (readonly [ListenerKind, 'broker' | 'controller'])[] = [
     ['client', 'broker'],
     ['controller', 'controller'],

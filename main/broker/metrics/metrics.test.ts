@@ -168,7 +168,7 @@ describe('broker metrics', () => {
   });
 });
 
-describe('prometheusText', () => {
+describe('formatPrometheusText', () => {
   it('escapes label values and formats infinity as Prometheus expects', () => {
     const readings = new MBeanReadings();
     const topic = 'a"b\\c\nd';

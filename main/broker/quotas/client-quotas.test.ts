@@ -62,7 +62,7 @@ describe('ClientQuotas', () => {
   });
 });
 
-describe('throttledRoutes', () => {
+describe('wrapRoutesWithQuotas', () => {
   const context = { ...me, connectionId: 'c-1', requestFrame: Buffer.alloc(15_000) } as RequestContext;
 
   it('returns the throttle time to a producer and mutes its connection for that long', async () => {

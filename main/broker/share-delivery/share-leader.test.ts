@@ -1,4 +1,4 @@
-// Tests ShareLeader on a real partition log, with a stub share coordinator that accepts every request.
+// Tests SharePartitionManager on a real partition log, with a stub share coordinator that accepts every request.
 
 import { expect, it } from 'vitest';
 import { ReplicaCluster, testTopicId } from '../../../tests/support/replica-cluster.ts';
@@ -29,7 +29,7 @@ const agreeable: ShareStateStore = {
   write: () => Promise.resolve({ results: [{ topicId: testTopicId, partitions: [fine] }] }),
 };
 
-/** Starts a ShareLeader with the group configs in `settings`. */
+/** Starts a SharePartitionManager with the group configs in `settings`. */
 async function start(settings: Readonly<Record<string, string>> = {}) {
   const logConfig = { minInsyncReplicas: 1, transactionPartitionVerificationEnable: false };
   const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig });

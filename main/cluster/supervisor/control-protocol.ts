@@ -1,12 +1,12 @@
-// The framing of the control port: one JSON value per line. The client sends a Hello and the server a HelloReply. Every
-// later line is a message of the contract.
+// The framing of the control port: one JSON value per line. The client sends a Hello and the server a
+// ControlHandshakeResponse. Every later line is a message of the contract.
 
 import type { Refusal } from '../../contract/contract.ts';
 import type { Connection } from '../../runtime/runtime.ts';
 
 /**
  * The version of the control protocol. A version 1 client sends no `protocol` field, but can still read the error in a
- * HelloReply.
+ * ControlHandshakeResponse.
  */
 export const controlProtocolVersion = 2;
 

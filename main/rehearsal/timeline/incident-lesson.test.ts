@@ -34,7 +34,7 @@ test('incidentLessonText names the response phase that took longest and the firs
   expect(incidentLessonText({ ...report(1, 1, 1), onCall: null })).toBeNull();
 });
 
-test('outcomeText distinguishes finding the cause from fixing it', () => {
+test('describeIncidentOutcome distinguishes finding the cause from fixing it', () => {
   expect(describeIncidentOutcome(report(11_000, 12_000, 13_000))).toBe('Found and fixed');
   expect(describeIncidentOutcome(report(11_000, 12_000, null))).toBe('Found, not fixed');
   expect(describeIncidentOutcome(report(11_000, null, 13_000))).toBe('Fixed, cause not found');

@@ -118,7 +118,7 @@ export class ServerConnection implements RequestSource {
   #isStarting = false;
   /** The timer that ends the current throttle period, or null if the connection is not throttled. */
   #unmute: Timer | null = null;
-  /** The bytes charged to the shared RequestMemory for this connection. */
+  /** The bytes charged to the shared RequestMemoryLimiter for this connection. */
   #heldBytes = 0;
   /** The timer that delays the rejection of a client that failed to authenticate. */
   #refusal: Timer | null = null;

@@ -185,7 +185,7 @@ test('rejects zstd before Produce version 7', () => {
   expect(checkProduceRecords(bytes, 7)).toBeNull();
 });
 
-test('requiredCodec returns zstd only if the batch or the topic uses it', () => {
+test('findCodecToLoad returns zstd only if the batch or the topic uses it', () => {
   expect(findCodecToLoad(batchOf(1))).toBeNull();
   expect(findCodecToLoad(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
   expect(findCodecToLoad(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');

@@ -1,4 +1,6 @@
-<!-- Asks for confirmation before a form writes records without a schema id to a topic that has, or may have, a schema. -->
+<!--
+  Asks for confirmation before a form writes records without a schema id to a topic that has, or may have, a schema.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';

@@ -18,8 +18,8 @@ export function runRollingNodeSwapStage(setting: StageContext): Promise<string[]
 }
 
 /**
- * Swaps Highwater and Kafka nodes like `runRollingNodeSwapStage`, but with nodes that authenticate to each other over TLS and
- * SASL.
+ * Swaps Highwater and Kafka nodes like `runRollingNodeSwapStage`, but with nodes that authenticate to each other over
+ * TLS and SASL.
  */
 export function runSecuredRollingNodeSwapStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);

@@ -28,7 +28,8 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
 }
 
 /**
- * Like `createAvroReader`, but names union branches that would otherwise be ambiguous. Returns null if the schema has none.
+ * Like `createAvroReader`, but names union branches that would otherwise be ambiguous. Returns null if the schema has
+ * none.
  */
 export function createBranchNamingAvroReader(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { MappingRuleError, NoMatchingRuleError, compilePrincipalMappingRules } from './principal-mapping.ts';
 
-describe('principalMapping', () => {
+describe('compilePrincipalMappingRules', () => {
   it.each([
     ['DEFAULT', 'CN=a,O=b', 'CN=a,O=b'],
     ['RULE:^CN=(.*?),OU=ServiceUsers.*$/$1/', 'CN=kafka1,OU=ServiceUsers,O=U', 'kafka1'],

@@ -30,7 +30,7 @@ describe('openKeyStore with a private key', () => {
   });
 });
 
-describe('trustedCertificates', () => {
+describe('listTrustedCertificates', () => {
   it.each(['trust.jks', 'trust.p12', 'trust-older.p12'])('finds the trusted authority in %s', (file) => {
     expect(names(listTrustedCertificates(open(file)))).toEqual(['CN=Test authority']);
   });
