@@ -1,5 +1,5 @@
-// Reactive state of a request: loading, loaded or refused. Only the latest request's result is used. The previous
-// value, which may come from the response cache, stays visible while the next request is in flight.
+// Reactive state of a request: loading, loaded or failed. Only the latest request's result is used. The previous value,
+// which may come from the response cache, stays visible while the next request is in flight.
 
 import type { Refusal } from '../../main/contract/contract.ts';
 import { toRefusal } from '../engine/engine-link.ts';

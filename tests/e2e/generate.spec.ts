@@ -1,5 +1,5 @@
-// Tests the message generator through the page: from a schema with a hot key, stopped manually, and from a template,
-// stopped by its time limit.
+// Tests two generator runs in the page: one from a schema with a hot key, which is stopped manually, and one from a
+// template, which ends at its time limit.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';

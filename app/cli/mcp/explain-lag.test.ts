@@ -36,7 +36,7 @@ test('reports an unknown log end offset rather than missing commits', () => {
   );
 });
 
-test('recognizes a steady pace, an offset reset, manual assignment and a missing poll', () => {
+test('explains a steady pace, an offset reset, manual assignment and a group that appears in only one sample', () => {
   const before = group([partition(0, 100, 200)]);
   expect(why(before, group([partition(0, 200, 300)]))).toContain('keeps pace');
   expect(why(before, group([partition(0, 10, 200)]))).toContain('set back');

@@ -17,7 +17,7 @@ export type PeriodicTaskCallbacks = {
   /** `lateMs` is how long after its deadline the timer fired. */
   checkSessions(lateMs: number): void;
   writeNoOp(): void;
-  // `balanceLeaders` and the actions below it return true if work remains. They then run again after `nextRunMs`.
+  // This callback and those below it return true if work remains, in which case they run again after `nextRunMs`.
   balanceLeaders(): boolean;
   electUncleanLeaders(): boolean;
   removeExpiredTokens(): boolean;

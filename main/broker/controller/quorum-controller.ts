@@ -335,8 +335,8 @@ export class QuorumController {
   }
 
   /**
-   * Runs a decision that the controller initiates itself. ApiErrors, such as lost leadership, are ignored; any other
-   * error is fatal.
+   * Runs a write operation that the controller initiates itself. ApiErrors, such as lost leadership, are ignored; any
+   * other error is fatal.
    */
   #inBackground(
     cause: string,

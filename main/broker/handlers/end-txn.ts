@@ -7,7 +7,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { EndTxnRequest, EndTxnResponse } from '../../wire/protocol/messages/end-txn.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 
-/** Clients that send this API version or later use transaction version 2. */
+/** The first EndTxn version that uses transaction version 2 (KIP-890). */
 const epochBumpFrom = 5;
 const fencedFrom = 2;
 

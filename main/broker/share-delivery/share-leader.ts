@@ -205,7 +205,7 @@ export class SharePartitionManager {
       } catch (error) {
         if (error instanceof DiskError) return errorOf(ErrorCode.KAFKA_STORAGE_ERROR);
         if (error instanceof LogError) return errorOf(error.errorCode);
-        // Finding a timestamp decompresses a batch. Its codec is loaded on first use.
+        // A timestamp lookup may need a compression codec that is not loaded yet. Load it and retry.
         if (!(error instanceof CodecNotLoaded)) throw error;
         await prepareCompression(error.codec);
       }

@@ -5,7 +5,7 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 export type FetchPlan = {
   /** The byte limit of each partition, in the order in which they are requested. */
   readonly partitionBytes: ReadonlyMap<number, number>;
-  /** The byte limit of all requests together. */
+  /** The combined byte limit of one round of Fetch requests. */
   readonly totalBytes: number;
 };
 

@@ -259,8 +259,8 @@ export type DecodedView = {
   /** `text` with union values labeled by their type, if the schema has unions that would otherwise be ambiguous. */
   readonly labeledText: string | null;
   /**
-   * `text` with the proto3 defaults that it omits, for field columns. It is absent if there are none or if
-   * `omitVerbatim` is set, and null if it would be too large.
+   * `text` with the omitted proto3 defaults filled in, for the table's field columns. Absent if no defaults were
+   * omitted, `text` is truncated or `omitVerbatim` is set. Null if the result would be too large.
    */
   readonly textWithDefaults?: string | null | undefined;
   /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */

@@ -6,7 +6,7 @@ import { NetworkError } from '../runtime.ts';
 import type { Clock } from '../runtime.ts';
 import type { EventOwner, EventQueue, QueuedEvent } from './event-queue.ts';
 
-/** Thrown into the code of a node that has stopped. The world catches and ignores it at the end of the event. */
+/** Aborts the code of a stopped node. The simulator's event loop catches and ignores it. */
 export class NodeStopped extends Error {
   override readonly name = 'NodeStopped';
 }

@@ -1,4 +1,5 @@
-// Computes a schema's GUID: a hash of its text, references, metadata and rules, which is the same in every registry.
+// Computes a schema's GUID, a hash of its text, references, metadata and rules. A schema has the same GUID in every
+// registry.
 
 import { createHash, type Hash } from 'node:crypto';
 import { isArray, isObject, type Json } from '../../../serde/json/json-tree.ts';

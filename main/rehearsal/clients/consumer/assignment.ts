@@ -131,7 +131,7 @@ export class AssignmentState {
 
   async commit(): Promise<void> {
     const { topic, groupId, history, plan, client, session } = this.#options;
-    // Auto-commit runs inside poll, so records returned since the last poll are not committed yet.
+    // To mimic auto-commit, commit the positions saved at the last poll, not the current ones.
     const reached = plan.maxPollIntervalMs === null ? this.#positions : this.#polled;
     const moved = [...reached].filter(
       ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position,

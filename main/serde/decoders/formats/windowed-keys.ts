@@ -32,7 +32,7 @@ export type WindowedKey = {
 
 const [plausibleFromMs, plausibleToMs] = [1_000_000_000_000n, 4_102_444_800_000n];
 
-/** Returns null if the bytes are too short or do not end with times. */
+/** Returns null if the key is too short or its suffix holds no valid window timestamps. */
 export function splitWindowedKey(bytes: Uint8Array, kind: WindowKind): WindowedKey | null {
   const { suffixBytes, start, end } = layouts[kind];
   const keyBytes = bytes.length - suffixBytes;
