@@ -38,7 +38,7 @@ test('imports every record of a large file exactly once across a stop and a cont
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'imported', numPartitions: 4 }] });
 
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/imported`);
-  await page.getByRole('button', { name: 'Import' }).click();
+  await page.getByRole('button', { name: 'Import', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into imported' });
   const isMeasured = linesAsked !== undefined;
   if (isMeasured) await browser.startTracing(page, { categories: ['toplevel'] });
@@ -119,7 +119,7 @@ test('imports a compressed Avro file, and names a format that it cannot read', a
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'binary', numPartitions: 1 }] });
   await admin.disconnect();
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/binary`);
-  await page.getByRole('button', { name: 'Import' }).click();
+  await page.getByRole('button', { name: 'Import', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into binary' });
   const choose = (name: string, buffer: Buffer): Promise<void> =>
     dialog.getByLabel('File of records').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });

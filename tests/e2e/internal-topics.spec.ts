@@ -22,8 +22,8 @@ test('the _schemas topic is never selected by default, and writing to it require
     await navigateToHash(page, '#/messages');
     await expect(page.getByRole('grid', { name: 'Messages of invoices' })).toBeVisible();
     await navigateToHash(page, '#/settings?section=snippets');
-    await expect(page.getByRole('main')).toContainText('"invoices"');
-    await expect(page.getByRole('main')).not.toContainText('_schemas');
+    await expect(page.getByLabel(/^Code for/)).toContainText('"invoices"');
+    await expect(page.getByLabel(/^Code for/)).not.toContainText('_schemas');
 
     await navigateToHash(page, '#/messages/_schemas');
     const dialog = page.getByRole('dialog');
