@@ -103,9 +103,9 @@ test('Import and Send to ask before writing records without the topic’s schema
 
     await page.getByRole('row', { name: 'framed' }).click();
     await expect(page.getByText('7 B, Avro, pay-value')).toBeVisible();
-    await page.getByRole('row', { name: 'plain' }).click();
+    await page.getByRole('row', { name: 'plain' }).getByRole('checkbox').check();
     await page.getByRole('button', { name: 'Send to' }).click();
-    await dialog.getByRole('combobox', { name: 'Topic' }).selectOption('pay');
+    await dialog.getByLabel('Topic', { exact: true }).selectOption('pay');
     await button('Send').click();
     await expect(dialog.getByText('Nothing was written')).toBeVisible();
   } finally {
