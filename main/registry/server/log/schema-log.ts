@@ -12,6 +12,7 @@ import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
 import { ErrorCode, errorName, isRetriable } from '../../../wire/protocol/errors.ts';
 import { fetchApi } from '../../../wire/protocol/messages/fetch.ts';
 import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer-id.ts';
+import { listOffsetsApi } from '../../../wire/protocol/messages/list-offsets.ts';
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../../wire/records/compression/compression.ts';
@@ -34,6 +35,7 @@ export type SchemaLogStateMachine = {
 };
 
 const acksAll = -1;
+const latestTimestamp = -1;
 const requestTimeoutMs = 5000;
 const retryMs = 50;
 const fetchBytesMax = 4 * 1024 * 1024;
@@ -160,7 +162,7 @@ export class SchemaLog {
     const records: LoggedRecord[] = [];
     let offset = 0;
     for (;;) {
-      const fetched = await this.#fetch(offset);
+      const fetched = (await this.#isHighWatermarkCurrent()) ? await this.#fetch(offset) : null;
       if (fetched === null) {
         if (this.#isClosed) throw new RegistryError('storeFailed', 'the schema registry is shutting down');
         await pause(this.#clock, retryMs);
@@ -174,6 +176,18 @@ export class SchemaLog {
     this.#replay.reset();
     this.#replay.apply(records);
     this.#endOffset = offset;
+  }
+
+  /**
+   * A new leader starts with an old high watermark, which hides acknowledged records until its followers have fetched.
+   * Replaying only that far would drop schemas and reuse their ids. The leader rejects ListOffsets meanwhile (KIP-207).
+   */
+  async #isHighWatermarkCurrent(): Promise<boolean> {
+    const leader = this.#client.leaderOf(schemasTopic, 0);
+    if (leader < 0) return false;
+    const topics = [{ name: schemasTopic, partitions: [{ partitionIndex: 0, timestamp: latestTimestamp }] }];
+    const response = await this.#client.send(leader, listOffsetsApi, { replicaId: -1, topics }).catch(() => null);
+    return response?.topics[0]?.partitions[0]?.errorCode === ErrorCode.NONE;
   }
 
   /** Returns null if the fetch failed and should be retried. */
