@@ -24,11 +24,15 @@ afterEach(async () => {
 });
 
 /**
- * Holds back one controller response after another until `isDone` returns true. Resolves with the numbers of delayed
- * and dropped responses.
+ * Holds back one controller response after another until `isDone` returns true. Adds the delayed and dropped responses
+ * to `counts`.
  */
-async function holdAnswers(dataDir: string, controller: number, isDone: () => boolean) {
-  const counts = { late: 0, lost: 0 };
+async function holdAnswers(
+  dataDir: string,
+  controller: number,
+  counts: { late: number; lost: number },
+  isDone: () => boolean,
+) {
   const fault: MessageHold = {
     kind: 'hold',
     brokerId: controller,
@@ -58,29 +62,36 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
     else counts.late++;
   }
   await requestRunningCluster(dataDir, 'fault.clearAll', {});
-  return counts;
 }
 
 test('a forwarded admin request returns its true outcome or an unknown-outcome error, not the result of a retry', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;
-  const admins = await Promise.all(
-    Array.from({ length: adminCount }, async (_, index) => {
+  const senders = await Promise.all(
+    Array.from({ length: adminCount }, async () => {
       const clients = await Promise.all(brokerAddresses.map((address) => RawClient.connect(address)));
       const ask: RoundRobinSend = (turn, api, request) => {
         const client = clients[turn % clients.length];
         if (client === undefined) throw new Error('no broker');
         return client.ask(api, latestStableVersion(api as Api), request);
       };
-      return new TopicAdminWorkload(ask, `admin-${index}`);
+      return ask;
     }),
   );
   let isDone = false;
-  const trouble = holdAnswers(ready.dataDir, controller, () => isDone);
-  await Promise.all(admins.map((admin) => admin.work(topicsEach)));
+  const counts = { late: 0, lost: 0 };
+  const trouble = holdAnswers(ready.dataDir, controller, counts, () => isDone);
+  const admins: TopicAdminWorkload[] = [];
+  // A fast machine finishes the first round before enough responses have been held, so more rounds may follow.
+  for (let topics = topicsEach; admins.length === 0 || counts.late <= 5; topics = 5) {
+    const round = senders.map((send, index) => new TopicAdminWorkload(send, `admin-${admins.length + index}`));
+    admins.push(...round);
+    await Promise.all(round.map((admin) => admin.work(topics)));
+  }
   isDone = true;
-  const { late, lost } = await trouble;
+  await trouble;
+  const { late, lost } = counts;
   expect(admins.flatMap((admin) => admin.wrong)).toEqual([]);
   const total = (of: (admin: TopicAdminWorkload) => number): number => admins.reduce((sum, each) => sum + of(each), 0);
   expect(total((admin) => admin.requestCount)).toBeGreaterThan(900);

@@ -44,7 +44,10 @@ async function fault(of: TestCluster, ...args: string[]): Promise<string> {
 
 test('a follower whose Fetch is held leaves the ISR and rejoins once it is released', async () => {
   const cluster = await up(3);
-  const leader = (await cluster.status()).partitions.find((each) => each.topic === topic)?.leader ?? 0;
+  const { partitions } = await cluster.until('the status shows the leader', (status) =>
+    status.partitions.some((each) => each.topic === topic && each.leader > 0),
+  );
+  const leader = partitions.find((each) => each.topic === topic)?.leader ?? 0;
   const follower = (leader % 3) + 1;
   const who = ['--broker', String(leader), '--client', `broker-${follower}-fetcher`];
   await fault(cluster, 'add', 'hold', ...who, '--api', 'Fetch', '--ms', '60000');

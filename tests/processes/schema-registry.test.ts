@@ -36,7 +36,9 @@ test('schemas registered while the leader of _schemas is killed survive a crash 
     status: 200,
     answer: { id: 1, version: 1 },
   });
-  const { partitions } = await cluster.status();
+  const { partitions } = await cluster.until('the status shows the leader of _schemas', (status) =>
+    status.partitions.some((each) => each.topic === '_schemas' && each.leader > 0),
+  );
   const leader = partitions.find(({ topic }) => topic === '_schemas')?.leader ?? 0;
 
   let isOver = false;
