@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -71,6 +72,33 @@ test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are
   const all = (each: LogBackedRegistry) =>
     each.registry.state.subjects('all').map((name) => each.registry.state.versions(name, 'all'));
   expect(all(anew)).toEqual(all(logged));
+});
+
+test('does not replay the log while its new leader still has an old high watermark', async () => {
+  const cluster = new SimulatedCluster(9);
+  const { world } = cluster;
+  await cluster.startAll();
+  const first = await world.settle(openRegistry(cluster), 30_000);
+  await world.settle(register(first, 'a', 1), 10_000);
+
+  // For one second, the leader responds as it does before its followers have fetched.
+  const { clock } = world.runtimeFor(99);
+  const currentAtMs = clock.monotonicMs() + 1000;
+  const stale: Record<string, object> = {
+    ListOffsets: { topics: [{ partitions: [{ errorCode: ErrorCode.OFFSET_NOT_AVAILABLE }] }] },
+    Fetch: { responses: [{ partitions: [{ errorCode: ErrorCode.NONE, highWatermark: 0, records: null }] }] },
+  };
+  const { send } = ClusterClient.prototype;
+  const spy = vi.spyOn(ClusterClient.prototype, 'send').mockImplementation(function (this: ClusterClient, ...args) {
+    const response = clock.monotonicMs() < currentAtMs ? stale[args[1].name] : undefined;
+    return response === undefined ? send.apply(this, args) : Promise.resolve(response);
+  });
+  try {
+    const second = await world.settle(openRegistry(cluster), 30_000);
+    expect(second.registry.state.subjects('all')).toEqual(['a']);
+  } finally {
+    spy.mockRestore();
+  }
 });
 
 test('recreates a deleted topic and drops the old state', async () => {
