@@ -1,0 +1,244 @@
+// The course: an order through the drills, labs and screens for a reader who is new to Kafka. Pure data.
+
+/** An address in the page. */
+export type Place = {
+  readonly screen: 'cluster' | 'topics' | 'messages' | 'groups' | 'drills' | 'labs' | 'quorum' | 'producers';
+  readonly path?: readonly string[];
+  readonly query?: Readonly<Record<string, string>>;
+};
+
+/** A step's id is stored in the user's progress, so it must not change. */
+export type CourseStep =
+  /** `id` is the name of a catalog drill. */
+  | { readonly kind: 'drill'; readonly id: string }
+  | {
+      readonly kind: 'exercise';
+      readonly id: string;
+      readonly title: string;
+      readonly task: string;
+      readonly place: Place;
+    };
+
+export type Lesson = {
+  readonly id: string;
+  readonly title: string;
+  /** Introduces the concepts without answering the questions of the lesson's drills. */
+  readonly introduction: string;
+  readonly steps: readonly CourseStep[];
+  /** Optional drills on the same subject. They do not count towards the progress. */
+  readonly furtherDrills: readonly string[];
+};
+
+const drill = (id: string): CourseStep => ({ kind: 'drill', id });
+const exercise = (id: string, title: string, place: Place, task: string): CourseStep => {
+  return { kind: 'exercise', id, title, task, place };
+};
+
+export const lessons: readonly Lesson[] = [
+  {
+    id: 'log',
+    title: 'The log and its offsets',
+    introduction:
+      'A topic is split into partitions, and each partition is an append-only log. A record’s offset is its position in that log. Reading does not remove a record, so any number of consumers can read the same partition, each from its own offset.',
+    steps: [
+      exercise(
+        'write-log',
+        'Write a log',
+        { screen: 'labs', path: ['log'], query: { way: 'retention' } },
+        'Click “Write 1,000 updates” twice. The lab creates the topic lab-retention, with one partition.',
+      ),
+      exercise(
+        'read-offsets',
+        'Read it by offset',
+        { screen: 'messages', path: ['lab-retention'] },
+        'Select a record of lab-retention and compare its offset with its neighbors’. Reload the page: the records are still there.',
+      ),
+    ],
+    furtherDrills: [],
+  },
+  {
+    id: 'segments',
+    title: 'Segments',
+    introduction:
+      'On disk, a partition is a directory of segments. Each is named after its base offset and has a sparse index from offsets to file positions. Only the newest segment, the active one, is appended to. Records are stored in batches.',
+    steps: [
+      exercise(
+        'inspect-segments',
+        'Open a segment',
+        { screen: 'topics', path: ['lab-retention', '0'], query: { tab: 'segments' } },
+        'Find the active segment of the log from lesson 1. Then open a batch and find its base offset and its leader epoch.',
+      ),
+      drill('power-loss'),
+    ],
+    furtherDrills: ['slow-disk', 'full-disk'],
+  },
+  {
+    id: 'keys',
+    title: 'Keys and partitions',
+    introduction:
+      'Kafka keeps records in order within a partition, not across a topic. The producer chooses the partition. By default, the Java producer takes the murmur2 hash of the key modulo the partition count, so records with the same key stay in order.',
+    steps: [
+      exercise(
+        'look-up-key',
+        'Follow a key to its partition',
+        { screen: 'labs', path: ['keys'], query: { stream: 'uniform', keying: 'plain', key: 'customer-7' } },
+        'The bottom row shows how a key is hashed. Look up a few other keys.',
+      ),
+      exercise(
+        'add-partitions',
+        'Add partitions',
+        { screen: 'labs', path: ['keys'], query: { stream: 'uniform', keying: 'plain', toPartitions: '16' } },
+        'The right side has 16 partitions instead of 12. Read how many keys move, then try 24.',
+      ),
+    ],
+    furtherDrills: [],
+  },
+  {
+    id: 'replication',
+    title: 'Replication and the ISR',
+    introduction:
+      'A partition has replicas on several brokers. The leader takes the writes, and the followers fetch from it. The replicas that keep up form the ISR. The high watermark marks how far all of them have the log, and consumers read only that far.',
+    steps: [drill('leader-crash'), drill('slow-follower'), drill('frozen-leader')],
+    furtherDrills: ['rolling-restart', 'clean-election-waits', 'unclean-election-loses', 'schemas-leader-crash'],
+  },
+  {
+    id: 'acks',
+    title: 'Acknowledgements',
+    introduction:
+      'The producer’s acks setting decides when a write counts as successful: once it is sent (0), once the leader has it (1), or once every in-sync replica has it (all). The topic’s min.insync.replicas sets how small the ISR may become.',
+    steps: [drill('acks-one-loses'), drill('min-isr-refuses')],
+    furtherDrills: ['acks-one-by-chance', 'power-loss-replicated', 'rack-power-loss'],
+  },
+  {
+    id: 'kraft',
+    title: 'KRaft and the controller',
+    introduction:
+      'Topics, leaders and ISRs are records in the metadata log, which a quorum of controllers replicates with Raft. The quorum’s leader is the active controller. It fences brokers whose heartbeats stop, and elects partition leaders.',
+    steps: [
+      exercise(
+        'read-metadata-log',
+        'Read the metadata log',
+        { screen: 'quorum' },
+        'Find the active controller and its epoch. Then find the record that created a topic.',
+      ),
+      drill('controller-crash'),
+      drill('minority-partition'),
+    ],
+    furtherDrills: ['leader-and-controller', 'quorum-lost', 'one-way-cut', 'clock-skew'],
+  },
+  {
+    id: 'groups',
+    title: 'Consumer groups and lag',
+    introduction:
+      'The members of a consumer group divide the partitions among themselves, and commit the offset at which to continue. Lag is the distance from that offset to the end of the log. When a member joins or leaves, a rebalance reassigns partitions.',
+    steps: [
+      drill('offset-reset'),
+      drill('consumer-crash-eager'),
+      exercise(
+        'compare-rebalances',
+        'Compare the rebalance protocols',
+        { screen: 'labs', path: ['rebalances'] },
+        'Run “A member joins”, and compare how long the partitions of each group are not read.',
+      ),
+    ],
+    furtherDrills: ['consumer-crash-cooperative', 'consumer-crash-kip848', 'poll-interval', 'poison-record'],
+  },
+  {
+    id: 'delivery',
+    title: 'Delivery semantics',
+    introduction:
+      'A client that gets no response can’t know whether its request was carried out, and a program can crash between any two of its steps. At most once, at least once and exactly once name what a failure may then do to a record.',
+    steps: [
+      drill('lost-answers'),
+      drill('delivery-semantics'),
+      exercise(
+        'compare-delivery',
+        'Try other faults',
+        { screen: 'labs', path: ['delivery'] },
+        'Run two different faults, and compare which clients lose records and which write them twice.',
+      ),
+    ],
+    furtherDrills: ['late-request', 'auto-commit', 'zombie-fenced', 'exactly-once-edge'],
+  },
+  {
+    id: 'presets',
+    title: 'Producer presets',
+    introduction:
+      'A producer trades latency, throughput and durability against each other with a few settings: acks, linger.ms, batch.size, compression.type and enable.idempotence. A preset is one consistent choice of them.',
+    steps: [
+      exercise(
+        'measure-presets',
+        'Measure the presets',
+        { screen: 'producers' },
+        'Measure the presets on this cluster. Find the settings in which the fastest and the safest differ.',
+      ),
+    ],
+    furtherDrills: [],
+  },
+  {
+    id: 'retention',
+    title: 'Retention and compaction',
+    introduction:
+      'Kafka removes records whether or not they were read. Retention deletes whole segments by age or by the size of the log. Compaction keeps at least the last record of each key. Neither changes the offset of a remaining record.',
+    steps: [
+      exercise(
+        'watch-retention',
+        'Watch retention delete a segment',
+        { screen: 'labs', path: ['log'], query: { way: 'retention' } },
+        'Write updates until the oldest segment is deleted, and watch the log start offset.',
+      ),
+      exercise(
+        'watch-compaction',
+        'Watch the cleaner compact a log',
+        { screen: 'labs', path: ['log'], query: { way: 'compaction' } },
+        'Write updates three times and wait for the cleaner. Then delete a key and write again.',
+      ),
+    ],
+    furtherDrills: [],
+  },
+  {
+    id: 'skew',
+    title: 'Key skew',
+    introduction:
+      'Hashing spreads keys evenly, but not traffic. All records of a popular key go to one partition, and so to one leader and one consumer per group. On Black Friday, three products get 60 % of the orders.',
+    steps: [
+      drill('hot-partition'),
+      exercise(
+        'fix-skew',
+        'Fix the skew while it runs',
+        { screen: 'labs', path: ['keys'] },
+        'Run the lab on this cluster, wait until the lag grows, and apply the fix.',
+      ),
+    ],
+    furtherDrills: ['composite-key'],
+  },
+];
+
+export type NextDrill = {
+  /** The name of a catalog drill. */
+  readonly name: string;
+  readonly lesson: Lesson;
+};
+
+/**
+ * Returns the drill to offer after the given one: the next drill among the lessons' steps, or after an optional drill,
+ * the lesson's next optional one. Returns null at the end of the course, and for a drill that is not part of it.
+ */
+export function nextDrillAfter(name: string): NextDrill | null {
+  for (const [index, lesson] of lessons.entries()) {
+    const names = [requiredDrills(lesson), lesson.furtherDrills].find((each) => each.includes(name));
+    if (names === undefined) continue;
+    const following = [
+      ...names.slice(names.indexOf(name) + 1).map((each) => ({ name: each, lesson })),
+      ...lessons
+        .slice(index + 1)
+        .flatMap((later) => requiredDrills(later).map((each) => ({ name: each, lesson: later }))),
+    ];
+    return following[0] ?? null;
+  }
+  return null;
+}
+
+function requiredDrills({ steps }: Lesson): readonly string[] {
+  return steps.filter(({ kind }) => kind === 'drill').map(({ id }) => id);
+}
