@@ -157,6 +157,11 @@ export class GroupLoad {
     this.#workPerRecordMs = perRecordMs;
   }
 
+  /** Whether the processing time per record is that of the plan. */
+  get hasInitialSettings(): boolean {
+    return this.#workPerRecordMs === this.plan.workPerRecordMs;
+  }
+
   /** Makes the next record that a member receives unprocessable. */
   poison(): void {
     this.#poison = 'next';

@@ -54,6 +54,7 @@ export class PacedProducer {
   /** Producers replaced by a restart that are still delivering their last records. */
   readonly #closing: Promise<void>[] = [];
   #nextKey: KeyGenerator;
+  #keys: KeysSetting;
   #rate: number;
   #timer: Timer | null = null;
   #recordsDue = 0;
@@ -72,6 +73,7 @@ export class PacedProducer {
     this.#options = options;
     this.plan = options.plan;
     this.#rate = options.plan.rate;
+    this.#keys = options.plan.keys;
     this.#nextKey = createKeyGenerator(options.plan.keys, options.random);
     this.#producer = this.#newProcess();
   }
@@ -93,6 +95,11 @@ export class PacedProducer {
 
   get failed(): number {
     return this.#failed;
+  }
+
+  /** Whether the rate and the keys are those of the plan. */
+  get hasInitialSettings(): boolean {
+    return this.#rate === this.plan.rate && this.#keys === this.plan.keys;
   }
 
   get isRunning(): boolean {
@@ -119,6 +126,7 @@ export class PacedProducer {
   }
 
   setKeys(keys: KeysSetting): void {
+    this.#keys = keys;
     this.#nextKey = createKeyGenerator(keys, this.#options.random);
   }
 

@@ -19,6 +19,8 @@ import { areTopicsReady, displayedTopics } from './drill-topics.ts';
 import type { DrillPlan, IncidentPlan, PlannedStep } from './drill-plan.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import { removeEarlierRunResources, type EarlierRuns } from './earlier-run.ts';
+import { fetchProducerQuota } from './drill-admin.ts';
+import { isCauseRemoved } from './incident-cause.ts';
 import { IncidentWatch } from './incident-watch.ts';
 import { OnCallSession } from '../incidents/on-call.ts';
 import { performRepair } from './repairs.ts';
@@ -248,7 +250,26 @@ export class DrillRun {
       for (const step of incident.cure) await this.#step(step);
       await this.#step(waitStep('well', incident));
     } else await this.#clock.until(() => onCall.isClosed, onCallMsMax);
-    await this.#incident?.untilDecided(this.#clock, () => onCall?.isRepairing === true);
+    await this.#incident?.untilDecided(
+      this.#clock,
+      () => onCall?.isRepairing === true,
+      () => this.#isCauseRemoved(incident),
+    );
+  }
+
+  #isCauseRemoved({ cure }: IncidentPlan): Promise<boolean> {
+    const { plan, world } = this.#options;
+    const { producers, groups, copiers } = this.#clients;
+    return isCauseRemoved(plan.steps, cure, {
+      brokers: world.view().brokers.filter(({ id }) => world.own.brokerIds.includes(id)),
+      faultCount: world.control.listFaults().length,
+      events: this.#recording.events,
+      topicPrefix: world.prefix,
+      producers,
+      groups,
+      copiers,
+      fetchQuota: (producer) => fetchProducerQuota(this.#client, producer),
+    });
   }
 
   /** Called during every wait: checks for an abort, takes samples and publishes progress. */

@@ -26,9 +26,15 @@ type Scenario = {
   readonly isAnswered?: (seconds: number) => boolean;
   readonly lag?: (seconds: number) => number;
   readonly isRepairing?: (seconds: number) => boolean;
+  readonly isCauseRemoved?: boolean;
+  /** The age of the oldest pending record. */
+  readonly pendingMs?: (seconds: number) => number;
+  readonly failed?: (seconds: number) => number;
+  readonly consumed?: (seconds: number) => number;
 };
 
-function factsAt(nowMs: number, isAnswered: boolean, lag: number): RunObservations {
+function factsAt(nowMs: number, seconds: number, scenario: Scenario): RunObservations {
+  const pendingMs = scenario.pendingMs?.(seconds) ?? 0;
   return {
     nowMs,
     get view(): never {
@@ -39,13 +45,13 @@ function factsAt(nowMs: number, isAnswered: boolean, lag: number): RunObservatio
     },
     producer: () => ({
       acknowledged: 0,
-      failed: 0,
+      failed: scenario.failed?.(seconds) ?? 0,
       refusals: new Map(),
-      unansweredMs: () => 0,
-      isAnswered: () => isAnswered,
-      acknowledgedSince: () => isAnswered,
+      unansweredMs: () => pendingMs,
+      isAnswered: () => scenario.isAnswered?.(seconds) ?? true,
+      acknowledgedSince: (sinceMs) => nowMs - pendingMs > sinceMs,
     }),
-    group: () => ({ consumed: 0, lag: () => lag }),
+    group: () => ({ consumed: scenario.consumed?.(seconds) ?? nowMs, lag: () => scenario.lag?.(seconds) ?? 0 }),
     copier: () => null,
     registrar: () => null,
     lastFault: { atMs: 0, leaders: new Map(), quorumEpoch: 0 },
@@ -54,18 +60,23 @@ function factsAt(nowMs: number, isAnswered: boolean, lag: number): RunObservatio
   };
 }
 
-async function close({ isAnswered = () => true, lag = () => 0, isRepairing = () => false }: Scenario) {
+async function close(scenario: Scenario) {
+  const { isRepairing = () => false, isCauseRemoved = false } = scenario;
   const world = new SimulatedWorld({ seed: 1 });
   const seconds = (): number => (clock.elapsedMs - closedAtMs) / 1000;
   const clock: RunClock = new RunClock(world.runtimeFor(1).clock, () =>
-    watch.observe(factsAt(clock.nowMs, isAnswered(seconds()), lag(seconds()))),
+    watch.observe(factsAt(clock.nowMs, seconds(), scenario)),
   );
   const watch = new IncidentWatch(plan, clock.originMs);
   watch.broke(clock.originMs, ['payments']);
   await world.settle(clock.pause(closedAtMs));
   await world.settle(
-    watch.untilDecided(clock, () => isRepairing(seconds())),
-    200_000,
+    watch.untilDecided(
+      clock,
+      () => isRepairing(seconds()),
+      () => Promise.resolve(isCauseRemoved),
+    ),
+    300_000,
   );
   return { isFixed: areClientsHealthy(watch.report(null)), afterSeconds: Math.round(seconds()) };
 }
@@ -89,4 +100,24 @@ test.each<[string, Scenario, number]>([
   ['the repair never ends', { isRepairing: () => true, isAnswered: () => false }, 120],
 ])('a closed incident counts as not fixed when %s', async (_, scenario, afterSeconds) => {
   expect(await close(scenario)).toEqual({ isFixed: false, afterSeconds });
+});
+
+test.each<[string, Scenario]>([
+  ['a record is late every two seconds', { isAnswered: (s) => s > 0 && s % 2 > 1 }],
+  ['every record takes three seconds', { isAnswered: () => false, pendingMs: () => 3000 }],
+  [
+    'the brokers get no CPU time for 40 s',
+    { isAnswered: () => false, pendingMs: (s) => (s < 40 ? 5000 + s * 1000 : 0) },
+  ],
+  ['the consumers cannot keep up', { lag: (s) => 1000 + 10 * s }],
+])('an incident whose cause was removed counts as fixed on an overloaded machine where %s', async (_, scenario) => {
+  expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(true);
+});
+
+test.each<[string, Scenario]>([
+  ['records keep failing', { isAnswered: () => false, failed: (s) => Math.floor(s) }],
+  ['a record is never acknowledged', { isAnswered: () => false, pendingMs: (s) => 5000 + s * 1000 }],
+  ['the consumers read nothing', { lag: () => 1000, consumed: () => 0 }],
+])('an incident whose cause was removed counts as not fixed when %s', async (_, scenario) => {
+  expect((await close({ ...scenario, isCauseRemoved: true })).isFixed).toBe(false);
 });

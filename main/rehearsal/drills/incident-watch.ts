@@ -1,9 +1,14 @@
 // Tracks when an incident affected its clients and when each signal first became visible. The report adds the diagnoses
 // and repairs of the person on call.
 
-import { incidentRemedies, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
+import {
+  areClientsHealthy,
+  incidentRemedies,
+  type IncidentReport,
+  type OnCallView,
+} from '../../contract/incident-views.ts';
 import { checkWaitCondition, type RunObservations } from './conditions.ts';
-import type { IncidentPlan } from './drill-plan.ts';
+import type { IncidentPlan, WaitCondition } from './drill-plan.ts';
 import type { RunClock } from './run-clock.ts';
 import { SymptomTracker } from '../incidents/symptoms.ts';
 
@@ -16,6 +21,8 @@ const progressTimeoutMs = 15_000;
 const symptomTimeoutMs = 8000;
 /** The longest wait for an incident's outcome. It is reached only with a large backlog or a repair that hangs. */
 const closingMsMax = 120_000;
+/** Slow producers count as working once all the records that they sent over this period have been acknowledged. */
+const workingMs = 2500;
 
 export class IncidentWatch {
   readonly #plan: IncidentPlan;
@@ -30,6 +37,9 @@ export class IncidentWatch {
    * lag.
    */
   #severity = 0;
+  #facts: RunObservations | null = null;
+  /** The time by which the incident was fixed, if the clients worked afterwards but stayed slow. */
+  #fixedMs: number | null = null;
 
   constructor(plan: IncidentPlan, originMs: number) {
     this.#plan = plan;
@@ -45,6 +55,7 @@ export class IncidentWatch {
 
   observe(facts: RunObservations): void {
     const { well } = this.#plan;
+    this.#facts = facts;
     const isWell = checkWaitCondition({ kind: 'well', all: well }, facts).isMet;
     const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);
     this.#severity = isWell ? 0 : 1 + lag;
@@ -55,11 +66,30 @@ export class IncidentWatch {
   }
 
   /**
-   * Resolves when the outcome of a closed incident is known. A fix takes effect with a delay: the repair has to finish,
-   * a backlog has to drain, and the clients have to stay well for a while. So the wait has no fixed length. It ends
-   * when the clients have recovered, or are still affected and have stopped making progress.
+   * Resolves when the outcome of a closed incident is known. The incident is fixed if its clients are healthy again.
+   * Health is defined by latency and lag, however, which an overloaded machine also raises. So the incident is also
+   * fixed if its cause has been removed and the clients work, at any speed.
    */
-  async untilDecided(clock: RunClock, isRepairing: () => boolean): Promise<void> {
+  async untilDecided(
+    clock: RunClock,
+    isRepairing: () => boolean,
+    isCauseRemoved: () => Promise<boolean>,
+  ): Promise<void> {
+    let repairedMs = clock.nowMs;
+    await this.#untilHealthyOrStalled(clock, () => {
+      if (isRepairing()) repairedMs = clock.nowMs;
+      return isRepairing();
+    });
+    if (areClientsHealthy(this.report(null)) || isRepairing()) return;
+    if ((await clock.meanwhile(isCauseRemoved())) && (await this.#untilWorking(clock))) this.#fixedMs = repairedMs;
+  }
+
+  /**
+   * A fix takes effect with a delay: the repair has to finish, a backlog has to drain, and the clients have to stay
+   * well for a while. So the wait has no fixed length. It ends when the clients have recovered, or are still affected
+   * and have stopped making progress.
+   */
+  async #untilHealthyOrStalled(clock: RunClock, isRepairing: () => boolean): Promise<void> {
     const sinceMs = this.#brokeMs ?? Infinity;
     let progressMs = clock.nowMs;
     let lowestSeverity = Infinity;
@@ -77,6 +107,29 @@ export class IncidentWatch {
     }, closingMsMax);
   }
 
+  /** Resolves to true once the producers' new records are acknowledged and the groups read, and false if one fails. */
+  async #untilWorking(clock: RunClock): Promise<boolean> {
+    const { well } = this.#plan;
+    const sinceMs = clock.nowMs;
+    const counts = (read: (wait: WaitCondition) => number | undefined) => well.map((wait) => read(wait) ?? 0);
+    const failed = () => counts((wait) => (wait.kind === 'answered' ? this.#facts?.producer(wait.by)?.failed : 0));
+    const consumed = () => counts((wait) => (wait.kind === 'lag' ? this.#facts?.group(wait.of)?.consumed : 0));
+    const failedBefore = failed();
+    const consumedBefore = consumed();
+    const hasFailed = () => failed().some((count, index) => count !== failedBefore[index]);
+    const isWorking = (wait: WaitCondition, index: number): boolean => {
+      const facts = this.#facts;
+      if (facts === null) return false;
+      if (wait.kind === 'lag' && consumed()[index] !== consumedBefore[index]) return true;
+      if (wait.kind !== 'answered') return checkWaitCondition(wait, facts).isMet;
+      const producer = facts.producer(wait.by);
+      if (producer === null) return false;
+      const oldestPendingMs = facts.nowMs - producer.unansweredMs(facts.nowMs);
+      return oldestPendingMs >= sinceMs + workingMs && producer.acknowledgedSince(sinceMs);
+    };
+    return (await clock.until(() => hasFailed() || well.every(isWorking), closingMsMax)) && !hasFailed();
+  }
+
   report(call: OnCallView | null): IncidentReport {
     const { cause, why, signals } = this.#plan;
     const sinceStart = (atMs: number | null) => (atMs === null ? null : Math.round(atMs - this.#originMs));
@@ -88,7 +141,7 @@ export class IncidentWatch {
       cure: incidentRemedies[cause],
       brokeAtMs: sinceStart(this.#brokeMs),
       feltAtMs: sinceStart(this.#symptoms.feltSince(sinceMs)),
-      wellAtMs: sinceStart(this.#symptoms.wellAgain(sinceMs)),
+      wellAtMs: sinceStart(this.#symptoms.wellAgain(sinceMs) ?? this.#fixedMs),
       signals: signals.map(({ sees, screen, metric, command }, index) => {
         return { atMs: sinceStart(this.#seenMs[index] ?? null), sees, screen, metric, command };
       }),

@@ -1,0 +1,72 @@
+// Checks whether the changes made by an incident's steps have been undone. Unlike the clients' latency and lag, this
+// does not depend on the speed of the machine.
+
+import type { ClusterView, JournalEvent } from '../../contract/views.ts';
+import type { DrillAction, PlannedStep } from './drill-plan.ts';
+
+/** The state of the cluster and the clients after the incident was closed. */
+export type CauseState = {
+  /** The brokers that the run uses. */
+  readonly brokers: readonly Pick<ClusterView['brokers'][number], 'process'>[];
+  /** The number of faults injected by the run that are still active. */
+  readonly faultCount: number;
+  readonly events: readonly Pick<JournalEvent, 'entry'>[];
+  readonly topicPrefix: string;
+  readonly producers: ReadonlyMap<string, { readonly hasInitialSettings: boolean }>;
+  readonly groups: ReadonlyMap<string, { readonly hasInitialSettings: boolean; readonly hasHanging: boolean }>;
+  readonly copiers: ReadonlyMap<string, { readonly working: object | null }>;
+  fetchQuota(producer: string): Promise<number | null>;
+};
+
+/** Returns false if a step is still in effect, and also if that is unknown for one of the steps. */
+export async function isCauseRemoved(
+  steps: readonly PlannedStep[],
+  cure: readonly PlannedStep[],
+  state: CauseState,
+): Promise<boolean> {
+  if (state.faultCount > 0 || state.brokers.some(({ process }) => process !== 'running')) return false;
+  for (const { action } of steps) if (!(await isUndone(action, cure, state))) return false;
+  return true;
+}
+
+async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: CauseState): Promise<boolean> {
+  switch (action.kind) {
+    // The caller has checked the brokers and the faults.
+    case 'broker':
+    case 'rollingRestart':
+    case 'fault':
+    case 'heal':
+    case 'wait':
+    case 'pause':
+      return true;
+    case 'rate':
+    case 'keys':
+      return state.producers.get(action.producer)?.hasInitialSettings === true;
+    case 'work':
+      return state.groups.get(action.group)?.hasInitialSettings === true;
+    case 'hangMember':
+      return state.groups.get(action.group)?.hasHanging === false;
+    case 'freezeCopier':
+    case 'crashCopier':
+      return (state.copiers.get(action.copier)?.working ?? null) !== null;
+    case 'quota':
+      return (await state.fetchQuota(action.producer)) === null;
+    case 'config':
+      return Object.keys(action.set).every((name) => isSettingRestored(action.topic, name, cure, state));
+    default:
+      return false;
+  }
+}
+
+/** Whether the topic's override was deleted, or has the value that the incident's `cure` steps would set. */
+function isSettingRestored(topic: string, name: string, cure: readonly PlannedStep[], state: CauseState): boolean {
+  const resource = `topic ${state.topicPrefix}${topic}`;
+  const values = state.events.flatMap(({ entry }) =>
+    entry.kind === 'config.changed' && entry.resource === resource && entry.name === name ? [entry.value] : [],
+  );
+  const value = values.at(-1);
+  if (value === undefined) return false;
+  const isCureValue = ({ action }: PlannedStep) =>
+    action.kind === 'config' && action.topic === topic && action.set[name] === value;
+  return value === null || cure.some(isCureValue);
+}
