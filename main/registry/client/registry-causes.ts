@@ -12,32 +12,43 @@ export type { FailureExplanation } from '../../cluster/external/causes.ts';
 
 const timeoutMs = 4000;
 
-export async function explainUnreachable(url: URL, tls: HttpTls, error: unknown): Promise<FailureExplanation> {
+/** `server` is the noun for the server in the advice. */
+export async function explainUnreachable(
+  url: URL,
+  tls: HttpTls,
+  error: unknown,
+  server = 'registry',
+): Promise<FailureExplanation> {
   const message = errorMessage(error);
   if (/wrong version number|packet length too long/i.test(message)) {
     return { message: `${url.host} does not speak TLS`, advice: `write http://${url.host}` };
   }
   if (/certificate required|bad certificate|unknown ca|handshake failure/i.test(message)) {
-    const advice = 'give the registry’s certificates: a client certificate with its key, as the registry trusts it';
+    const advice = `give the ${server}’s certificates: a client certificate with its key, as the ${server} trusts it`;
     return { message: `${url.host} requires a client certificate that it trusts`, advice };
   }
   switch (error instanceof NetworkError ? error.code : null) {
     case 'handshake':
-      return explainCertificate(url, tls, message);
+      return explainCertificate(url, tls, message, server);
     case 'refused':
-      return { message, advice: 'check the port of the registry’s address, and that the registry runs' };
+      return { message, advice: `check the port of the ${server}’s address, and that the ${server} runs` };
     case 'timeout':
       return { message, advice: 'a firewall drops the packets, or the address belongs to another network (VPN?)' };
     default: {
       const isClosed = url.protocol === 'http:' && /hang up|ECONNRESET|Parse Error/i.test(message);
-      const advice = isClosed ? `write https://${url.host}` : 'check the host name of the registry’s address';
+      const advice = isClosed ? `write https://${url.host}` : `check the host name of the ${server}’s address`;
       return { message, advice };
     }
   }
 }
 
 /** Repeats the TLS handshake to inspect the rejected certificate. No request is sent. */
-async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<FailureExplanation> {
+async function explainCertificate(
+  { hostname, port }: URL,
+  tls: HttpTls,
+  message: string,
+  server: string,
+): Promise<FailureExplanation> {
   const host = hostname.replaceAll(/^\[|\]$/g, '');
   const trusted = [...readTrustedCaCertificates(), tls.trusted ?? ''].join('\n');
   try {
@@ -47,7 +58,7 @@ async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message
     if (met.problem === null) return { message, advice: 'try again' };
     const cause = explainCertificateFailure(host, met.problem, met.certificate);
     const isUnknown = !/^(CERT_|ERR_TLS)/.test(met.problem);
-    return isUnknown ? { ...cause, advice: 'add that authority to the registry’s certificates' } : cause;
+    return isUnknown ? { ...cause, advice: `add that authority to the ${server}’s certificates` } : cause;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     return { message: error.message, advice: 'compare the TLS versions and certificates of both sides' };

@@ -25,12 +25,18 @@ export type RegistryAccess = {
   /** The TLS settings of the cluster connection, or null if it does not use TLS. */
   readonly clusterTls: HttpTls | null;
   readonly clock: Clock;
+  /** Defaults to the schema registry. */
+  readonly service?: ServiceName;
 };
+
+/** How errors refer to an HTTP service. Kafka Connect has the same addresses, logins and TLS settings as a registry. */
+export type ServiceName = { readonly noun: string; readonly code: string };
+const schemaRegistry: ServiceName = { noun: 'schema registry', code: 'REGISTRY' };
 
 /** Throws ClusterError if the settings are invalid. */
 export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoint {
   const { settings, secrets, clusterTls } = access;
-  const urls = parseRegistryUrls(settings.url);
+  const urls = parseRegistryUrls(settings.url, access.service);
   const tls =
     settings.tls === undefined
       ? (clusterTls ?? { trusted: null, certificateChain: null, privateKey: null })
@@ -48,7 +54,7 @@ export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoin
 }
 
 function authorizationOf(
-  { settings, secrets, clock }: RegistryAccess,
+  { settings, secrets, clock, service = schemaRegistry }: RegistryAccess,
   tls: HttpTls,
 ): RegistryEndpoint['authorization'] {
   const { login, user, token } = settings;
@@ -58,7 +64,7 @@ function authorizationOf(
   const isWhole = secret !== '' && (login === 'bearer' || user !== '') && (login !== 'oauth' || token?.url);
   if (!isWhole) {
     const advice = 'fill it in, or choose no login';
-    throw new ClusterError('NO_REGISTRY_LOGIN', `the schema registry needs ${needs[login]}`, advice);
+    throw new ClusterError(`NO_${service.code}_LOGIN`, `the ${service.noun} needs ${needs[login]}`, advice);
   }
   if (login === 'basic') {
     const value = `Basic ${Buffer.from(`${user}:${secret}`).toString('base64')}`;
@@ -78,22 +84,26 @@ function authorizationOf(
 }
 
 /** Parses a comma-separated list of registry URLs. Throws ClusterError if it is invalid. */
-export function parseRegistryUrls(text: string): readonly URL[] {
-  const urls = registryUrls(text).map(addressOf);
+export function parseRegistryUrls(text: string, service = schemaRegistry): readonly URL[] {
+  const urls = registryUrls(text).map((each) => addressOf(each, service));
   if (urls.length > 0) return urls;
-  throw new ClusterError('BAD_REGISTRY_ADDRESS', 'the schema registry needs an address', 'write https://host:port');
+  throw new ClusterError(
+    `BAD_${service.code}_ADDRESS`,
+    `the ${service.noun} needs an address`,
+    'write https://host:port',
+  );
 }
 
-function addressOf(text: string): URL {
+function addressOf(text: string, { noun, code }: ServiceName): URL {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol)) {
     const advice = 'write http://host:port or https://host:port';
-    throw new ClusterError('BAD_REGISTRY_ADDRESS', `"${text}" is not the address of a schema registry`, advice);
+    throw new ClusterError(`BAD_${code}_ADDRESS`, `"${text}" is not the address of a ${noun}`, advice);
   }
   // Reject credentials in URLs, because URLs are displayed and exported.
   if (url.username !== '' || url.password !== '') {
-    const message = `the address of the schema registry at ${url.host} holds a login`;
-    throw new ClusterError('BAD_REGISTRY_ADDRESS', message, 'write user and password into their own fields');
+    const message = `the address of the ${noun} at ${url.host} holds a login`;
+    throw new ClusterError(`BAD_${code}_ADDRESS`, message, 'write user and password into their own fields');
   }
   return url;
 }
