@@ -1,21 +1,11 @@
 // Every command with its synopses and options. The parser, the help and shell completion all read this table, so the
 // parser accepts exactly the options that the help lists.
 
+import type { CommandDefinition } from './command-definition.ts';
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
-import { flagOption, repeatableOption, valueOption, type OptionDefinitions } from './parse-options.ts';
+import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
+import { data, json, registry, targetOptions } from './shared-options.ts';
 
-export type CommandDefinition = {
-  /** Each form of the command: the words after its name, and their description. */
-  readonly forms: readonly (readonly [synopsis: string, description: string])[];
-  readonly options: OptionDefinitions;
-  /** Whether the command accepts positional arguments. */
-  readonly takesArguments?: boolean;
-  /** Preformatted text that follows the options in the help. */
-  readonly appendix?: string;
-};
-
-const data = valueOption('DIR', 'data directory of the cluster (default: $HIGHWATER_DATA or ~/.highwater/default)');
-const json = flagOption('prints the result as JSON');
 const brokerPort = valueOption('PORT', 'client port of the first broker (default 19092); 0 picks free ports');
 
 const upOptions = {
@@ -58,27 +48,16 @@ const upOptions = {
   json: flagOption('prints one line of JSON: the addresses once the cluster is ready, or the error'),
 };
 
-/** The command-line options that give a Kafka cluster's address and credentials. */
-export const connectionOptions = {
-  bootstrap: valueOption('HOST:PORT[,…]', 'address of a Kafka cluster'),
-  protocol: valueOption(
-    'NAME',
-    'PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL (default: inferred from the other options)',
-  ),
-  mechanism: valueOption('NAME', 'PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (the default)'),
-  user: valueOption('NAME', 'user to log in as'),
-  'password-file': valueOption('FILE', 'file with the password (default: the value of $HIGHWATER_PASSWORD)'),
-  ca: valueOption('FILE', 'certificate authorities to trust'),
-  cert: valueOption('FILE', 'client certificate; needs --key'),
-  key: valueOption('FILE', 'private key of the client certificate'),
-};
-
 export const commands = {
   up: {
+    task: 'run',
+    summary: 'start a cluster',
     forms: [['', 'Starts a cluster in the foreground until Ctrl-C. The next start with the same --data resumes it.']],
     options: upOptions,
   },
   app: {
+    task: 'run',
+    summary: 'start one with the app',
     forms: [['', 'Starts a cluster with a demo workload and opens the app in a browser.']],
     options: {
       'no-open': flagOption('prints the address of the app without opening a browser'),
@@ -91,6 +70,8 @@ export const commands = {
     },
   },
   broker: {
+    task: 'break',
+    summary: 'add, stop or kill brokers',
     forms: [
       [
         'add | remove ID',
@@ -110,6 +91,8 @@ export const commands = {
     },
   },
   fault: {
+    task: 'break',
+    summary: 'break network, disk, clock',
     forms: [
       ['add KIND --broker ID', 'Breaks the network, disk or clock of a broker.'],
       ['list | heal ID… | drop ID', 'Lists the active faults, ends them, or drops the message that a hold has caught.'],
@@ -124,8 +107,15 @@ export const commands = {
     },
     appendix: faultKindsHelp,
   },
-  status: { forms: [['', 'Shows brokers, quorum and partitions of a running cluster.']], options: { data, json } },
+  status: {
+    task: 'inspect',
+    summary: 'show brokers, partitions',
+    forms: [['', 'Shows brokers, quorum and partitions of a running cluster.']],
+    options: { ...targetOptions, json },
+  },
   quorum: {
+    task: 'run',
+    summary: 'show or change the voters',
     forms: [
       [
         'status | add-controller ID | remove-controller ID | upgrade',
@@ -137,6 +127,8 @@ export const commands = {
     options: { data, json },
   },
   certs: {
+    task: 'run',
+    summary: 'create TLS certificates',
     forms: [
       [
         '',
@@ -153,6 +145,8 @@ export const commands = {
     },
   },
   doctor: {
+    task: 'inspect',
+    summary: 'diagnose a connection',
     forms: [
       [
         '--bootstrap HOST:PORT[,…]',
@@ -160,9 +154,11 @@ export const commands = {
           'and each advertised address, and prints the setting to change.',
       ],
     ],
-    options: { ...connectionOptions, timeout: valueOption('MS', 'time limit of each step (default 4000)'), json },
+    options: { ...targetOptions, registry, timeout: valueOption('MS', 'time limit of each step (default 4000)'), json },
   },
   generate: {
+    task: 'data',
+    summary: 'write generated records',
     forms: [
       [
         'TOPIC',
@@ -178,7 +174,7 @@ export const commands = {
         'takes the schema from a file (.avsc, .proto, JSON Schema; up to 8 MB); messages then carry no id',
       ),
       template: valueOption('FILE', 'takes the values from a text with placeholders like {{email}} (up to 8 MB)'),
-      registry: valueOption('URL', 'address of the schema registry (default: that of the local cluster)'),
+      registry,
       message: valueOption('NAME', 'which message of a .proto schema (default: the first)'),
       rate: valueOption('N', 'messages per second (default 100)'),
       count: valueOption('N', 'stops after N messages'),
@@ -190,12 +186,13 @@ export const commands = {
       ),
       seed: valueOption('TEXT', 'the same seed makes the same messages (default 1)'),
       'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
-      data,
-      ...connectionOptions,
+      ...targetOptions,
       json,
     },
   },
   drill: {
+    task: 'break',
+    summary: 'rehearse a failure',
     forms: [
       [
         'list | run NAME|FILE | replay FILE',
@@ -218,6 +215,8 @@ export const commands = {
     },
   },
   probe: {
+    task: 'break',
+    summary: 'test your program',
     forms: [
       [
         '--in TOPIC --out TOPIC -- COMMAND…',
@@ -248,6 +247,8 @@ export const commands = {
     },
   },
   mcp: {
+    task: 'other',
+    summary: 'serve an AI assistant',
     forms: [
       [
         '',
@@ -258,17 +259,28 @@ export const commands = {
     options: {
       'allow-changes': flagOption('lets the assistant write to the connected cluster'),
       'allow-programs': flagOption('lets the assistant start programs in order to probe them'),
-      registry: valueOption('URL', 'address of the schema registry (default: that of the local cluster)'),
-      data,
-      ...connectionOptions,
+      registry,
+      ...targetOptions,
     },
   },
   completion: {
+    task: 'other',
+    summary: 'print shell completion',
     forms: [['bash|zsh|fish', 'Prints shell completion: eval "$(highwater completion bash)"']],
     options: {},
   },
-  version: { forms: [['', 'Prints the version.']], options: {} },
-  help: { forms: [['[COMMAND]', 'Lists the commands, or every option of one command.']], options: {} },
+  version: {
+    task: 'other',
+    summary: 'print the version',
+    forms: [['', 'Prints the version.']],
+    options: {},
+  },
+  help: {
+    task: 'other',
+    summary: 'show a command’s options',
+    forms: [['[COMMAND]', 'Lists the commands, or every option of one command.']],
+    options: {},
+  },
 } as const satisfies Readonly<Record<string, CommandDefinition>>;
 
 export type CommandName = keyof typeof commands;

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { commands, type CommandDefinition } from './command-table.ts';
+import type { CommandDefinition } from './command-definition.ts';
+import { commands } from './command-table.ts';
 import { generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
 import { parseArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
@@ -10,7 +11,15 @@ test('formatHelp shows only the named command, or all commands for an unknown na
   expect(broker).toContain('highwater broker add');
   expect(broker).toContain('highwater broker start|stop');
   expect(broker).not.toContain('highwater up');
-  expect(formatHelp('brokr')).toContain('highwater up');
+  expect(formatHelp('brokr')).toBe(formatHelp(undefined));
+});
+
+test('the overview names every command and fits a terminal of 80 by 24 characters', () => {
+  const overview = formatHelp(undefined);
+  for (const name of Object.keys(commands)) expect(overview).toMatch(new RegExp(`  ${name} +[a-z]`));
+  const lines = overview.split('\n');
+  expect(lines.length).toBeLessThan(24);
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
 });
 
 test.each<[string, CommandDefinition]>(Object.entries(commands))(

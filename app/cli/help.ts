@@ -1,6 +1,7 @@
 // Formats the command table as help and as shell completion.
 
-import { commands, isCommandName, type CommandDefinition } from './command-table.ts';
+import { tasks, type CommandDefinition } from './command-definition.ts';
+import { commands, isCommandName } from './command-table.ts';
 import type { OptionDefinition } from './parse-options.ts';
 import { unknownSubcommandError, type UsageError } from './usage.ts';
 
@@ -8,14 +9,14 @@ const title = 'highwater: a real multi-broker, Kafka-compatible cluster on this 
 const lineWidth = 120;
 const descriptionColumn = 6;
 const optionHelpColumn = 32;
+const overviewNameWidth = 11;
+const overviewColumnWidth = 39;
 
 const table: readonly (readonly [string, CommandDefinition])[] = Object.entries(commands);
 
 /** The help of one command, or the list of all commands if `name` is not one. */
 export function formatHelp(name: string | undefined): string {
-  if (!isCommandName(name)) {
-    return [title, '', ...table.flatMap(([each, command]) => formLines(each, command))].join('\n');
-  }
+  if (!isCommandName(name)) return formatOverview();
   const command: CommandDefinition = commands[name];
   const options = Object.entries(command.options).flatMap(([each, option]) => optionLines(each, option));
   return [
@@ -25,6 +26,20 @@ export function formatHelp(name: string | undefined): string {
     ...(options.length === 0 ? [] : ['', 'Options:', ...options]),
     ...(command.appendix === undefined ? [] : ['', command.appendix]),
   ].join('\n');
+}
+
+/** Lists the commands by task, in two columns, so that they fit a terminal of 80 by 24 characters. */
+function formatOverview(): string {
+  const sections = Object.entries(tasks).flatMap(([task, heading]) => {
+    const cells = table
+      .filter(([, command]) => command.task === task)
+      .map(([name, { summary }]) => name.padEnd(overviewNameWidth) + summary);
+    const rows = cells.flatMap((cell, index) =>
+      index % 2 === 0 ? [`  ${cell.padEnd(overviewColumnWidth)}${cells[index + 1] ?? ''}`.trimEnd()] : [],
+    );
+    return [heading, ...rows];
+  });
+  return [title, '', ...sections].join('\n');
 }
 
 /** Formats a usage error as two lines: what is wrong, and where to get help. */

@@ -1,121 +1,75 @@
-// Connects to the cluster at `--bootstrap`, or else to the local cluster that runs in the data directory. The result
-// offers the same endpoints that the app's screens use.
+// Connects to the cluster that the command line selects. The result offers the same endpoints that the app's screens
+// use.
 
-import type { ConnectionSecrets, ExternalSettings } from '../../main/contract/connection-views.ts';
-import type { Bridge } from '../../main/contract/contract.ts';
-import type { RegistrySettings } from '../../main/contract/registry-settings.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
-import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
+import type { Bridge } from '../../main/contract/contract.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
-import type { PrivateSockets } from '../../main/runtime/node/private-sockets.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { connectionOptions } from './command-table.ts';
-import { parseConnectionSettings } from './commands/doctor.ts';
 import { connectInProcess } from './in-process.ts';
-import { resolveDataDir, stringOption } from './options.ts';
 import type { ParsedArguments } from './parse-options.ts';
-import { fetchRunningClusterView } from './running.ts';
-import { UsageError } from './usage.ts';
+import { connectionOf, selectTarget, type Target } from './target/select-target.ts';
 
 export type CliClusterConnection = {
   readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
   readonly client: Bridge;
+  readonly target: Target;
   readonly bootstrap: string;
   /** The URL of the cluster's schema registry, or null if none is known. */
   readonly registryUrl: string | null;
 };
 
+type OpenOptions = {
+  /** Rejects every change. A saved connection that is read-only rejects changes regardless. */
+  readonly readOnly: boolean;
+};
+
 /**
- * Connects to the cluster that the command line selects. `registryUrl` overrides the schema registry that a local
- * cluster reports.
+ * Runs `use` with the selected cluster and then closes the connection. Unless `readOnly` is set, a read-only connection
+ * fails at once, before the command shows a preview or reads its input.
  */
-export async function openCluster(
-  parsed: ParsedArguments,
-  { readOnly, registryUrl }: { readonly readOnly: boolean; readonly registryUrl?: string | undefined },
-): Promise<CliClusterConnection> {
-  requireBootstrapFor(parsed);
-  const directory = resolveDataDir(parsed);
-  const given =
-    stringOption(parsed, 'bootstrap') === undefined ? await localSettings(directory) : externalSettings(parsed);
-  const url = registryUrl ?? given.registryUrl;
+export async function withCluster<Result>(
+  target: Target,
+  options: OpenOptions,
+  use: (opened: CliClusterConnection) => Promise<Result>,
+): Promise<Result> {
+  if (!options.readOnly && target.kind === 'external' && target.connection.settings.readOnly) {
+    const advice = 'change the connection’s settings in the app to allow changes';
+    throw new ClusterError('READ_ONLY', `${target.name} is read-only: nothing was changed`, advice);
+  }
+  const opened = await openTarget(target, options);
+  try {
+    return await use(opened);
+  } finally {
+    await opened.cluster.stop();
+  }
+}
+
+/** Connects to the cluster that the command line selects. The caller must stop `cluster`. */
+export async function openCluster(parsed: ParsedArguments, options: OpenOptions): Promise<CliClusterConnection> {
+  return openTarget(selectTarget(parsed), options);
+}
+
+export async function openTarget(target: Target, { readOnly }: OpenOptions): Promise<CliClusterConnection> {
+  const { settings, secrets, privateSockets } = await connectionOf(target);
   const cluster = await ExternalCluster.open({
-    runtime: nodeRuntime({ privateSockets: given.privateSockets }),
-    settings: { ...given.settings, readOnly, ...(url === null ? {} : { registry: openRegistry(url) }) },
-    secrets: given.secrets,
+    runtime: nodeRuntime({ privateSockets }),
+    settings: { ...settings, readOnly: readOnly || settings.readOnly },
+    secrets,
     // Persist nothing: the reassignment state in a data directory belongs to the process that runs that cluster.
     path: null,
   }).catch((error: unknown) => {
-    throw forTerminal(error, stringOption(parsed, 'bootstrap'));
+    throw forTerminal(error, target);
   });
-  return { cluster, client: connectInProcess(cluster.api()), bootstrap: given.settings.bootstrap, registryUrl: url };
+  const client = connectInProcess(cluster.api());
+  return { cluster, client, target, bootstrap: settings.bootstrap, registryUrl: settings.registry?.url ?? null };
 }
 
 /** Replaces the advice of an unreachable-cluster error, which refers to the app's connection settings. */
-function forTerminal(error: unknown, bootstrap: string | undefined): unknown {
+function forTerminal(error: unknown, target: Target): unknown {
   if (!(error instanceof ClusterError) || error.code !== 'CLUSTER_UNREACHABLE') return error;
   const advice =
-    bootstrap === undefined
+    target.kind === 'local'
       ? 'highwater status shows its brokers; start one with: highwater broker start ID'
-      : `find out why with: highwater doctor --bootstrap ${bootstrap}`;
+      : `find out why with: highwater doctor ${target.selector}`;
   return new ClusterError(error.code, error.message, advice, error);
-}
-
-/**
- * Rejects connection options that are given without --bootstrap. Such options are meant for an external cluster, but
- * the command would silently use the local cluster.
- */
-function requireBootstrapFor(parsed: ParsedArguments): void {
-  if (stringOption(parsed, 'bootstrap') !== undefined) return;
-  const other = Object.keys(connectionOptions).find((name) => stringOption(parsed, name) !== undefined);
-  if (other !== undefined) throw new UsageError(`--${other} needs --bootstrap HOST:PORT`);
-}
-
-const openRegistry = (url: string): RegistrySettings => ({ url, login: 'none', user: '', readOnly: true });
-
-type Given = {
-  readonly settings: Omit<ExternalSettings, 'readOnly'>;
-  readonly secrets: ConnectionSecrets;
-  readonly registryUrl: string | null;
-  /** Set for a local cluster whose plaintext port is closed to other programs. */
-  readonly privateSockets?: PrivateSockets;
-};
-
-const plain = {
-  protocol: 'PLAINTEXT',
-  mechanism: 'SCRAM-SHA-512',
-  user: '',
-  authority: null,
-  certificate: null,
-  environment: 'local',
-} as const;
-const noSecrets = { password: null, privateKey: null };
-
-async function localSettings(directory: string): Promise<Given> {
-  const { brokers, schemaRegistryUrl } = await fetchRunningClusterView(directory);
-  // Use the plaintext ports rather than the view's bootstrap address, which may require a login.
-  const bootstrap = brokers.map(({ host, port }) => `${host}:${port}`).join(',');
-  const sockets = new ClusterDirectory(directory, nodeRuntime().disk).readRunning()?.socketDirectory;
-  return {
-    settings: { ...plain, bootstrap },
-    secrets: noSecrets,
-    registryUrl: schemaRegistryUrl ?? null,
-    ...(sockets === undefined ? {} : { privateSockets: { directory: sockets, ports: [] } }),
-  };
-}
-
-function externalSettings(parsed: ParsedArguments): Given {
-  const { protocol, credentials, tls } = parseConnectionSettings(parsed);
-  return {
-    settings: {
-      ...plain,
-      bootstrap: stringOption(parsed, 'bootstrap') ?? '',
-      protocol,
-      mechanism: credentials?.mechanism ?? plain.mechanism,
-      user: credentials?.user ?? '',
-      authority: tls?.trusted ?? null,
-      certificate: tls?.certificateChain ?? null,
-    },
-    secrets: { password: credentials?.password ?? null, privateKey: tls?.privateKey ?? null },
-    registryUrl: null,
-  };
 }

@@ -38,7 +38,7 @@ export function resolveWorkspacesDir(otherwise = join(homedir(), '.highwater')):
 }
 
 /** Treats an empty variable as unset. */
-function fromEnvironment(name: 'HIGHWATER_DATA' | 'HIGHWATER_HOME'): string | undefined {
+export function fromEnvironment(name: string): string | undefined {
   const value = process.env[name];
   return value === '' ? undefined : value;
 }

@@ -35,7 +35,7 @@ export async function run(args: string[]): Promise<number> {
   const rest = keysOf(parsed);
   const fromFile = filePart(parsed);
   const end = listenForShutdownSignals();
-  const opened = await openCluster(parsed, { readOnly: false, registryUrl: stringOption(parsed, 'registry') });
+  const opened = await openCluster(parsed, { readOnly: false });
   try {
     const value = fromFile ?? (await registryPart(parsed, topic, opened));
     const result = await write(opened.client, { topic, plan: { ...rest, value } }, pace, end.whenRequested);

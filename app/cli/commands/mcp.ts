@@ -7,7 +7,6 @@ import { createMcpServer, type McpClusterConnection } from '../mcp/assistant-ser
 import { ReconnectingCluster } from '../mcp/reconnecting-cluster.ts';
 import { openCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { resolveDataDir, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { requestRunningCluster } from '../running.ts';
 
@@ -37,22 +36,15 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-/** Opens the cluster at `--bootstrap`, or the local one that runs in the data directory. */
 async function open(parsed: ParsedArguments, readOnly: boolean): Promise<McpClusterConnection> {
-  const isExternal = stringOption(parsed, 'bootstrap') !== undefined;
-  const directory = resolveDataDir(parsed);
-  const { cluster, client, bootstrap } = await openCluster(parsed, {
-    readOnly,
-    registryUrl: stringOption(parsed, 'registry'),
-  });
+  const { cluster, client, bootstrap, target } = await openCluster(parsed, { readOnly });
   return {
     bootstrap,
     request: client.request,
     look: () => cluster.look(),
-    note: isExternal
-      ? () => Promise.resolve()
-      : (tool, subject) =>
-          requestRunningCluster(directory, 'assistant.record', { tool, subject }).then(() => undefined),
+    note: async (tool, subject) => {
+      if (target.kind === 'local') await requestRunningCluster(target.dataDir, 'assistant.record', { tool, subject });
+    },
     stop: () => cluster.stop(),
   };
 }

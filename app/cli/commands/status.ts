@@ -4,23 +4,32 @@ import type { ClusterView } from '../../../main/contract/views.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { fetchRunningClusterView } from '../running.ts';
 import { commands } from '../command-table.ts';
-import { resolveDataDir } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatFaultTable } from './fault.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { securedListenerLines } from '../output/secured.ts';
 import { formatTable } from '../output/table.ts';
+import { selectTarget, type Target } from '../target/select-target.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.status);
-  const view = await fetchRunningClusterView(resolveDataDir(parsed));
+  const view = await fetchView(selectTarget(parsed));
+  for (const { what, reason } of view.external?.gaps ?? []) console.error(`highwater: unknown: ${what} (${reason})`);
   console.log(parsed.values['json'] === true ? JSON.stringify(clusterStatusJson(view)) : statusText(view));
   return 0;
+}
+
+async function fetchView(target: Target): Promise<ClusterView> {
+  if (target.kind === 'local') return fetchRunningClusterView(target.dataDir);
+  const { openTarget } = await import('../open-cluster.ts');
+  const { cluster, client } = await openTarget(target, { readOnly: true });
+  return (await client.request('cluster.snapshot', {}).finally(() => cluster.stop())).view;
 }
 
 /** The output of `status --json`. */
 export function clusterStatusJson(view: ClusterView) {
   const processes = nodeProcesses();
+  const isExternal = view.external !== null;
   return {
     clusterId: view.clusterId,
     bootstrap: view.bootstrap,
@@ -31,7 +40,7 @@ export function clusterStatusJson(view: ClusterView) {
     brokers: view.brokers.map((broker) => ({
       id: broker.id,
       pid: broker.pid,
-      alive: broker.pid !== null && processes.isAlive(broker.pid),
+      alive: isExternal ? broker.process === 'running' : broker.pid !== null && processes.isAlive(broker.pid),
       process: broker.process,
       role: broker.isController ? 'controller' : 'broker',
       registration: broker.registration,
@@ -39,7 +48,12 @@ export function clusterStatusJson(view: ClusterView) {
       port: broker.port,
       controllerPort: broker.controllerPort,
       metricsUrl: metricsUrl(broker.metricsPort),
-      rss: broker.pid === null ? 0 : (processes.residentBytes(broker.pid) ?? broker.residentBytes ?? 0),
+      rss:
+        broker.pid === null
+          ? isExternal
+            ? null
+            : 0
+          : (processes.residentBytes(broker.pid) ?? broker.residentBytes ?? 0),
       problem: broker.problem,
     })),
     quorum: {
@@ -70,10 +84,10 @@ export function clusterStatusJson(view: ClusterView) {
 
 function statusText(view: ClusterView): string {
   const status = clusterStatusJson(view);
-  const megabytes = (bytes: number) => `${Math.round(bytes / 1024 / 1024)} MB`;
+  const megabytes = (bytes: number | null) => (bytes === null ? '–' : `${Math.round(bytes / 1024 / 1024)} MB`);
   const known = (value: number | null) => (value === null ? '–' : String(value));
   return [
-    `${status.state}  ${status.bootstrap}  profile ${status.profile}  cluster ${status.clusterId}`,
+    `${status.state}  ${status.bootstrap}  profile ${status.profile ?? '–'}  cluster ${status.clusterId}`,
     ...securedListenerLines(view.secured),
     '',
     formatTable(

@@ -1,0 +1,85 @@
+// The shape of an entry in the command table, and the parser for commands that have subcommands.
+
+import { parseArguments, type OptionDefinitions, type ParsedArguments } from './parse-options.ts';
+import { unknownSubcommandError, UsageError } from './usage.ts';
+
+/** The headings of `highwater help`. */
+export const tasks = {
+  run: 'Local clusters',
+  data: 'Topics and records',
+  inspect: 'Administration',
+  break: 'Failures',
+  other: 'Other (highwater help COMMAND shows every option)',
+} as const;
+
+export type CommandDefinition = {
+  readonly task: keyof typeof tasks;
+  /** The command's line in `highwater help`, at most 26 characters. */
+  readonly summary: string;
+  /** Each form of the command: the words after its name, and their description. */
+  readonly forms: readonly (readonly [synopsis: string, description: string])[];
+  readonly options: OptionDefinitions;
+  /** Whether the command accepts positional arguments. */
+  readonly takesArguments?: boolean;
+  /** Preformatted text that follows the options in the help. */
+  readonly appendix?: string;
+  readonly subcommands?: Readonly<Record<string, Subcommand>>;
+};
+
+type Subcommand = {
+  /** The positional arguments, such as `TOPIC`, `[GROUP]` or `TOPIC…`. They determine how many are accepted. */
+  readonly operands?: string;
+  readonly description: string;
+  /** The options that only some subcommands accept. An option that no subcommand lists is accepted by all. */
+  readonly options?: readonly string[];
+};
+
+type WithSubcommands<Name extends string> = Pick<CommandDefinition, 'task' | 'summary' | 'options' | 'appendix'> & {
+  readonly subcommands: Readonly<Record<Name, Subcommand>>;
+};
+
+/** Builds the table entry of a command such as `topic list | create`. Parse its arguments with `parseSubcommand`. */
+export function withSubcommands<Name extends string>(
+  command: WithSubcommands<Name>,
+): CommandDefinition & WithSubcommands<Name> {
+  const subcommands = Object.entries<Subcommand>(command.subcommands);
+  const options = Object.entries(command.options).map(([name, option]) => {
+    const owners = subcommandsWithOption(command, name);
+    return [name, owners.length === 0 ? option : { ...option, help: `${owners.join(', ')}: ${option.help}` }] as const;
+  });
+  return {
+    ...command,
+    forms: subcommands.map(([name, { operands = '', description }]) => [`${name} ${operands}`.trimEnd(), description]),
+    options: Object.fromEntries(options),
+    takesArguments: true,
+  };
+}
+
+/** Returns the subcommand, and the arguments without it. Throws UsageError for arguments that it does not accept. */
+export function parseSubcommand<Name extends string>(
+  commandName: string,
+  command: WithSubcommands<Name>,
+  args: string[],
+): { readonly subcommand: Name; readonly parsed: ParsedArguments } {
+  const { values, positionals } = parseArguments(args, { options: command.options, takesArguments: true });
+  const [written, ...given] = positionals;
+  const isKnown = (name: string | undefined): name is Name => Object.hasOwn(command.subcommands, name ?? '');
+  if (!isKnown(written)) throw unknownSubcommandError(commandName, written, Object.keys(command.subcommands));
+  for (const option of Object.keys(values)) {
+    const owners = subcommandsWithOption(command, option);
+    if (owners.length > 0 && !owners.includes(written)) {
+      throw new UsageError(`--${option} is an option of ${commandName} ${owners.join(', ')}, not of ${written}`);
+    }
+  }
+  const operands = command.subcommands[written].operands?.split(' ') ?? [];
+  const missing = operands.slice(given.length).filter((operand) => !operand.startsWith('['));
+  if (missing.length > 0) throw new UsageError(`${commandName} ${written} needs ${missing.join(' ')}`);
+  if (given.length > operands.length && !operands.some((operand) => operand.includes('…'))) {
+    throw new UsageError(`unexpected argument "${given[operands.length] ?? ''}"`);
+  }
+  return { subcommand: written, parsed: { values, positionals: given } };
+}
+
+function subcommandsWithOption({ subcommands }: WithSubcommands<string>, option: string): readonly string[] {
+  return Object.entries(subcommands).flatMap(([name, { options = [] }]) => (options.includes(option) ? [name] : []));
+}

@@ -1,0 +1,39 @@
+// The options that several commands accept.
+
+import { flagOption, valueOption } from './parse-options.ts';
+
+export const data = valueOption(
+  'DIR',
+  'data directory of the cluster (default: $HIGHWATER_DATA or ~/.highwater/default)',
+);
+export const json = flagOption('prints the result as JSON');
+export const registry = valueOption('URL', 'address of the schema registry (default: that of the cluster)');
+
+/** The options that give the credentials for `--bootstrap`. */
+export const loginOptions = {
+  protocol: valueOption(
+    'NAME',
+    'PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL (default: inferred from the other options)',
+  ),
+  mechanism: valueOption('NAME', 'PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (the default)'),
+  user: valueOption('NAME', 'user to log in as'),
+  'password-file': valueOption('FILE', 'file with the password (default: the value of $HIGHWATER_PASSWORD)'),
+  ca: valueOption('FILE', 'certificate authorities to trust'),
+  cert: valueOption('FILE', 'client certificate'),
+  key: valueOption('FILE', 'private key of the client certificate'),
+};
+
+/** The options that select a cluster. `selectTarget` reads them. */
+export const targetOptions = {
+  cluster: valueOption('NAME', 'a cluster or connection saved in the app (default: $HIGHWATER_CLUSTER)'),
+  data,
+  bootstrap: valueOption('HOST:PORT[,…]', 'address of a Kafka cluster'),
+  'config-file': valueOption('FILE', 'a client configuration with the address and login, such as client.properties'),
+  ...loginOptions,
+};
+
+/** The options of a destructive command. `confirmChange` reads them. */
+export const confirmOptions = {
+  yes: flagOption('does not ask for confirmation; required without a terminal'),
+  'dry-run': flagOption('prints the preview and changes nothing'),
+};

@@ -1,0 +1,118 @@
+// Converts the client configuration of `--config-file` to the settings of a connection.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { openStoreFile } from '../../../main/cluster/external/key-store-file.ts';
+import { usesSasl, usesTls, type LoginSource } from '../../../main/contract/connection-views.ts';
+import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import type { SavedConnection } from '../../../main/host/workspaces/connection-secrets.ts';
+import { readClientConfig, type ClientConfig } from '../../../main/serde/client-config/client-config.ts';
+import type { ConfiguredCertificates, StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
+import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
+import { readSettings } from '../../../main/serde/client-config/read-settings.ts';
+import { textOfFile } from '../../../main/serde/file-text.ts';
+import { fromEnvironment } from '../options.ts';
+import { UsageError } from '../usage.ts';
+import { plaintextConnection } from './login-options.ts';
+
+export type ConfiguredConnection = SavedConnection & { readonly warnings: readonly string[] };
+
+type Certificates = Pick<ConfiguredCertificates, 'authority' | 'certificate' | 'privateKey'>;
+const noCertificates: Certificates = { authority: null, certificate: null, privateKey: null };
+
+/** Reads a connection from a file. `bootstrap` overrides the file's address. Throws UsageError or ClusterError. */
+export function readConfigFile(file: string, bootstrap: string | undefined): ConfiguredConnection {
+  const text = textOfFile(readBytes(file));
+  const config = readClientConfig(text);
+  const address = bootstrap ?? (config === null ? addressIn(text) : config.bootstrap);
+  if (address === null) throw new UsageError(`${file} has no bootstrap.servers; add it, or use --bootstrap HOST:PORT`);
+  const plain = plaintextConnection(address);
+  if (config === null) {
+    return { ...plain, warnings: addressIn(text) === null ? [`${file} has no connection settings`] : [] };
+  }
+  const protocol = config.protocol ?? 'PLAINTEXT';
+  if (usesSasl(protocol) && config.mechanism === null) {
+    throw new UsageError([`${file} has no supported sasl.mechanism`, ...config.unsupported].join('; '));
+  }
+  const { authority, certificate, privateKey } = usesTls(protocol) ? loadCertificates(config, file) : noCertificates;
+  const { registry } = config;
+  const registryCertificates = registry?.certificates ? loadCertificates(registry.certificates, file) : null;
+  return {
+    settings: {
+      ...plain.settings,
+      protocol,
+      mechanism: config.mechanism ?? plain.settings.mechanism,
+      user: config.user ?? '',
+      loginFrom: awsLoginSource(config),
+      token: { url: config.tokenUrl ?? '', scope: config.scope ?? '', extensions: config.extensions },
+      awsRegion: config.region ?? undefined,
+      authority,
+      certificate,
+      registry: registry === null ? undefined : registrySettings(registry, registryCertificates),
+    },
+    secrets: {
+      password: config.password ?? fromEnvironment('HIGHWATER_PASSWORD') ?? null,
+      privateKey,
+      sessionToken: config.sessionToken,
+      registryPassword: registry?.password ?? null,
+      registryKey: registryCertificates?.privateKey ?? null,
+    },
+    warnings: [
+      ...config.placeholders.map((name) => `${file}: ${name} is a placeholder and is ignored`),
+      ...config.unsupported.map((each) => `${file}: not supported: ${each}`),
+    ],
+  };
+}
+
+/** Returns the address in a file that sets nothing else, which `readClientConfig` does not count as a configuration. */
+function addressIn(text: string): string | null {
+  const settings = readSettings(text);
+  return settings.get('bootstrap.servers') ?? settings.get('metadata.broker.list') ?? null;
+}
+
+function registrySettings(config: RegistryConfig, certificates: Certificates | null): RegistrySettings {
+  const { url, login, user, tokenUrl, scope, logicalCluster, identityPool } = config;
+  return {
+    url,
+    login,
+    user,
+    readOnly: false,
+    token: login === 'oauth' ? { url: tokenUrl, scope } : undefined,
+    cloud: logicalCluster === '' && identityPool === '' ? undefined : { logicalCluster, identityPool },
+    tls:
+      certificates === null ? undefined : { authority: certificates.authority, certificate: certificates.certificate },
+  };
+}
+
+/** An MSK configuration rarely contains keys. Like AWS's library, take them from the environment or a profile. */
+function awsLoginSource({ mechanism, user, awsProfile }: ClientConfig): LoginSource | undefined {
+  if (mechanism !== 'AWS_MSK_IAM' || user !== null) return undefined;
+  if (awsProfile === null && fromEnvironment('AWS_ACCESS_KEY_ID') !== undefined) {
+    return { from: 'environment', variable: '' };
+  }
+  const path = fromEnvironment('AWS_SHARED_CREDENTIALS_FILE') ?? join(homedir(), '.aws', 'credentials');
+  return { from: 'file', path, profile: awsProfile ?? fromEnvironment('AWS_PROFILE') ?? '' };
+}
+
+function loadCertificates(config: ConfiguredCertificates, file: string): Certificates {
+  // Clients resolve a relative path against the working directory. Providers ship the stores next to the file.
+  const read = (path: string): Uint8Array => readBytes(existsSync(path) ? path : resolve(dirname(file), path));
+  const open = (store: StoreFile | null) =>
+    store && openStoreFile(read(store.path), store.keyPath === null ? null : read(store.keyPath), store);
+  const own = open(config.keyStore);
+  return {
+    authority: open(config.trustStore)?.trusted ?? config.authority,
+    certificate: own?.chain ?? config.certificate,
+    privateKey: own?.privateKey ?? config.privateKey,
+  };
+}
+
+function readBytes(file: string): Uint8Array {
+  try {
+    return readFileSync(file);
+  } catch (error) {
+    throw new UsageError(`--config-file: ${errorMessage(error)}`);
+  }
+}

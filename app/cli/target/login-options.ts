@@ -1,0 +1,86 @@
+// Converts `--bootstrap` and the login options that accompany it to the settings of a connection.
+
+import { readFileSync } from 'node:fs';
+import { certificatesToPem, privateKeyToPem } from '../../../main/cluster/external/given-certificates.ts';
+import { passwordMechanisms, securityProtocols, usesSasl, usesTls } from '../../../main/contract/connection-views.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import type { SavedConnection } from '../../../main/host/workspaces/connection-secrets.ts';
+import { textOfFile } from '../../../main/serde/file-text.ts';
+import type { PasswordCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
+import { stringOption } from '../options.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { UsageError } from '../usage.ts';
+
+export function plaintextConnection(bootstrap: string): SavedConnection {
+  return {
+    settings: {
+      bootstrap,
+      protocol: 'PLAINTEXT',
+      mechanism: 'SCRAM-SHA-512',
+      user: '',
+      authority: null,
+      certificate: null,
+      environment: 'local',
+      readOnly: false,
+    },
+    secrets: { password: null, privateKey: null },
+  };
+}
+
+/** `keyOption` is the name of the option for the client certificate's private key. Throws UsageError. */
+export function parseLoginOptions(parsed: ParsedArguments, bootstrap: string, keyOption: string): SavedConnection {
+  const user = stringOption(parsed, 'user');
+  const files = ['ca', 'cert', keyOption].filter((name) => stringOption(parsed, name) !== undefined);
+  const meant = `${user === undefined ? '' : 'SASL_'}${files.length > 0 ? 'SSL' : 'PLAINTEXT'}`;
+  const given = stringOption(parsed, 'protocol') ?? meant;
+  const protocol = securityProtocols.find((each) => each === given);
+  if (protocol === undefined) throw new UsageError(`--protocol must be one of ${securityProtocols.join(', ')}`);
+  if (!usesTls(protocol) && files.length > 0)
+    throw new UsageError(`--${files[0] ?? ''} needs --protocol SSL or SASL_SSL`);
+  if (usesSasl(protocol) !== (user !== undefined)) {
+    throw new UsageError(user === undefined ? `${protocol} needs --user` : '--user needs SASL_PLAINTEXT or SASL_SSL');
+  }
+  if (files.includes('cert') !== files.includes(keyOption)) {
+    throw new UsageError(`--cert and --${keyOption} must be given together`);
+  }
+  const credentials = user === undefined ? null : credentialsOf(parsed, user);
+  const { settings } = plaintextConnection(bootstrap);
+  return {
+    settings: {
+      ...settings,
+      protocol,
+      mechanism: credentials?.mechanism ?? settings.mechanism,
+      user: user ?? '',
+      authority: fromFile(parsed, 'ca', certificatesToPem),
+      certificate: fromFile(parsed, 'cert', certificatesToPem),
+    },
+    secrets: { password: credentials?.password ?? null, privateKey: fromFile(parsed, keyOption, privateKeyToPem) },
+  };
+}
+
+/** The password comes from a file or the environment, because other accounts can read the command line. */
+function credentialsOf(parsed: ParsedArguments, user: string): PasswordCredentials {
+  const given = stringOption(parsed, 'mechanism') ?? 'SCRAM-SHA-512';
+  const mechanism = passwordMechanisms.find((each) => each === given);
+  if (mechanism === undefined) throw new UsageError(`--mechanism must be one of ${passwordMechanisms.join(', ')}`);
+  const password =
+    fromFile(parsed, 'password-file', textOfFile)?.replace(/\r?\n$/, '') ?? process.env['HIGHWATER_PASSWORD'];
+  if (password === undefined) throw new UsageError('--user needs --password-file FILE, or $HIGHWATER_PASSWORD');
+  return { mechanism, user, password };
+}
+
+function fromFile(
+  parsed: ParsedArguments,
+  name: string,
+  read: (bytes: Uint8Array, file: string) => string,
+): string | null {
+  const file = stringOption(parsed, name);
+  if (file === undefined) return null;
+  let bytes: Uint8Array;
+  try {
+    bytes = readFileSync(file);
+  } catch (error) {
+    throw new UsageError(`--${name}: ${errorMessage(error)}`);
+  }
+  return read(bytes, file);
+}

@@ -1,0 +1,80 @@
+// Finds the clusters and connections that the app has saved. It reads the app's directories rather than requesting the
+// list from the app, so it works whether or not the app is running.
+
+import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
+import { WorkspaceStore, type StoredWorkspace } from '../../../main/host/workspaces/workspace-store.ts';
+import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { fromEnvironment, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
+import { didYouMean } from '../usage.ts';
+
+export type SavedCluster = StoredWorkspace & { readSecrets(): ConnectionSecrets };
+export type SavedClusters = {
+  readonly clusters: readonly SavedCluster[];
+  readonly damaged: readonly { readonly path: string; readonly problem: string }[];
+};
+
+/** Lists the saved clusters of `highwater app` and of the desktop app, and the cluster in $HIGHWATER_DATA. */
+export function listSavedClusters(): SavedClusters {
+  const roots = [resolveWorkspacesDir(), ...(fromEnvironment('HIGHWATER_HOME') === undefined ? desktopRoots() : [])];
+  const home = resolveDataDir({ values: {}, positionals: [] }, join(resolveWorkspacesDir(), 'default'));
+  const isHomeElsewhere = !roots.includes(dirname(home)) && existsSync(join(home, 'highwater'));
+  const found = roots.map((root, index) => readStore(root, index === 0 && isHomeElsewhere ? home : null));
+  return { clusters: found.flatMap(({ clusters }) => clusters), damaged: found.flatMap(({ damaged }) => damaged) };
+}
+
+/** Returns the saved cluster with this name, or with this directory name. Throws ClusterError. */
+export function findSavedCluster(name: string): SavedCluster {
+  const { clusters, damaged } = listSavedClusters();
+  const named = clusters.filter((each) => each.name === name);
+  const matches = named.length > 0 ? named : clusters.filter(({ id }) => id === name);
+  // The desktop app and `highwater app` each have a cluster named "default". A stopped one cannot be meant.
+  const usable = matches.filter(({ settings, runBy }) => settings.kind === 'external' || runBy !== null);
+  if (usable.length > 1) {
+    const options = usable.map(({ path }) => `--data ${path}`).join(' or ');
+    throw new ClusterError('AMBIGUOUS_CLUSTER', `${usable.length} clusters are named "${name}"`, `use ${options}`);
+  }
+  const [match] = [...usable, ...matches];
+  if (match !== undefined) return match;
+  const names = clusters.map((each) => each.name);
+  const unreadable = damaged.length === 0 ? '' : `, including ${damaged.length} that cannot be read`;
+  throw new ClusterError(
+    'UNKNOWN_CLUSTER',
+    `there is no saved cluster "${name}"${didYouMean(name, names)}`,
+    `"highwater cluster list" shows the saved clusters${unreadable}`,
+  );
+}
+
+/** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
+export function savedClusterIn(directory: string): SavedCluster | null {
+  if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
+  // The store adopts a directory outside its root, whatever the directory is named.
+  const store = openStore(join(directory, 'highwater'), directory);
+  const id = store.idOf(directory);
+  return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };
+}
+
+function readStore(root: string, home: string | null): SavedClusters {
+  const store = openStore(root, home);
+  const { workspaces, damaged } = store.list();
+  return { clusters: workspaces.map((each) => ({ ...each, readSecrets: () => store.secretsOf(each.id) })), damaged };
+}
+
+function openStore(root: string, home: string | null): WorkspaceStore {
+  return new WorkspaceStore({ root, home, runtime: nodeRuntime(), processes: nodeProcesses() });
+}
+
+/** The directories in which the desktop app may keep its clusters. See app/electron/local-data-dir.ts. */
+function desktopRoots(): readonly string[] {
+  const parents =
+    process.platform === 'win32'
+      ? [fromEnvironment('APPDATA'), fromEnvironment('LOCALAPPDATA')]
+      : process.platform === 'darwin'
+        ? [join(homedir(), 'Library', 'Application Support')]
+        : [fromEnvironment('XDG_CONFIG_HOME') ?? join(homedir(), '.config')];
+  return parents.flatMap((parent) => (parent === undefined ? [] : [join(parent, 'Highwater', 'clusters')]));
+}

@@ -1,0 +1,118 @@
+// Decides which cluster a command addresses. Options take precedence over $HIGHWATER_CLUSTER, which takes precedence
+// over $HIGHWATER_DATA and the default data directory.
+
+import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
+import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
+import type { SavedConnection } from '../../../main/host/workspaces/connection-secrets.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import type { PrivateSockets } from '../../../main/runtime/node/private-sockets.ts';
+import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
+import { fromEnvironment, resolveDataDir, stringOption } from '../options.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { fetchRunningClusterView } from '../running.ts';
+import { loginOptions } from '../shared-options.ts';
+import { UsageError } from '../usage.ts';
+import { readConfigFile } from './config-file.ts';
+import { parseLoginOptions, plaintextConnection } from './login-options.ts';
+import { findSavedCluster, savedClusterIn, type SavedCluster } from './saved-clusters.ts';
+
+export type Target = {
+  /** The cluster's saved name, address or directory, for previews and results. */
+  readonly name: string;
+  /** The options that select the cluster again, for advice. */
+  readonly selector: string;
+  /** The value of `--registry`, which replaces the cluster's own registry. */
+  readonly registryUrl?: string | undefined;
+} & (
+  | { readonly kind: 'local'; readonly dataDir: string }
+  | { readonly kind: 'external'; readonly connection: SavedConnection }
+);
+
+const selectors = ['cluster', 'data', 'bootstrap', 'config-file'] as const;
+
+/** Whether the command line or $HIGHWATER_CLUSTER selects a cluster. */
+export function namesCluster(parsed: ParsedArguments): boolean {
+  return selectors.some((name) => name in parsed.values) || fromEnvironment('HIGHWATER_CLUSTER') !== undefined;
+}
+
+/**
+ * Reads `targetOptions` and `--registry`. `keyOption` names the option for the client certificate's private key, for a
+ * command in which `--key` means something else. Throws UsageError or ClusterError.
+ */
+export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): Target {
+  return { ...selectCluster(parsed, keyOption), registryUrl: stringOption(parsed, 'registry') };
+}
+
+function selectCluster(parsed: ParsedArguments, keyOption: string): Target {
+  const [cluster, data, bootstrap, file] = selectors.map((name) => stringOption(parsed, name));
+  const given = selectors.filter((name) => name in parsed.values);
+  // --bootstrap overrides the address in --config-file, and takes precedence over --data.
+  if (given.length > 1 && (cluster !== undefined || (data !== undefined && file !== undefined))) {
+    throw new UsageError(`--${given.join(' and --')} exclude each other`);
+  }
+  // A login option is meant for the cluster at --bootstrap. Ignoring it could address another cluster by mistake.
+  const login = Object.keys(loginOptions)
+    .map((name) => (name === 'key' ? keyOption : name))
+    .find((name) => name in parsed.values);
+  if (file !== undefined) {
+    if (login !== undefined) throw new UsageError(`--${login} and --config-file exclude each other`);
+    const { warnings, ...connection } = readConfigFile(file, bootstrap);
+    for (const warning of warnings) console.error(`highwater: ${warning}`);
+    const selector = `--config-file ${file}${bootstrap === undefined ? '' : ` --bootstrap ${bootstrap}`}`;
+    return { kind: 'external', name: connection.settings.bootstrap, selector, connection };
+  }
+  if (bootstrap !== undefined) {
+    const connection = parseLoginOptions(parsed, bootstrap, keyOption);
+    return { kind: 'external', name: bootstrap, selector: `--bootstrap ${bootstrap}`, connection };
+  }
+  if (login !== undefined) throw new UsageError(`--${login} needs --bootstrap HOST:PORT`);
+  const name = cluster ?? (data === undefined ? fromEnvironment('HIGHWATER_CLUSTER') : undefined);
+  if (name !== undefined) return savedTarget(name);
+  const dataDir = resolveDataDir(parsed);
+  const selector = `--data ${dataDir}`;
+  const saved = savedClusterIn(dataDir);
+  return saved === null ? { kind: 'local', name: dataDir, selector, dataDir } : targetOf(saved, selector);
+}
+
+/** Selects a cluster or connection that is saved in the app. Throws ClusterError. */
+export function savedTarget(name: string): Target {
+  return targetOf(findSavedCluster(name), `--cluster ${/^[\w.-]+$/.test(name) ? name : JSON.stringify(name)}`);
+}
+
+function targetOf(saved: SavedCluster, selector: string): Target {
+  const { name, settings, path } = saved;
+  if (settings.kind === 'local') return { kind: 'local', name, selector, dataDir: path };
+  return { kind: 'external', name, selector, connection: { settings, secrets: saved.readSecrets() } };
+}
+
+export type TargetConnection = SavedConnection & {
+  /** Set for a local cluster whose plaintext port is closed to other programs. */
+  readonly privateSockets?: PrivateSockets;
+};
+
+/** Returns the settings with which a client connects to the target. Throws ClusterError if it is a stopped cluster. */
+export async function connectionOf(target: Target): Promise<TargetConnection> {
+  const connection = target.kind === 'local' ? await localConnection(target.dataDir) : target.connection;
+  if (target.registryUrl === undefined) return connection;
+  // The saved registry's secrets are not sent to another address, but its read-only setting still applies.
+  const { url, user, password } = splitUrlCredentials(target.registryUrl);
+  const readOnly = connection.settings.registry?.readOnly ?? false;
+  return {
+    ...connection,
+    settings: { ...connection.settings, registry: { url, login: user === '' ? 'none' : 'basic', user, readOnly } },
+    secrets: { ...connection.secrets, registryPassword: password, registryKey: null },
+  };
+}
+
+async function localConnection(dataDir: string): Promise<TargetConnection> {
+  const { brokers, schemaRegistryUrl: url } = await fetchRunningClusterView(dataDir);
+  // Use the plaintext ports rather than the view's bootstrap address, which may require a login.
+  const { settings, secrets } = plaintextConnection(brokers.map(({ host, port }) => `${host}:${port}`).join(','));
+  const registry: RegistrySettings | undefined = url ? { url, login: 'none', user: '', readOnly: false } : undefined;
+  const sockets = new ClusterDirectory(dataDir, nodeRuntime().disk).readRunning()?.socketDirectory;
+  return {
+    settings: { ...settings, registry },
+    secrets,
+    ...(sockets === undefined ? {} : { privateSockets: { directory: sockets, ports: [] } }),
+  };
+}
