@@ -23,11 +23,12 @@ import { fetchActiveProducers } from '../cluster/topics/replica-logs.ts';
 import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatch } from '../cluster/external/cluster-watch.ts';
-import { resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
+import { localCredentialSources, resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
 import { wrapNetworkWithTls } from '../cluster/external/tls-handshake.ts';
 import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
+import { LoginGate } from '../wire/net/login-gate.ts';
 import { listPresetViews } from '../rehearsal/presets/preset-measurements.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
@@ -66,20 +67,29 @@ export class ExternalCluster implements HostedCluster {
   private constructor({ runtime, settings, secrets, path }: ExternalClusterOptions, schemas: SchemaHandlers | null) {
     this.#runtime = runtime;
     this.#settings = settings;
-    const { bootstrap, credentials, tls } = resolveConnectionSettings(settings, secrets);
+    const { bootstrap, credentials, tls } = resolveConnectionSettings(
+      settings,
+      secrets,
+      localCredentialSources(runtime.clock),
+    );
     this.#schemas = schemas;
     const network = tls === null ? runtime.network : wrapNetworkWithTls(runtime.network, tls);
-    const clientOf = (clientId: string): ClusterClient =>
+    const loginGate = new LoginGate(runtime.clock);
+    const clientOf = (clientId: string, options: { readonly loginAttempts?: number } = {}): ClusterClient =>
       new ClusterClient({
         runtime: { clock: runtime.clock, random: runtime.random, network },
         bootstrap,
         clientId,
         credentials,
+        loginGate,
+        closesBootstrap: true,
         connectTimeoutMs,
+        ...options,
       });
     this.#client = clientOf('highwater');
     this.#readingClient = clientOf('highwater-messages');
-    this.#pulseClient = clientOf('highwater-pulse');
+    // A health check that waited for repeated logins would time out and report a live broker as unreachable.
+    this.#pulseClient = clientOf('highwater-pulse', { loginAttempts: 1 });
     this.#controllerClient = clientOf('highwater-controller');
     this.#watch = new ClusterWatch({
       client: this.#client,

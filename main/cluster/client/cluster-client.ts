@@ -1,6 +1,7 @@
 // A Kafka client's view of a cluster (broker addresses, partition leaders and group coordinators), with a connection to
 // each broker. It uses only the Kafka protocol, so it works with any cluster.
 
+import { LoginGate } from '../../wire/net/login-gate.ts';
 import { NodeConnections, type NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
 import { LoginError, logIn, type SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
@@ -20,6 +21,12 @@ export type ClusterClientOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly clientId: string;
   readonly credentials?: SaslCredentials | null;
+  /** Clients that use the same credentials should share a gate. By default, each client has its own. */
+  readonly loginGate?: LoginGate;
+  /** How many times a login is attempted, a second apart, if it fails for a transient reason. */
+  readonly loginAttempts?: number;
+  /** Closes the bootstrap connections once brokers are addressed by id, which leaves one connection per broker. */
+  readonly closesBootstrap?: boolean;
   readonly connectTimeoutMs?: number;
   readonly requestTimeoutMs?: number;
 };
@@ -50,8 +57,7 @@ const throttleWaitMsMax = 15_000;
  * the quota may be raised before it elapses.
  */
 const throttleMsMax = 60_000;
-const refusedLoginMs = 60_000;
-const loginAdvice = 'check user, password and mechanism; it is tried again after a minute';
+const defaultLoginAttempts = 5;
 
 export class ClusterClient {
   readonly #options: ClusterClientOptions;
@@ -85,7 +91,11 @@ export class ClusterClient {
       negotiate: true,
       ...(credentials === null
         ? {}
-        : { security: { tls: () => null, logIn: (line) => logIn(line, credentials, runtime.random) }, refusedLoginMs }),
+        : {
+            security: { tls: () => null, logIn: (line) => logIn(line, credentials, runtime.random) },
+            loginGate: options.loginGate ?? new LoginGate(runtime.clock),
+            loginAttempts: options.loginAttempts ?? defaultLoginAttempts,
+          }),
       connectTimeoutMs: options.connectTimeoutMs ?? defaultConnectTimeoutMs,
       requestTimeoutMs: options.requestTimeoutMs ?? defaultRequestTimeoutMs,
       // Bootstrap addresses get the node ids −1, −2 and so on, as in Kafka's clients.
@@ -178,7 +188,17 @@ export class ClusterClient {
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options?: SendOptions): Promise<P> {
     if (this.#silent.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not answer`);
     this.#requireSameClusterFor(api as Api);
-    return this.#sendTo(nodeId, api, body, options);
+    if (this.#options.closesBootstrap !== true || nodeId < 0) return this.#sendTo(nodeId, api, body, options);
+    this.#closeBootstrap();
+    const response = await this.#sendTo(nodeId, api, body, options);
+    // Prefer a broker only after it has responded, because its advertised address may be unreachable from here.
+    if ((this.#preferred ?? -1) < 0) this.#preferred = nodeId;
+    this.#closeBootstrap();
+    return response;
+  }
+
+  #closeBootstrap(): void {
+    for (const id of this.#bootstrapIds) this.#connections.closeWhenIdle(id);
   }
 
   /** Returns how much longer the broker throttles this client because of a quota, or 0 if it does not. */
@@ -233,7 +253,7 @@ export class ClusterClient {
     try {
       return await this.#connections.send(alive, api, watched.write, { timeoutMs });
     } catch (error) {
-      if (error instanceof UnsupportedVersionError) throw tooOld(api.name, error);
+      if (error instanceof UnsupportedVersionError) throw notOffered(api.name, error);
       if (!watched.isSent) throw unreachable(error);
       throw new ClusterError(
         'REQUEST_TIMED_OUT',
@@ -255,13 +275,15 @@ export class ClusterClient {
     for (const nodeId of candidates) {
       try {
         const answer = await this.#sendTo(nodeId, api, body, { timeoutMs });
-        this.#preferred = nodeId;
+        const keepsBroker = this.#options.closesBootstrap === true && nodeId < 0 && this.#isPreferredBrokerConnected;
+        if (keepsBroker) this.#closeBootstrap();
+        else this.#preferred = nodeId;
         return answer;
       } catch (error) {
-        // Do not try further brokers after a rejected login or an unsupported API version, because they would reject it
-        // too.
-        if (error instanceof LoginError) throw new ClusterError('LOGIN_REFUSED', error.message, loginAdvice, error);
-        if (error instanceof UnsupportedVersionError) throw tooOld(api.name, error);
+        // Do not try further brokers after a failed login or an unsupported API version, because they would most likely
+        // fail in the same way.
+        if (error instanceof LoginError) throw loginFailed(error);
+        if (error instanceof UnsupportedVersionError) throw notOffered(api.name, error);
         lastError = error;
         if (error instanceof NetworkError && error.code === 'timeout') waits += 1;
         if (waits >= waitsMax) throw controllerUnreachable(error);
@@ -328,6 +350,10 @@ export class ClusterClient {
     this.#connections.closeAll();
   }
 
+  get #isPreferredBrokerConnected(): boolean {
+    return this.#preferred !== null && this.#preferred >= 0 && this.isConnected(this.#preferred);
+  }
+
   get #bootstrapIds(): readonly number[] {
     return this.#options.bootstrap.map((_, index) => -1 - index);
   }
@@ -379,8 +405,18 @@ export class ClusterClient {
   }
 }
 
-function tooOld(api: string, cause: UnsupportedVersionError): ClusterError {
-  return new ClusterError('UNSUPPORTED_VERSION', `this cluster's Kafka is too old for ${api}`, null, cause);
+/** A missing API does not imply an old Kafka: services such as Azure Event Hubs implement only part of the protocol. */
+function notOffered(api: string, cause: UnsupportedVersionError): ClusterError {
+  return new ClusterError('UNSUPPORTED_VERSION', `this cluster does not offer ${api}`, null, cause);
+}
+
+function loginFailed(error: LoginError): ClusterError {
+  if (error.code === 'transient') {
+    const advice = 'the credentials were not rejected: try again in a few seconds';
+    return new ClusterError('LOGIN_UNAVAILABLE', error.message, advice, error);
+  }
+  const advice = 'check user, password and mechanism; it is tried again after a minute';
+  return new ClusterError('LOGIN_REFUSED', error.message, advice, error);
 }
 
 function differentClusterError(known: string, told: string): ClusterError {

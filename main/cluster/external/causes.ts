@@ -137,6 +137,11 @@ export function explainLoginFailure(error: unknown, mechanism: string): FailureE
         message: error.message,
         advice: `check user and password; a SCRAM user must exist for ${mechanism} (kafka-configs --describe --entity-type users)`,
       };
+    case 'transient':
+      return {
+        message: error.message,
+        advice: 'the credentials were not rejected: try again, and check the token endpoint if there is one',
+      };
     case 'server':
       return {
         message: error.message,

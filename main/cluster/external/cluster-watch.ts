@@ -7,6 +7,7 @@ import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { ClusterView, SecuredListenerView } from '../../contract/views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { pollUntil } from '../client/poll-until.ts';
+import { ClusterError } from '../cluster-error.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -154,7 +155,9 @@ export class ClusterWatch {
       this.#poll().then(
         () => this.#plan(this.#isStale ? 0 : undefined),
         (error: unknown) => {
-          this.#failures += 1;
+          // A login that failed for a transient reason is retried at the shortest interval, without a growing backoff.
+          const isTransient = error instanceof ClusterError && error.code === 'LOGIN_UNAVAILABLE';
+          this.#failures = isTransient ? 1 : this.#failures + 1;
           this.#failure = errorMessage(error);
           this.#publishProblem();
           this.#plan();

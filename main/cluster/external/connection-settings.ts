@@ -8,7 +8,9 @@ import {
 } from '../../contract/connection-views.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { certificatesToPem, privateKeyToPem } from './given-certificates.ts';
+import { expandHome } from '../../runtime/node/home-path.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
+import type { Clock } from '../../runtime/runtime.ts';
 import { resolveSaslCredentials, type CredentialSources } from './login/login-credentials.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
@@ -38,7 +40,7 @@ export type ConnectionSettings = {
 export function resolveConnectionSettings(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
-  places: CredentialSources = thisMachine(),
+  places: CredentialSources = localCredentialSources(),
 ): ConnectionSettings {
   const { protocol, authority, certificate } = settings;
   const bootstrap = parseBootstrap(settings.bootstrap);
@@ -74,10 +76,11 @@ export function normalizeClientTls({ authority, certificate, privateKey }: Given
   };
 }
 
-const thisMachine = (): CredentialSources => ({
-  clock: nodeRuntime().clock,
+/** Returns this process's environment and files as sources of credentials. */
+export const localCredentialSources = (clock: Clock = nodeRuntime().clock): CredentialSources => ({
+  clock,
   variable: (name) => process.env[name],
-  readFile: (path) => nodeRuntime().disk.readFile(path),
+  readFile: (path) => nodeRuntime().disk.readFile(expandHome(path)),
 });
 
 const defaultPort = 9092;

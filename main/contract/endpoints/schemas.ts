@@ -33,7 +33,8 @@ export const schemaInputs = {
    * registries need one request per subject.
    */
   'schemas.rows': v.object({ subjects: v.pipe(v.array(subject), v.maxLength(200)) }),
-  'schemas.subject': v.object({ subject }),
+  /** `version` requests an older version, which an external registry does not load by default. */
+  'schemas.subject': v.object({ subject, version: v.optional(version) }),
   /** Checks validity and compatibility without registering the schema. */
   'schemas.check': sentSchema,
   'schemas.register': sentSchema,
@@ -100,8 +101,8 @@ export type SchemaVersionView = {
   readonly registeredMs: number | null;
   /** Differences from the previous version. */
   readonly changes: readonly SchemaChangeView[];
-  /** Schemas that reference this version. */
-  readonly usedBy: readonly string[];
+  /** Schemas that reference this version, or null if the registry does not reveal them. */
+  readonly usedBy: readonly string[] | null;
 };
 
 export type SchemaCheckResult = {
@@ -139,9 +140,13 @@ export type SchemaOutputs = {
   'schemas.rows': readonly SubjectView[];
   /**
    * Versions are sorted newest first. `level` is the effective compatibility level, or null if the registry does not
-   * report it.
+   * report it. `numbers` lists every version, whereas `versions` may hold only the newest and the requested one.
    */
-  'schemas.subject': { readonly level: string | null; readonly versions: readonly SchemaVersionView[] };
+  'schemas.subject': {
+    readonly level: string | null;
+    readonly numbers: readonly number[];
+    readonly versions: readonly SchemaVersionView[];
+  };
   'schemas.check': SchemaCheckResult;
   'schemas.register': { readonly id: number; readonly version: number };
   'schemas.setLevel': null;

@@ -3,6 +3,7 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { HttpTls } from '../../runtime/node/node-http.ts';
+import { proxyFor } from '../../runtime/node/proxy-settings.ts';
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { explainCertificateFailure, type FailureExplanation } from '../../cluster/external/causes.ts';
@@ -20,6 +21,12 @@ export async function explainUnreachable(
   server = 'registry',
 ): Promise<FailureExplanation> {
   const message = errorMessage(error);
+  if (/^the proxy |^HTTPS?_PROXY /.test(message)) {
+    return {
+      message,
+      advice: `check ${url.protocol === 'https:' ? 'HTTPS' : 'HTTP'}_PROXY, or add ${url.hostname} to NO_PROXY`,
+    };
+  }
   if (/wrong version number|packet length too long/i.test(message)) {
     return { message: `${url.host} does not speak TLS`, advice: `write http://${url.host}` };
   }
@@ -29,7 +36,11 @@ export async function explainUnreachable(
   }
   switch (error instanceof NetworkError ? error.code : null) {
     case 'handshake':
-      return explainCertificate(url, tls, message, server);
+      if (proxyFor(url) === null) return explainCertificate(url, tls, message, server);
+      return {
+        message,
+        advice: `add the authority of the ${server}, or of a proxy that inspects TLS, to its certificates`,
+      };
     case 'refused':
       return { message, advice: `check the port of the ${server}’s address, and that the ${server} runs` };
     case 'timeout':

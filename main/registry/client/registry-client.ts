@@ -1,11 +1,13 @@
 // An HTTP client for Confluent's schema registry REST API. Several addresses are treated as one registry, with failover
 // to the next when one does not respond.
 
-import { HttpConnectionPool, sendHttp, type HttpResponse } from '../../runtime/node/node-http.ts';
+import type { HttpResponse } from '../../runtime/node/node-http.ts';
+import { PacedHttpClient, parseRetryAfterMs } from '../../runtime/node/paced-http-client.ts';
+import type { RateLimit } from '../../runtime/rate-limiter.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { RegistryEndpoint } from './registry-endpoint.ts';
+import type { Authorization, RegistryEndpoint } from './registry-endpoint.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
@@ -39,13 +41,13 @@ const notServed = [502, 503, 504];
 
 export class RegistryClient {
   readonly #place: RegistryEndpoint;
-  readonly #connections: HttpConnectionPool;
+  readonly #http: PacedHttpClient;
   /** The index of the address that responded last, which is tried first. */
   #first = 0;
 
-  constructor(place: RegistryEndpoint) {
+  constructor(place: RegistryEndpoint, rateLimit?: RateLimit) {
     this.#place = place;
-    this.#connections = new HttpConnectionPool(place.tls);
+    this.#http = new PacedHttpClient(place.clock, place.tls, rateLimit);
   }
 
   /**
@@ -53,17 +55,17 @@ export class RegistryClient {
    * responds.
    */
   async request(method: Method, path: string, body?: Json): Promise<Json> {
-    const { urls } = this.#place;
-    const authorization = await this.#authorization();
+    const { urls, clock } = this.#place;
     let last: Error | null = null;
     for (let count = 0; count < urls.length; count++) {
       const index = (this.#first + count) % urls.length;
       const url = urls[index];
       if (url === undefined) break;
       try {
-        const answer = await this.#send(new URL(url.href.replace(/\/$/, '') + path), method, body, authorization);
+        const answer = await this.#send(new URL(url.href.replace(/\/$/, '') + path), method, body);
         if (method === 'GET' && notServed.includes(answer.status) && count < urls.length - 1) continue;
         this.#first = index;
+        if (answer.status === 429) throw throttled(url, parseRetryAfterMs(answer.retryAfter, clock.wallMs()));
         return valueOf(answer, url);
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
@@ -77,21 +79,32 @@ export class RegistryClient {
     throw new ClusterError('REGISTRY_UNREACHABLE', message, advice, last);
   }
 
-  async #authorization(): Promise<string | null> {
+  async #authorization(): Promise<Authorization | null> {
     try {
       return (await this.#place.authorization?.()) ?? null;
     } catch (error) {
       if (!(error instanceof LoginError)) throw error;
-      const advice = 'check the token URL, client id and secret of the registry in the connection’s settings';
+      const advice =
+        error.code === 'transient'
+          ? 'the credentials were not rejected: try again in a few seconds'
+          : 'check the token URL, client id and secret of the registry in the connection’s settings';
       throw new ClusterError('REGISTRY_LOGIN', `schema registry: ${error.message}`, advice, error);
     }
   }
 
-  #send(url: URL, method: Method, body: Json | undefined, authorization: string | null): Promise<HttpResponse> {
-    return sendHttp({
+  /** Repeats the request once with a new token if the registry rejects a cached one. */
+  async #send(url: URL, method: Method, body: Json | undefined): Promise<HttpResponse> {
+    for (let isRepeated = false; ; isRepeated = true) {
+      const authorization = await this.#authorization();
+      const response = await this.#sendWith(authorization?.header ?? null, url, method, body);
+      if (response.status !== 401 || authorization?.discard() !== true || isRepeated) return response;
+    }
+  }
+
+  #sendWith(authorization: string | null, url: URL, method: Method, body: Json | undefined): Promise<HttpResponse> {
+    return this.#http.send({
       url,
       method,
-      connections: this.#connections,
       bytesMax: answerBytesMax,
       timeoutMs: method === 'GET' ? timeoutMs : changeTimeoutMs,
       headers: {
@@ -103,6 +116,11 @@ export class RegistryClient {
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
   }
+}
+
+function throttled({ host }: URL, waitMs: number | null): RemoteRegistryError {
+  const when = waitMs === null || waitMs === 0 ? 'later' : `in ${Math.ceil(waitMs / 1000)} s`;
+  return new RemoteRegistryError(429, `the registry at ${host} is limiting the request rate`, `try again ${when}`);
 }
 
 const loginAdvice = 'check the registry’s login in the connection’s settings';

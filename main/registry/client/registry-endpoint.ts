@@ -6,15 +6,20 @@ import type { HttpTls } from '../../runtime/node/node-http.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { normalizeClientTls } from '../../cluster/external/connection-settings.ts';
-import { createOAuthTokenProvider } from '../../cluster/external/login/token-endpoint.ts';
+import { OAuthTokenProvider } from '../../cluster/external/login/token-endpoint.ts';
+
+export type Authorization = {
+  /** The value of the `Authorization` header. */
+  readonly header: string;
+  /** Call this after a 401 response. Returns true if a new authorization may succeed. */
+  readonly discard: () => boolean;
+};
 
 export type RegistryEndpoint = {
+  readonly clock: Clock;
   readonly urls: readonly URL[];
-  /**
-   * Returns the `Authorization` header value, or throws LoginError if no token can be obtained. Null without
-   * authentication.
-   */
-  readonly authorization: (() => Promise<string>) | null;
+  /** Throws LoginError if no token can be obtained. Null without authentication. */
+  readonly authorization: (() => Promise<Authorization>) | null;
   readonly headers: Readonly<Record<string, string>>;
   readonly tls: HttpTls;
 };
@@ -43,6 +48,7 @@ export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoin
       : normalizeClientTls({ ...settings.tls, privateKey: secrets.registryKey ?? null });
   const { logicalCluster = '', identityPool = '' } = settings.cloud ?? {};
   return {
+    clock: access.clock,
     urls,
     tls,
     authorization: authorizationOf(access, tls),
@@ -66,13 +72,13 @@ function authorizationOf(
     const advice = 'fill it in, or choose no login';
     throw new ClusterError(`NO_${service.code}_LOGIN`, `the ${service.noun} needs ${needs[login]}`, advice);
   }
-  if (login === 'basic') {
-    const value = `Basic ${Buffer.from(`${user}:${secret}`).toString('base64')}`;
-    return () => Promise.resolve(value);
+  if (login !== 'oauth') {
+    const header =
+      login === 'basic' ? `Basic ${Buffer.from(`${user}:${secret}`).toString('base64')}` : `Bearer ${secret}`;
+    return () => Promise.resolve({ header, discard: () => false });
   }
-  if (login === 'bearer') return () => Promise.resolve(`Bearer ${secret}`);
   const { url = '', scope = '' } = token ?? {};
-  const next = createOAuthTokenProvider({
+  const tokens = new OAuthTokenProvider({
     clock,
     url,
     clientId: user,
@@ -80,7 +86,10 @@ function authorizationOf(
     scope,
     trusted: tls.trusted,
   });
-  return async () => `Bearer ${await next()}`;
+  return async () => {
+    const { value, discard } = await tokens.token();
+    return { header: `Bearer ${value}`, discard };
+  };
 }
 
 /** Parses a comma-separated list of registry URLs. Throws ClusterError if it is invalid. */

@@ -17,6 +17,7 @@ import { errorCodes } from '../registry-error.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { findIncompatibilities, formatIncompatibility } from '../formats/incompatibilities.ts';
 import { defaultContext, allContextsPrefix, joinSubject, resolveSubject, splitSubject } from '../subjects.ts';
+import { ExpiringCache } from './expiring-cache.ts';
 import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
 import { schemaRequestBody, findRemoteCompatibilityConflict, type SubmittedSchema } from './remote-verdict.ts';
@@ -25,23 +26,29 @@ import { arrayOrEmpty, parseRemoteSchema, type RemoteSchema } from './remote-sch
 /** The largest page that registries return. */
 const pageSize = 1000;
 const pagesMax = 100;
-/** Only this many of a subject's newest versions are loaded. */
-const versionsMax = 100;
+/** Opening a subject loads this many of its newest versions. An older version is loaded when it is selected. */
+const eagerVersions = 3;
+/** A transitive compatibility check that needs one request per version covers this many of the newest. */
+const checkedVersionsMax = 100;
+/** Each schema that references a version costs a request to name. Any beyond this many are listed by id. */
+const namedUsersMax = 20;
 const requestsAtOnce = 8;
 /**
- * The maximum number of cached schemas. Entries do not expire, because the schema for an id or version is treated as
- * immutable.
+ * Cached schemas expire quickly, because after a permanent deletion a version number, and on some registries an id, is
+ * reused for a different schema.
  */
-const keptMax = 5000;
+const cacheLimits = { ttlMs: 10_000, entriesMax: 5000 };
 
 export class RemoteRegistry {
   readonly #client: RegistryClient;
-  readonly #byId = new Map<string, SchemaForReading>();
-  readonly #byVersion = new Map<string, RemoteSchema>();
+  readonly #byId: ExpiringCache<SchemaForReading>;
+  readonly #byVersion: ExpiringCache<RemoteSchema>;
   #modes: Promise<boolean> | null = null;
 
   constructor(place: RegistryEndpoint) {
     this.#client = new RegistryClient(place);
+    this.#byId = new ExpiringCache(place.clock, cacheLimits);
+    this.#byVersion = new ExpiringCache(place.clock, cacheLimits);
   }
 
   handlers(): SchemaHandlers {
@@ -54,7 +61,7 @@ export class RemoteRegistry {
         const rows = await mapInBatches(subjects, (subject) => this.#row(subject));
         return rows.filter((each) => each !== null);
       },
-      'schemas.subject': ({ subject }) => this.#subject(subject),
+      'schemas.subject': ({ subject, version }) => this.#subject(subject, version),
       'schemas.check': (sent) => this.#check(sent),
       'schemas.register': (sent) => this.#register(sent),
       'schemas.setLevel': async ({ subject, level }) => {
@@ -65,6 +72,7 @@ export class RemoteRegistry {
       },
       'schemas.delete': async ({ subject }) => {
         await this.#client.request('DELETE', pathOf(subject));
+        this.#clearCaches();
         return null;
       },
       'schemas.byIds': async ({ ids }) => {
@@ -86,6 +94,11 @@ export class RemoteRegistry {
       },
       'schemas.forWriting': ({ subject }) => this.#forWriting(subject),
     };
+  }
+
+  #clearCaches(): void {
+    this.#byId.clear();
+    this.#byVersion.clear();
   }
 
   /**
@@ -120,9 +133,10 @@ export class RemoteRegistry {
         latest: latestOf(latest),
       }));
     } catch (error) {
-      if (!(error instanceof RemoteRegistryError) || ![404, 405, 501].includes(error.errorCode)) throw error;
+      const isMissing = error instanceof RemoteRegistryError && [404, 405, 501].includes(error.errorCode);
+      if (!isMissing && !isDenied(error)) throw error;
     }
-    // Without `/schemas`, list only the subject names. Details cost one request per subject, so the page loads them
+    // Without access to `/schemas`, list only the subject names. Details cost one request per subject, so the page loads them
     // only for visible rows.
     const names = arrayOrEmpty(await this.#client.request('GET', '/subjects'));
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
@@ -136,7 +150,7 @@ export class RemoteRegistry {
     try {
       return arrayOrEmpty(await this.#client.request('GET', '/contexts')).length > 1;
     } catch (error) {
-      if (error instanceof RemoteRegistryError) return false;
+      if (error instanceof RemoteRegistryError && error.errorCode !== 429) return false;
       throw error;
     }
   }
@@ -150,33 +164,44 @@ export class RemoteRegistry {
     return latest && { subject, latest: latestOf(latest), ...levels };
   }
 
-  async #subject(subject: string): Promise<SchemaOutputs['schemas.subject']> {
-    const numbers = await this.#versions(subject);
-    const [level, found] = await Promise.all([
+  async #subject(subject: string, selected: number | undefined): Promise<SchemaOutputs['schemas.subject']> {
+    // Another client may have deleted the subject permanently and registered different schemas under the same numbers.
+    this.#clearCaches();
+    const numbers = (await this.#versions(subject)).toReversed();
+    const wanted = numbers.filter((number, index) => index < eagerVersions || number === selected);
+    const previousOf = (number: number): number | undefined => numbers[numbers.indexOf(number) + 1];
+    const needed = new Set(wanted.flatMap((number) => [number, previousOf(number) ?? number]));
+    const [level] = await Promise.all([
       this.#level(subject),
-      mapInBatches(numbers, async (number) => {
-        const schema = await this.#version(subject, number);
-        return { schema, usedBy: await this.#usedBy(subject, number) };
-      }),
+      ...[...needed].map((each) => this.#version(subject, each)),
     ]);
-    const views: SchemaVersionView[] = [];
-    let before: ParsedSchema | null = null;
-    for (const { schema, usedBy } of found) {
-      const parsed = await this.#parsed(subject, schema).catch(unlessInvalid);
-      const isSameKind = before !== null && parsed !== null && before.type === parsed.type;
-      views.push({
-        version: schema.version ?? 0,
-        id: schema.id ?? 0,
-        kind: schema.kind,
-        text: readable(schema, parsed),
-        usedBy,
-        references: schema.references,
-        registeredMs: schema.registeredMs,
-        changes: isSameKind && before && parsed ? diffOutlines(before.outline(), parsed.outline()) : [],
-      });
-      before = parsed;
-    }
-    return { level, versions: views.reverse() };
+    const versions = await Promise.all(wanted.map((number) => this.#versionView(subject, number, previousOf(number))));
+    return { level, numbers, versions };
+  }
+
+  async #versionView(subject: string, version: number, previous: number | undefined): Promise<SchemaVersionView> {
+    // The text can be shown even if the credentials may not read the subjects that it references.
+    const parse = async (number: number): Promise<ParsedSchema | null> =>
+      this.#parsed(subject, await this.#version(subject, number)).catch((error: unknown) =>
+        isDenied(error) ? null : unlessInvalid(error),
+      );
+    const [schema, usedBy, parsed] = await Promise.all([
+      this.#version(subject, version),
+      this.#usedBy(subject, version),
+      parse(version),
+    ]);
+    const before = previous === undefined ? null : await parse(previous);
+    const isSameKind = before !== null && parsed !== null && before.type === parsed.type;
+    return {
+      version,
+      id: schema.id ?? 0,
+      kind: schema.kind,
+      text: readable(schema, parsed),
+      usedBy,
+      references: schema.references,
+      registeredMs: schema.registeredMs,
+      changes: isSameKind ? diffOutlines(before.outline(), parsed.outline()) : [],
+    };
   }
 
   async #check(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.check']> {
@@ -208,7 +233,9 @@ export class RemoteRegistry {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
     const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
     const conflict = await findRemoteCompatibilityConflict(this.#client, sent, async () =>
-      level.endsWith('_TRANSITIVE') ? (await this.#versions(sent.subject)).toReversed() : ['latest'],
+      level.endsWith('_TRANSITIVE')
+        ? (await this.#versions(sent.subject)).slice(-checkedVersionsMax).toReversed()
+        : ['latest'],
     );
     if (conflict === null) return null;
     const version = await this.#version(sent.subject, conflict.version);
@@ -221,12 +248,12 @@ export class RemoteRegistry {
   async #versions(subject: string): Promise<readonly number[]> {
     return arrayOrEmpty(await this.#client.request('GET', `${pathOf(subject)}/versions`))
       .filter((each) => typeof each === 'number')
-      .toSorted((one, other) => one - other)
-      .slice(-versionsMax);
+      .toSorted((one, other) => one - other);
   }
 
   async #register(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.register']> {
     const answer = await this.#client.request('POST', `${pathOf(sent.subject)}/versions`, schemaRequestBody(sent));
+    this.#clearCaches();
     const { id, version } = isObject(answer) ? answer : {};
     if (typeof id === 'number' && typeof version === 'number') return { id, version };
     const found = parseRemoteSchema(await this.#client.request('POST', pathOf(sent.subject), schemaRequestBody(sent)));
@@ -288,23 +315,28 @@ export class RemoteRegistry {
     if (known !== undefined) return known;
     const schema = parseRemoteSchema(await this.#client.request('GET', `${pathOf(subject)}/versions/${version}`));
     if (schema === null) throw new RemoteRegistryError(500, `the registry did not return a schema for ${subject}`);
-    if (version !== 'latest') keep(this.#byVersion, key, schema);
+    if (version !== 'latest') this.#byVersion.set(key, schema);
     return schema;
   }
 
-  async #usedBy(subject: string, version: number): Promise<readonly string[]> {
-    const ids = await this.#client
-      .request('GET', `${pathOf(subject)}/versions/${version}/referencedby`)
-      .catch(unlessGone);
+  /** Returns null if the registry does not reveal which schemas reference the version. */
+  async #usedBy(subject: string, version: number): Promise<readonly string[] | null> {
+    const path = `${pathOf(subject)}/versions/${version}/referencedby`;
+    const ids = await this.#client.request('GET', path).catch(unlessRejected);
+    if (ids === null) return null;
     const users = await mapInBatches(
-      arrayOrEmpty(ids ?? []).filter((each) => typeof each === 'number'),
-      (id) => this.#placesOf(id),
+      arrayOrEmpty(ids).filter((each) => typeof each === 'number'),
+      async (id, index) => {
+        const places = index < namedUsersMax ? await this.#placesOf(id) : [];
+        return places.length === 0 ? [`id ${id}`] : places.map((each) => `${each.subject} v${each.version}`);
+      },
     );
-    return users.flat().map((each) => `${each.subject} v${each.version}`);
+    return users.flat();
   }
 
+  /** Returns the subjects and versions that hold a schema, or none if the registry does not reveal them. */
   async #placesOf(id: number, query = ''): Promise<readonly { readonly subject: string; readonly version: number }[]> {
-    const answer = await this.#client.request('GET', `/schemas/ids/${id}/versions${query}`).catch(unlessGone);
+    const answer = await this.#client.request('GET', `/schemas/ids/${id}/versions${query}`).catch(unlessRejected);
     return arrayOrEmpty(answer ?? []).flatMap((each) => {
       const { subject, version } = isObject(each) ? each : {};
       return typeof subject === 'string' && typeof version === 'number' ? [{ subject, version }] : [];
@@ -355,7 +387,7 @@ export class RemoteRegistry {
       },
     );
     const found = { id, kind: schema.kind, text, ...place };
-    keep(this.#byId, `${id}${query}`, found);
+    this.#byId.set(`${id}${query}`, found);
     return found;
   }
 
@@ -409,6 +441,15 @@ function levelOf(answer: Json): string | null {
 const isGone = (error: unknown): boolean =>
   error instanceof RemoteRegistryError && /^40[45]/.test(String(error.errorCode));
 
+const isDenied = (error: unknown): boolean =>
+  error instanceof RemoteRegistryError && /^40[13]/.test(String(error.errorCode));
+
+/** Turns any error response to an optional lookup into null. */
+function unlessRejected(error: unknown): null {
+  if (error instanceof RemoteRegistryError) return null;
+  throw error;
+}
+
 /** Turns a "not found" or "not supported" error into null, and rethrows any other. */
 function unlessGone(error: unknown): null {
   if (isGone(error)) return null;
@@ -435,20 +476,15 @@ function unlessInvalid(error: unknown): null {
   return unlessGone(error);
 }
 
-function keep<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
-  const [oldest] = map.keys();
-  if (map.size >= keptMax && oldest !== undefined) map.delete(oldest);
-  map.set(key, value);
-}
-
 /** Maps items with limited concurrency, so that the registry is not flooded. Results keep the input order. */
 async function mapInBatches<Item, Answer>(
   items: readonly Item[],
-  ask: (item: Item) => Promise<Answer>,
+  ask: (item: Item, index: number) => Promise<Answer>,
 ): Promise<Answer[]> {
   const answers: Answer[] = [];
   for (let from = 0; from < items.length; from += requestsAtOnce) {
-    answers.push(...(await Promise.all(items.slice(from, from + requestsAtOnce).map(ask))));
+    const batch = items.slice(from, from + requestsAtOnce);
+    answers.push(...(await Promise.all(batch.map((item, index) => ask(item, from + index)))));
   }
   return answers;
 }

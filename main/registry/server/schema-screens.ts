@@ -39,7 +39,8 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
         changes: changes(versions[index - 1], version),
         usedBy: state.referringTo(subject, version.version, 'live').map((each) => `${each.subject} v${each.version}`),
       }));
-      return { level: levelOf(subject), versions: views.reverse() };
+      views.reverse();
+      return { level: levelOf(subject), numbers: views.map(({ version }) => version), versions: views };
     },
     'schemas.check': (input) => {
       const live = state.versions(input.subject, 'live');

@@ -48,7 +48,9 @@ export class SchemaRegistrationLoad {
     const { clock, registryUrl } = options;
     this.#firstNumber = clock.wallMs();
     const tls = { trusted: null, certificateChain: null, privateKey: null };
-    this.#client = new RegistryClient({ urls: [new URL(registryUrl)], authorization: null, headers: {}, tls });
+    const endpoint = { clock, urls: [new URL(registryUrl)], authorization: null, headers: {}, tls };
+    // The plan sets the request rate.
+    this.#client = new RegistryClient(endpoint, { perSecond: Infinity, burst: 1 });
   }
 
   get subject(): string {

@@ -8,6 +8,12 @@ import { NetworkError } from '../runtime.ts';
 /** Beyond this many buffered bytes, `write` returns false and the caller should wait for the drain event. */
 export const writeBufferBytesMax = 64 * 1024;
 
+/**
+ * TCP keep-alive probes start after this idle time. They detect a peer that has vanished, and keep NAT gateways and load
+ * balancers from silently dropping the connection, which Azure's do after four minutes.
+ */
+const keepAliveIdleMs = 30_000;
+
 type Receivers = Parameters<Connection['handle']>[0];
 
 export class NodeConnection implements Connection {
@@ -26,6 +32,7 @@ export class NodeConnection implements Connection {
     this.remoteAddress = socket.remoteAddress ?? '127.0.0.1';
     this.remotePort = socket.remotePort ?? 0;
     socket.setNoDelay(true);
+    socket.setKeepAlive(true, keepAliveIdleMs);
     socket.on('drain', () => {
       if (!this.#isDrainAwaited) return;
       this.#isDrainAwaited = false;

@@ -1,5 +1,6 @@
 // Sends HTTP requests to user-configured endpoints, such as a token endpoint or a schema registry. It never follows
-// redirects, and never contacts a cloud metadata service, even through a DNS alias.
+// redirects, and never contacts a cloud metadata service, even through a DNS alias. It uses the proxy that the
+// environment names.
 
 import { lookup as resolve } from 'node:dns';
 import type { Agent as HttpAgent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
@@ -8,6 +9,8 @@ import { isMetadataAddress } from './metadata-address.ts';
 import { NetworkError } from '../runtime.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { loadTls, tlsErrorMessage } from './node-tls-context.ts';
+import { bareHost, proxyFor } from './proxy-settings.ts';
+import { createTunnelAgent, proxyRefused, proxyUnreachable, requestToProxy } from './proxy-tunnel.ts';
 import { readTrustedCaCertificates } from './system-authorities.ts';
 
 /** TLS material as PEM text. `trusted` is used in addition to the platform's certificate authorities. */
@@ -27,10 +30,16 @@ export type HttpRequest = {
   readonly connections: HttpConnectionPool;
 };
 
-export type HttpResponse = { readonly status: number; readonly body: string };
+export type HttpResponse = {
+  readonly status: number;
+  readonly body: string;
+  /** The `Retry-After` header, or null if the response has none. */
+  readonly retryAfter: string | null;
+};
 
 const connectionsMax = 8;
 const idleMs = 30_000;
+const aliasLookupMsMax = 1000;
 
 /**
  * A keep-alive connection pool, which avoids repeated TLS handshakes. Idle connections time out and do not keep the
@@ -38,19 +47,30 @@ const idleMs = 30_000;
  */
 export class HttpConnectionPool {
   readonly #tls: HttpTls;
-  #plain: HttpAgent | null = null;
-  #encrypted: HttpAgent | null = null;
+  /** Keyed by protocol and proxy. */
+  readonly #agents = new Map<string, HttpAgent>();
 
   constructor(tls: HttpTls = { trusted: null, certificateChain: null, privateKey: null }) {
     this.#tls = tls;
   }
 
   /** Throws NetworkError if the certificate or key is unusable. */
-  agentFor({ protocol }: URL): HttpAgent {
+  agentFor({ protocol }: URL, proxy: URL | null): HttpAgent {
+    const key = `${protocol} ${proxy?.href ?? ''}`;
+    const agent = this.#agents.get(key) ?? this.#createAgent(protocol, proxy);
+    this.#agents.set(key, agent);
+    return agent;
+  }
+
+  #createAgent(protocol: string, proxy: URL | null): HttpAgent {
     const options = { keepAlive: true, maxSockets: connectionsMax, timeout: idleMs };
-    if (protocol === 'http:') return (this.#plain ??= new (process.getBuiltinModule('node:http').Agent)(options));
+    if (protocol === 'http:' && proxy?.protocol !== 'https:') {
+      return new (process.getBuiltinModule('node:http').Agent)(options);
+    }
     const { Agent } = process.getBuiltinModule('node:https');
-    return (this.#encrypted ??= new Agent({ ...options, secureContext: contextOf(this.#tls) }));
+    if (protocol === 'http:') return new Agent(options);
+    const secure = { ...options, secureContext: contextOf(this.#tls) };
+    return proxy === null ? new Agent(secure) : createTunnelAgent(proxy, secure, checkedLookup);
   }
 }
 
@@ -76,8 +96,13 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
     throw new NetworkError('unreachable', `${protocol}// is neither http:// nor https://`);
   }
   if (isMetadataAddress(hostname)) throw metadataRefused(hostname);
+  const proxy = proxyFor(request.url);
+  if (proxy !== null) {
+    if (isMetadataAddress(proxy.hostname)) throw metadataRefused(proxy.hostname);
+    await rejectMetadataAlias(bareHost(request.url));
+  }
   for (;;) {
-    const response = await sendOnce(request);
+    const response = await sendOnce(request, proxy);
     if (response !== null) return response;
   }
 }
@@ -87,26 +112,41 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
  * connection, in which case the caller retries. A request on a new connection never resolves to null, so the number of
  * retries is bounded.
  */
-function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: HttpRequest): Promise<HttpResponse | null> {
-  const options: RequestOptions = {
-    ...rest,
-    headers: { ...rest.headers, ...(body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }) },
-    agent: connections.agentFor(url),
-    lookup: checkedLookup,
-    signal: AbortSignal.timeout(timeoutMs),
-  };
-  const { request } =
+function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse | null> {
+  const { url, method, timeoutMs, bytesMax, body, connections } = request;
+  const signal = AbortSignal.timeout(timeoutMs);
+  const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) };
+  const headers = { ...request.headers, ...length };
+  const agent = connections.agentFor(url, proxy);
+  const options: RequestOptions = { method, headers, agent, lookup: checkedLookup, signal };
+  // A plain HTTP request is sent to the proxy with its full URL. For HTTPS, the agent opens a tunnel instead.
+  const forwarder = url.protocol === 'http:' ? proxy : null;
+  const transport =
     url.protocol === 'https:' ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http');
   return new Promise((resolveResponse, reject) => {
     const fail = (error: Error): void => reject(networkErrorOf(error, url, timeoutMs));
-    const outgoing: ClientRequest = request(url, options, (response) => {
-      textOf(response, bytesMax).then(
-        (text) => resolveResponse({ status: response.statusCode ?? 0, body: text }),
-        fail,
-      );
+    const outgoing: ClientRequest =
+      forwarder === null
+        ? transport.request(url, options)
+        : requestToProxy(forwarder, {
+            ...options,
+            path: `${url.origin}${url.pathname}${url.search}`,
+            headers: { ...headers, host: url.host },
+          });
+    // Node reports an aborted request only once it has a socket, which may take longer while a tunnel is being opened.
+    signal.addEventListener('abort', () => reject(timedOut(url, timeoutMs)));
+    outgoing.on('response', (response) => {
+      const { statusCode: status = 0, headers: received } = response;
+      textOf(response, bytesMax).then((text) => {
+        if (forwarder !== null && status === 407) reject(proxyRefused(forwarder, url.host, status));
+        else resolveResponse({ status, body: text, retryAfter: received['retry-after'] ?? null });
+      }, fail);
     });
     outgoing.on('error', (error) => {
-      if (outgoing.reusedSocket && systemErrorCode(error) === 'ECONNRESET') resolveResponse(null);
+      const code = systemErrorCode(error);
+      if (outgoing.reusedSocket && code === 'ECONNRESET') resolveResponse(null);
+      else if (forwarder !== null && (code === 'ECONNREFUSED' || code === 'ENOTFOUND'))
+        reject(proxyUnreachable(forwarder, error));
       else fail(error);
     });
     outgoing.end(body);
@@ -133,15 +173,29 @@ const checkedLookup: LookupFunction = (host, options, callback) => {
   });
 };
 
+/**
+ * A proxy resolves the host name itself, so the name is also checked here. Other lookup failures are expected: behind a
+ * proxy, public names often do not resolve locally.
+ */
+function rejectMetadataAlias(host: string): Promise<void> {
+  return new Promise((resolveCheck, reject) => {
+    setTimeout(resolveCheck, aliasLookupMsMax).unref();
+    checkedLookup(host, { all: true }, (error) => (error instanceof NetworkError ? reject(error) : resolveCheck()));
+  });
+}
+
+function timedOut({ host }: URL, timeoutMs: number, cause?: Error): NetworkError {
+  return new NetworkError('timeout', `${host} did not answer within ${timeoutMs} ms`, cause);
+}
+
 function metadataRefused(host: string): NetworkError {
   return new NetworkError('refused', `${host} is a cloud metadata service, which Highwater never contacts`);
 }
 
-function networkErrorOf(error: Error, { host }: URL, timeoutMs: number): NetworkError {
+function networkErrorOf(error: Error, url: URL, timeoutMs: number): NetworkError {
   if (error instanceof NetworkError) return error;
-  if (error.name === 'TimeoutError' || error.name === 'AbortError') {
-    return new NetworkError('timeout', `${host} did not answer within ${timeoutMs} ms`, error);
-  }
+  if (error.name === 'TimeoutError' || error.name === 'AbortError') return timedOut(url, timeoutMs, error);
+  const { host } = url;
   const code = systemErrorCode(error);
   if (code === 'ECONNREFUSED') return new NetworkError('refused', `nothing listens on ${host}`, error);
   if (code === 'ENOTFOUND') return new NetworkError('unreachable', `DNS has no entry for ${host}`, error);

@@ -4,6 +4,7 @@
 
 import type { Api, Writable } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Network, type Random } from '../../runtime/runtime.ts';
+import type { LoginGate } from './login-gate.ts';
 import type { PeerSecurity } from './peer-security.ts';
 import { RpcClient, type RequestBody, type SendOptions } from './rpc-client.ts';
 import { LoginError } from './sasl/sasl-client.ts';
@@ -31,11 +32,10 @@ export type NodeConnectionsOptions = {
   readonly security?: PeerSecurity;
   /** Called when the handshake fails: a bad certificate, a rejected login, or TLS on only one side. */
   readonly onRefused?: (nodeId: number, error: NetworkError) => void;
-  /**
-   * If set, a rejected login is not retried for this long, and requests fail with LoginError in the meantime. Some
-   * clusters lock a user out after repeated failures.
-   */
-  readonly refusedLoginMs?: number;
+  /** If set, logins are paced by this gate, and a failed login is thrown as LoginError instead of NetworkError. */
+  readonly loginGate?: LoginGate;
+  /** How many times a login is attempted if it fails for a transient reason. Needs `loginGate`. */
+  readonly loginAttempts?: number;
 };
 
 const defaultBackoffMs = 50;
@@ -50,13 +50,15 @@ type NodeState = {
   open: RpcClient | null;
   failureCount: number;
   blockedUntilMs: number;
+  /** The number of requests that are waiting for the connection or for a response. */
+  pendingCount: number;
+  closesWhenIdle: boolean;
 };
 
 export class NodeConnections {
   readonly #options: NodeConnectionsOptions;
   readonly #nodes = new Map<number, NodeState>();
   #isClosed = false;
-  #refusedLogin: { readonly error: LoginError; readonly untilMs: number } | null = null;
 
   constructor(options: NodeConnectionsOptions) {
     this.#options = options;
@@ -64,13 +66,20 @@ export class NodeConnections {
 
   /**
    * Sends a request, preserving call order. Fails immediately with NetworkError during the node's backoff, and with
-   * LoginError after a rejected login (see `refusedLoginMs`).
+   * LoginError after a rejected login (see `loginGate`).
    */
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
-    // Await the connection promise even if the connection is already open, so that this request cannot overtake an
-    // earlier one that is still awaiting it.
-    const client = await this.#connected(nodeId, this.#state(nodeId));
-    return client.send(api, body, options);
+    const state = this.#state(nodeId);
+    state.pendingCount += 1;
+    try {
+      // Await the connection promise even if the connection is already open, so that this request cannot overtake an
+      // earlier one that is still awaiting it.
+      const client = await this.#connected(nodeId, state);
+      return await client.send(api, body, options);
+    } finally {
+      state.pendingCount -= 1;
+      if (state.closesWhenIdle && this.#nodes.get(nodeId) === state) this.closeWhenIdle(nodeId);
+    }
   }
 
   /** Opens the connection if necessary. Fails immediately with NetworkError during the node's backoff. */
@@ -105,6 +114,14 @@ export class NodeConnections {
     if (state !== undefined) discard(state);
   }
 
+  /** Closes the node's connection as soon as it has no pending requests. */
+  closeWhenIdle(nodeId: number): void {
+    const state = this.#nodes.get(nodeId);
+    if (state === undefined) return;
+    state.closesWhenIdle = true;
+    if (state.pendingCount === 0) this.close(nodeId);
+  }
+
   closeAll(): void {
     this.#isClosed = true;
     for (const nodeId of [...this.#nodes.keys()]) this.close(nodeId);
@@ -118,7 +135,15 @@ export class NodeConnections {
     if (known !== undefined && known.endpoint.host === endpoint.host && known.endpoint.port === endpoint.port)
       return known;
     if (known !== undefined) discard(known);
-    const state: NodeState = { endpoint, client: null, open: null, failureCount: 0, blockedUntilMs: 0 };
+    const state: NodeState = {
+      endpoint,
+      client: null,
+      open: null,
+      failureCount: 0,
+      blockedUntilMs: 0,
+      pendingCount: 0,
+      closesWhenIdle: false,
+    };
     this.#nodes.set(nodeId, state);
     return state;
   }
@@ -127,58 +152,73 @@ export class NodeConnections {
     const isUsable = state.open === null || state.open.isOpen;
     if (state.client !== null && isUsable) return state.client;
     const { clock } = this.#options;
-    const refused = this.#refusedLogin;
-    if (refused !== null && clock.monotonicMs() < refused.untilMs) throw refused.error;
     if (clock.monotonicMs() < state.blockedUntilMs) {
       throw new NetworkError('refused', `node ${nodeId} was unreachable; retrying after the backoff`);
     }
     state.open = null;
-    state.client = this.#connect(nodeId, state);
+    const { loginGate } = this.#options;
+    state.client = loginGate === undefined ? this.#connect(nodeId, state) : this.#logIn(nodeId, state, loginGate);
     return state.client;
   }
 
-  async #connect(nodeId: number, state: NodeState): Promise<RpcClient> {
-    const { clock, network, clientId, negotiate, connectTimeoutMs, requestTimeoutMs, security } = this.#options;
-    try {
-      const client = await RpcClient.connect({
-        clock,
-        network,
-        clientId,
-        ...state.endpoint,
-        ...(negotiate === undefined ? {} : { negotiate }),
-        ...(connectTimeoutMs === undefined ? {} : { connectTimeoutMs }),
-        ...(requestTimeoutMs === undefined ? {} : { requestTimeoutMs }),
-        ...(security === undefined ? {} : { security }),
-        onClose: (reason) => {
-          this.#noteRefusal(nodeId, reason);
-          state.blockedUntilMs = clock.monotonicMs() + this.#backoffMs(state.failureCount);
-        },
-      });
-      if (this.#nodes.get(nodeId) !== state) {
-        client.close();
-        throw new NetworkError('closed', `the connection to node ${nodeId} was closed locally`);
+  /** Connects once the gate allows it, and repeats a login that failed for a transient reason. */
+  async #logIn(nodeId: number, state: NodeState, gate: LoginGate): Promise<RpcClient> {
+    const address = `${state.endpoint.host}:${state.endpoint.port}`;
+    for (let attempt = 1; ; attempt++) {
+      try {
+        await gate.admit(address);
+        if (this.#nodes.get(nodeId) !== state) throw closedLocally(nodeId);
+        return await this.#open(nodeId, state);
+      } catch (error) {
+        const failure = error instanceof NetworkError && error.cause instanceof LoginError ? error.cause : null;
+        if (failure !== null) gate.noteFailure(address, failure);
+        if (failure?.code === 'transient' && attempt < (this.#options.loginAttempts ?? 1)) continue;
+        this.#noteFailedConnect(nodeId, state, error);
+        // The gate delays the next login, and a backoff here would hide the reason behind a network error.
+        if (failure !== null || error instanceof LoginError) state.blockedUntilMs = 0;
+        throw failure ?? error;
       }
-      state.open = client;
-      state.failureCount = 0;
-      return client;
-    } catch (error) {
-      this.#noteRefusal(nodeId, error);
-      state.client = null;
-      state.blockedUntilMs = clock.monotonicMs() + this.#backoffMs(state.failureCount++);
-      throw this.#refusedLoginOf(error) ?? error;
     }
   }
 
-  /**
-   * If `error` was caused by a rejected login, stores and returns that LoginError. Returns null for other errors, or if
-   * `refusedLoginMs` is not set.
-   */
-  #refusedLoginOf(error: unknown): LoginError | null {
-    const { clock, refusedLoginMs } = this.#options;
-    if (refusedLoginMs === undefined || !(error instanceof NetworkError)) return null;
-    if (!(error.cause instanceof LoginError)) return null;
-    this.#refusedLogin = { error: error.cause, untilMs: clock.monotonicMs() + refusedLoginMs };
-    return error.cause;
+  async #connect(nodeId: number, state: NodeState): Promise<RpcClient> {
+    try {
+      return await this.#open(nodeId, state);
+    } catch (error) {
+      this.#noteFailedConnect(nodeId, state, error);
+      throw error;
+    }
+  }
+
+  async #open(nodeId: number, state: NodeState): Promise<RpcClient> {
+    const { clock, network, clientId, negotiate, connectTimeoutMs, requestTimeoutMs, security } = this.#options;
+    const client = await RpcClient.connect({
+      clock,
+      network,
+      clientId,
+      ...state.endpoint,
+      ...(negotiate === undefined ? {} : { negotiate }),
+      ...(connectTimeoutMs === undefined ? {} : { connectTimeoutMs }),
+      ...(requestTimeoutMs === undefined ? {} : { requestTimeoutMs }),
+      ...(security === undefined ? {} : { security }),
+      onClose: (reason) => {
+        this.#noteRefusal(nodeId, reason);
+        state.blockedUntilMs = clock.monotonicMs() + this.#backoffMs(state.failureCount);
+      },
+    });
+    if (this.#nodes.get(nodeId) !== state) {
+      client.close();
+      throw closedLocally(nodeId);
+    }
+    state.open = client;
+    state.failureCount = 0;
+    return client;
+  }
+
+  #noteFailedConnect(nodeId: number, state: NodeState, error: unknown): void {
+    this.#noteRefusal(nodeId, error);
+    state.client = null;
+    state.blockedUntilMs = this.#options.clock.monotonicMs() + this.#backoffMs(state.failureCount++);
   }
 
   #noteRefusal(nodeId: number, error: unknown): void {
@@ -191,6 +231,10 @@ export class NodeConnections {
     const steady = Math.min((reconnectBackoffMs ?? defaultBackoffMs) * 2 ** failureCount, most);
     return steady * (1 - jitter + 2 * jitter * random.next());
   }
+}
+
+function closedLocally(nodeId: number): NetworkError {
+  return new NetworkError('closed', `the connection to node ${nodeId} was closed locally`);
 }
 
 function discard(state: NodeState): void {

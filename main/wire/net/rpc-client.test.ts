@@ -57,7 +57,7 @@ describe('RpcClient on real sockets', () => {
     const answers = await Promise.all([client.send(metadataApi, { topics: null }), client.send(heartbeatApi, beat)]);
     expect(answers[0].controllerId).toBe(7);
     expect(answers[1].errorCode).toBe(0);
-    expect(() => client.versionOf(fetchApi as Api)).toThrow('does not serve a version of Fetch');
+    expect(() => client.versionOf(fetchApi as Api)).toThrow('does not offer Fetch');
     await expect(client.send(fetchApi, {})).rejects.toMatchObject({ name: 'UnsupportedVersionError' });
     client.close();
     await expect(client.send(heartbeatApi, beat)).rejects.toMatchObject({ code: 'closed' });

@@ -139,7 +139,9 @@ export class RpcClient {
     const version = Math.min(newest, served?.max ?? -1);
     if (served === undefined || version < Math.max(served.min, api.versions.min)) {
       throw new UnsupportedVersionError(
-        `${this.#where} does not serve a version of ${api.name} that Highwater supports`,
+        served === undefined
+          ? `this cluster does not offer ${api.name}`
+          : `${this.#where} does not serve a version of ${api.name} that Highwater supports`,
       );
     }
     return version;

@@ -1,5 +1,6 @@
 <!-- Details of one subject: its versions, and the changes and text of the selected version. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import type { SchemaVersionView, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getPage } from '../../state/context.ts';
@@ -23,14 +24,24 @@
   // svelte-ignore state_referenced_locally
   const loaded = new RequestState(cluster.responses.last('schemas.subject', { subject }));
   const row = new RequestState<readonly SubjectView[]>();
+  const versions = $derived(loaded.value?.versions ?? []);
+  const numbers = $derived(loaded.value?.numbers ?? []);
+  const selected = $derived(numbers.find((number) => `${number}` === router.query('version')) ?? numbers[0]);
+  const chosen = $derived(versions.find(({ version }) => version === selected));
+  /** The selected version, while it is not loaded. An external registry returns older versions only on request. */
+  const missing = $derived(chosen === undefined ? selected : undefined);
+
   const ask = async (): Promise<void> => {
     void row.load(cluster.bridge.request('schemas.rows', { subjects: [subject] }));
     await loaded.load(cluster.responses.request('schemas.subject', { subject }));
   };
   $effect(() => void ask());
+  $effect(() => {
+    const version = missing;
+    if (version === undefined) return;
+    untrack(() => void loaded.load(cluster.bridge.request('schemas.subject', { subject, version })));
+  });
 
-  const versions = $derived(loaded.value?.versions ?? []);
-  const chosen = $derived(versions.find(({ version }) => `${version}` === router.query('version')) ?? versions[0]);
   const textOf = ({ kind, text }: SchemaVersionView): string => (kind === 'PROTOBUF' ? text : indentJson(text));
   let isRegistering = $state(false);
   let isDeleting = $state(false);
@@ -55,45 +66,52 @@
   </Toolbar>
 {/if}
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
-{#if chosen}
+{#if selected !== undefined}
   <div class="both">
     <nav aria-label="Versions">
-      {#each versions as version (version.version)}
+      {#each numbers as number (number)}
+        {@const version = versions.find((each) => each.version === number)}
         <a
-          href={router.href('schemas', [subject], { version: `${version.version}` })}
-          aria-current={version === chosen ? 'true' : undefined}
+          href={router.href('schemas', [subject], { version: `${number}` })}
+          aria-current={number === selected ? 'true' : undefined}
         >
-          <b>Version {version.version}</b>
-          <span class="caption"
-            >id {version.id}{version.registeredMs === null
-              ? ''
-              : ` · ${formatDateTimeSeconds(version.registeredMs)}`}</span
-          >
+          <b>Version {number}</b>
+          {#if version}
+            <span class="caption"
+              >id {version.id}{version.registeredMs === null
+                ? ''
+                : ` · ${formatDateTimeSeconds(version.registeredMs)}`}</span
+            >
+          {/if}
         </a>
       {/each}
     </nav>
-    <section aria-label="Version {chosen.version}">
-      {#if chosen.changes.length > 0}
-        <h2>Changes from the previous version</h2>
-        <SchemaChanges changes={chosen.changes} />
-      {/if}
-      {#if chosen.references.length > 0}
-        <h2>Refers to</h2>
-        <ul>
-          {#each chosen.references as reference (reference.name)}
-            <li>
-              <a href={router.href('schemas', [reference.subject], { version: `${reference.version}` })}
-                >{reference.subject}</a
-              >
-              version {reference.version}, as <span class="mono">{reference.name}</span>
-            </li>
-          {/each}
-        </ul>
-      {/if}
-      {#if chosen.usedBy.length > 0}<h2>Used by</h2>
-        <p>{chosen.usedBy.join(', ')}</p>{/if}
-      <h2>Schema <CopyButton text={textOf(chosen)} label="Copy the schema" /></h2>
-      <pre class="mono">{textOf(chosen)}</pre>
+    <section aria-label="Version {selected}" aria-busy={chosen === undefined && !loaded.refusal}>
+      {#if chosen}
+        {#if chosen.changes.length > 0}
+          <h2>Changes from the previous version</h2>
+          <SchemaChanges changes={chosen.changes} />
+        {/if}
+        {#if chosen.references.length > 0}
+          <h2>Refers to</h2>
+          <ul>
+            {#each chosen.references as reference (reference.name)}
+              <li>
+                <a href={router.href('schemas', [reference.subject], { version: `${reference.version}` })}
+                  >{reference.subject}</a
+                >
+                version {reference.version}, as <span class="mono">{reference.name}</span>
+              </li>
+            {/each}
+          </ul>
+        {/if}
+        {#if chosen.usedBy === null}<h2>Used by</h2>
+          <p>Unknown: the registry did not report it.</p>
+        {:else if chosen.usedBy.length > 0}<h2>Used by</h2>
+          <p>{chosen.usedBy.join(', ')}</p>{/if}
+        <h2>Schema <CopyButton text={textOf(chosen)} label="Copy the schema" /></h2>
+        <pre class="mono">{textOf(chosen)}</pre>
+      {:else if !loaded.refusal}<p class="caption">Loading…</p>{/if}
     </section>
   </div>
 {/if}

@@ -83,7 +83,7 @@
         class="mono"
         type="text"
         bind:value={draft.path}
-        placeholder={isAws ? '/home/me/.aws/credentials' : '/run/secrets/kafka-password'}
+        placeholder={isAws ? '~/.aws/credentials' : '/run/secrets/kafka-password'}
         spellcheck="false"
         autocomplete="off"
       />

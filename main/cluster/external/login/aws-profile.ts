@@ -8,7 +8,7 @@ const elsewhere = ['role_arn', 'sso_session', 'sso_start_url', 'credential_proce
 
 /**
  * Reads the credentials of one profile. Accepts both `[NAME]` (credentials file) and `[profile NAME]` (config file)
- * headings. Throws ClusterError.
+ * headings, and the output of `aws configure export-credentials`, which has no headings. Throws ClusterError.
  */
 export function readAwsProfile(text: string, name: string, path: string): AwsCredentials {
   const values = new Map<string, string>();
@@ -23,6 +23,8 @@ export function readAwsProfile(text: string, name: string, path: string): AwsCre
     const [, key = '', value = ''] = /^\s*([\w-]+)\s*=\s*(.*?)\s*$/.exec(line) ?? [];
     if (isWanted && key !== '') values.set(key.toLowerCase(), value);
   }
+  const exported = names.length === 0 ? readExportedCredentials(text) : null;
+  if (exported !== null) return exported;
   if (!names.includes(name)) {
     const others = names.length === 0 ? 'it has none' : `it has ${names.join(', ')}`;
     throw new ClusterError('NO_LOGIN', `${path} has no profile ${name}`, others);
@@ -33,8 +35,19 @@ export function readAwsProfile(text: string, name: string, path: string): AwsCre
     throw new ClusterError(
       'NO_LOGIN',
       `profile ${name} holds no keys${way === undefined ? '' : `: it gets them by ${way}`}`,
-      `write them into a profile first: aws configure export-credentials --profile ${name} --format env`,
+      `export its keys and choose that file: aws configure export-credentials --profile ${name} --format env > FILE`,
     );
   }
   return { accessKeyId, secretAccessKey, sessionToken: values.get('aws_session_token') ?? null };
+}
+
+/** Reads every `--format` of `aws configure export-credentials`: shell, PowerShell and cmd variables, and JSON. */
+function readExportedCredentials(text: string): AwsCredentials | null {
+  const value = (name: string): string | null => {
+    const assignment = String.raw`(?:^\s*(?:export |set |\$Env:)?|[{,]\s*)"?(?:AWS_)?${name}"?\s*[=:]\s*["']?([^\s"',]+)`;
+    return new RegExp(assignment, 'im').exec(text)?.[1] ?? null;
+  };
+  const [accessKeyId, secretAccessKey] = [value('ACCESS_?KEY_?ID'), value('SECRET_?ACCESS_?KEY')];
+  if (accessKeyId === null || secretAccessKey === null) return null;
+  return { accessKeyId, secretAccessKey, sessionToken: value('SESSION_?TOKEN') };
 }

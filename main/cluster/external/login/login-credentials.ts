@@ -11,7 +11,7 @@ import { ClusterError } from '../../cluster-error.ts';
 import { readAwsProfile } from './aws-profile.ts';
 import { createMskIamToken, awsRegionOfHost } from './msk-token.ts';
 import type { AwsCredentials } from './sigv4.ts';
-import { createOAuthTokenProvider } from './token-endpoint.ts';
+import { OAuthTokenProvider } from './token-endpoint.ts';
 
 /** Access to the credential sources outside the form: environment variables and files. */
 export type CredentialSources = {
@@ -43,12 +43,14 @@ export function resolveSaslCredentials(
   const { user, password } = loginOf(settings, secrets, places);
   if (mechanism !== 'OAUTHBEARER') return { mechanism, user, password };
   const { url = '', scope = '', extensions = {} } = settings.token ?? {};
+  if (url === '') {
+    // Read the token again for every login, because another program may have renewed the file that holds it.
+    const read = (): string => loginOf(settings, secrets, places).password;
+    return { mechanism, user, token: () => Promise.resolve({ value: read(), extensions }) };
+  }
   const { clock } = places;
-  const next =
-    url === ''
-      ? () => Promise.resolve(password)
-      : createOAuthTokenProvider({ clock, url, clientId: user, clientSecret: password, scope, trusted });
-  return { mechanism, user, token: async () => ({ value: await next(), extensions }) };
+  const tokens = new OAuthTokenProvider({ clock, url, clientId: user, clientSecret: password, scope, trusted });
+  return { mechanism, user, token: async () => ({ ...(await tokens.token()), extensions }) };
 }
 
 function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, places: CredentialSources): Login {

@@ -1,8 +1,10 @@
 // Fetches OAuth tokens with the client credentials grant (RFC 6749, 4.4), as Kafka's client does (KIP-768): the id and
 // secret go in the Authorization header and the scope in the body. A token is reused for 80% of its lifetime.
 
-import { HttpConnectionPool, sendHttp } from '../../../runtime/node/node-http.ts';
+import { HttpConnectionPool, sendHttp, type HttpResponse } from '../../../runtime/node/node-http.ts';
+import { parseRetryAfterMs } from '../../../runtime/node/paced-http-client.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
+import { refusedLoginMs } from '../../../wire/net/login-gate.ts';
 import { LoginError } from '../../../wire/net/sasl/sasl-client.ts';
 
 export type TokenEndpoint = {
@@ -16,79 +18,142 @@ export type TokenEndpoint = {
   readonly trusted: string | null;
 };
 
+export type OAuthToken = {
+  readonly value: string;
+  /** Drops a token that a server rejected. Returns true if it came from the cache, so that a new one may succeed. */
+  readonly discard: () => boolean;
+};
+
+type CachedToken = {
+  readonly value: string;
+  readonly lifetimeMs: number;
+  readonly issuedWallMs: number;
+  readonly issuedMonotonicMs: number;
+};
+
 const timeoutMs = 10_000;
-const answerBytesMax = 1024 * 1024;
+const responseBytesMax = 1024 * 1024;
 const usedShare = 0.8;
 /** Lifetime assumed for a token without `expires_in`. */
-const usualSeconds = 300;
+const defaultLifetimeSeconds = 300;
+/** How long a transient failure is remembered, unless the endpoint sends `Retry-After`. */
+const transientBackoffMs = 500;
 
-/**
- * Returns a function that resolves with a cached OAuth token, and fetches a new token when renewal is due. If no token
- * can be obtained, the function rejects with LoginError.
- */
-export function createOAuthTokenProvider(endpoint: TokenEndpoint): () => Promise<string> {
-  const { clock, trusted } = endpoint;
-  const connections = new HttpConnectionPool({ trusted, certificateChain: null, privateKey: null });
-  let known: { readonly token: string; readonly untilMs: number } | null = null;
-  let asked: Promise<string> | null = null;
-  const renew = async (): Promise<string> => {
-    const { token, seconds } = await askForToken(endpoint, connections);
-    known = { token, untilMs: clock.monotonicMs() + seconds * usedShare * 1000 };
-    return token;
-  };
-  return () => {
-    if (known !== null && clock.monotonicMs() < known.untilMs) return Promise.resolve(known.token);
-    // Concurrent callers share one token request, because the connections to all brokers open at the same time.
-    asked ??= renew().finally(() => (asked = null));
-    return asked;
-  };
-}
+export class OAuthTokenProvider {
+  readonly #endpoint: TokenEndpoint;
+  readonly #connections: HttpConnectionPool;
+  #cached: CachedToken | null = null;
+  #renewal: Promise<CachedToken> | null = null;
+  #failure: { readonly error: LoginError; readonly untilMs: number } | null = null;
+  /** The Authorization header that the endpoint last accepted. */
+  #acceptedHeader: string | null = null;
 
-async function askForToken(
-  endpoint: TokenEndpoint,
-  connections: HttpConnectionPool,
-): Promise<{ readonly token: string; readonly seconds: number }> {
-  const { clientId, clientSecret, scope } = endpoint;
-  const url = urlOf(endpoint.url);
-  const form = new URLSearchParams({ grant_type: 'client_credentials', ...(scope === '' ? {} : { scope }) });
-  let answer;
-  try {
-    answer = await sendHttp({
-      connections,
-      url,
-      method: 'POST',
-      body: form.toString(),
-      timeoutMs,
-      bytesMax: answerBytesMax,
-      headers: {
-        authorization: `Basic ${Buffer.from(`${clientId}:${clientSecret}`).toString('base64')}`,
-        'content-type': 'application/x-www-form-urlencoded',
-        accept: 'application/json',
+  constructor(endpoint: TokenEndpoint) {
+    this.#endpoint = endpoint;
+    this.#connections = new HttpConnectionPool({ trusted: endpoint.trusted, certificateChain: null, privateKey: null });
+  }
+
+  /** Returns the cached token, or fetches a new one when renewal is due. Throws LoginError. */
+  async token(): Promise<OAuthToken> {
+    const cached = this.#cached;
+    if (cached !== null && this.#usedShareOf(cached) < usedShare) return this.#lend(cached, true);
+    try {
+      // Concurrent callers share one token request, because the connections to all brokers open at the same time.
+      this.#renewal ??= this.#renew().finally(() => (this.#renewal = null));
+      return this.#lend(await this.#renewal, false);
+    } catch (error) {
+      const isOutage = error instanceof LoginError && error.code === 'transient';
+      if (isOutage && cached !== null && this.#usedShareOf(cached) < 1) return this.#lend(cached, true);
+      throw error;
+    }
+  }
+
+  /** Uses both clocks: the monotonic clock stops while the machine sleeps, and the wall clock can be set back. */
+  #usedShareOf({ issuedWallMs, issuedMonotonicMs, lifetimeMs }: CachedToken): number {
+    const { clock } = this.#endpoint;
+    return Math.max(clock.wallMs() - issuedWallMs, clock.monotonicMs() - issuedMonotonicMs) / lifetimeMs;
+  }
+
+  #lend(token: CachedToken, isFromCache: boolean): OAuthToken {
+    return {
+      value: token.value,
+      discard: () => {
+        if (this.#cached === token) this.#cached = null;
+        return isFromCache;
       },
+    };
+  }
+
+  async #renew(): Promise<CachedToken> {
+    const { clock, url } = this.#endpoint;
+    if (this.#failure !== null && clock.monotonicMs() < this.#failure.untilMs) throw this.#failure.error;
+    if (!URL.canParse(url) || !/^https?:/i.test(url.trim())) {
+      throw new LoginError('refused', `no token: "${url}" is not an http:// or https:// URL`);
+    }
+    const [issuedWallMs, issuedMonotonicMs] = [clock.wallMs(), clock.monotonicMs()];
+    const response = await this.#requestToken().catch((error: unknown) => {
+      throw error instanceof NetworkError ? this.#fail('transient', error.message, transientBackoffMs) : error;
     });
-  } catch (error) {
-    if (error instanceof NetworkError) throw new LoginError('refused', `no token: ${error.message}`);
-    throw error;
+    const { access_token: value, expires_in: seconds, error, error_description: description } = objectOf(response.body);
+    if (response.status === 200 && typeof value === 'string' && value !== '') {
+      const lifetimeMs = (Number(seconds) > 0 ? Number(seconds) : defaultLifetimeSeconds) * 1000;
+      this.#cached = { value, lifetimeMs, issuedWallMs, issuedMonotonicMs };
+      return this.#cached;
+    }
+    const reason = [error, description].filter((each) => typeof each === 'string').join(': ');
+    const message = `${new URL(url).host} answers ${response.status}${reason === '' ? '' : `, ${reason}`}`;
+    if (isRefusal(response)) throw this.#fail('refused', message, refusedLoginMs);
+    throw this.#fail(
+      'transient',
+      message,
+      parseRetryAfterMs(response.retryAfter, clock.wallMs()) ?? transientBackoffMs,
+    );
   }
-  const said = objectOf(answer.body);
-  const { access_token: token, expires_in: seconds } = said;
-  if (answer.status === 200 && typeof token === 'string' && token !== '') {
-    return { token, seconds: Number(seconds) > 0 ? Number(seconds) : usualSeconds };
+
+  #fail(code: LoginError['code'], message: string, backoffMs: number): LoginError {
+    const error = new LoginError(code, `no token: ${message}`);
+    this.#failure = { error, untilMs: this.#endpoint.clock.monotonicMs() + backoffMs };
+    return error;
   }
-  const reason = [said['error'], said['error_description']].filter((each) => typeof each === 'string').join(': ');
-  throw new LoginError(
-    'refused',
-    `no token: ${url.host} answers ${answer.status}${reason === '' ? '' : `, ${reason}`}`,
-  );
+
+  /**
+   * RFC 6749 (2.3.1) requires the id and secret to be form-encoded. Kafka's client sends them unencoded by default, and
+   * some servers accept only that, so the unencoded form is tried once if it differs and the encoded form is rejected.
+   */
+  async #requestToken(): Promise<HttpResponse> {
+    if (this.#acceptedHeader !== null) return this.#post(this.#acceptedHeader);
+    const { clientId, clientSecret } = this.#endpoint;
+    const encoded = basicHeader(formEncode(clientId), formEncode(clientSecret));
+    const unencoded = basicHeader(clientId, clientSecret);
+    const response = await this.#post(encoded);
+    return isRefusal(response) && unencoded !== encoded ? this.#post(unencoded) : response;
+  }
+
+  async #post(authorization: string): Promise<HttpResponse> {
+    const { url, scope } = this.#endpoint;
+    const response = await sendHttp({
+      connections: this.#connections,
+      url: new URL(url),
+      method: 'POST',
+      body: new URLSearchParams({ grant_type: 'client_credentials', ...(scope === '' ? {} : { scope }) }).toString(),
+      timeoutMs,
+      bytesMax: responseBytesMax,
+      headers: { authorization, 'content-type': 'application/x-www-form-urlencoded', accept: 'application/json' },
+    });
+    if (response.status === 200 && 'access_token' in objectOf(response.body)) this.#acceptedHeader = authorization;
+    return response;
+  }
 }
 
-function urlOf(text: string): URL {
-  try {
-    return new URL(text);
-  } catch {
-    throw new LoginError('refused', `no token: "${text}" is not a URL`);
-  }
+/** Whether the endpoint rejected the request itself (RFC 6749, 5.2), as opposed to being down or overloaded. */
+function isRefusal({ status, body }: HttpResponse): boolean {
+  const isClientError = status >= 400 && status < 500 && status !== 408 && status !== 429;
+  return isClientError && objectOf(body)['error'] !== 'temporarily_unavailable';
 }
+
+const formEncode = (text: string): string => new URLSearchParams([['', text]]).toString().slice(1);
+const basicHeader = (id: string, secret: string): string =>
+  `Basic ${Buffer.from(`${id}:${secret}`).toString('base64')}`;
 
 function objectOf(text: string): Readonly<Record<string, unknown>> {
   try {

@@ -23,7 +23,12 @@ export type PasswordCredentials = {
 };
 
 /** An OAUTHBEARER token (RFC 7628). The `extensions` (KIP-342) are passed to the server uninterpreted. */
-export type BearerToken = { readonly value: string; readonly extensions: Readonly<Record<string, string>> };
+export type BearerToken = {
+  readonly value: string;
+  readonly extensions: Readonly<Record<string, string>>;
+  /** Called when the server rejects the token. Returns true if another attempt, with a new token, may succeed. */
+  readonly discard?: () => boolean;
+};
 
 export type TokenCredentials = {
   readonly mechanism: 'OAUTHBEARER';
@@ -38,12 +43,13 @@ export type SaslCredentials = PasswordCredentials | TokenCredentials;
 /**
  * A failed login. The code is one of:
  * - `refused`: the credentials were rejected.
+ * - `transient`: the credentials were not judged, for example because the token endpoint is down. A retry may succeed.
  * - `mechanism`: the listener does not support the mechanism.
  * - `server`: the server did not prove its identity.
  */
 export class LoginError extends Error {
   override readonly name = 'LoginError';
-  readonly code: 'refused' | 'mechanism' | 'server';
+  readonly code: 'refused' | 'transient' | 'mechanism' | 'server';
   /** The mechanisms that the listener supports, if it reported them. */
   readonly mechanisms: readonly string[];
   constructor(code: LoginError['code'], message: string, mechanisms: readonly string[] = []) {
@@ -59,6 +65,8 @@ export class LoginError extends Error {
  */
 const iterationsMax = 100_000;
 const nonceBytes = 18;
+/** Amazon MSK reports its connection rate limit as an authentication failure with this message. */
+const rateLimited = /too many connects/i;
 
 /**
  * Logs in and resolves to the session lifetime in milliseconds (0 means unlimited). Throws LoginError, NetworkError or
@@ -78,21 +86,19 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
     );
   }
   let sessionMs = 0;
-  const exchange = async (token: string): Promise<string> => {
-    const response = await client.send(saslAuthenticateApi, { authBytes: Buffer.from(token, 'utf8') });
+  const exchange = async (message: string): Promise<string> => {
+    const response = await client.send(saslAuthenticateApi, { authBytes: Buffer.from(message, 'utf8') });
     sessionMs = response.sessionLifetimeMs;
     if (response.errorCode === ErrorCode.NONE) return response.authBytes.toString('utf8');
-    const name = errorName(response.errorCode);
-    throw new LoginError('refused', response.errorMessage ?? name);
+    throw loginFailure(response.errorMessage ?? errorName(response.errorCode), token);
   };
   if (mechanism === 'OAUTHBEARER') {
     const refusal = await exchange(bearerMessage(token ?? { value: '', extensions: {} }));
     if (refusal === '') return sessionMs;
     // The server expects an acknowledgement of its error message before it fails the login.
-    await exchange(separator).catch((error: unknown) => {
-      if (!(error instanceof LoginError)) throw error;
-    });
-    throw new LoginError('refused', `the token was rejected: ${refusal}`);
+    const { errorMessage } = await client.send(saslAuthenticateApi, { authBytes: Buffer.from(separator) });
+    const isRateLimited = errorMessage !== null && rateLimited.test(errorMessage);
+    throw loginFailure(isRateLimited ? errorMessage : `the token was rejected: ${refusal}`, token);
   }
   const { user, password } = credentials;
   const scram = findScramMechanism(mechanism);
@@ -105,6 +111,11 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
   const final = login.answer(challenge);
   login.verify(await exchange(final));
   return sessionMs;
+}
+
+function loginFailure(message: string, token: BearerToken | null): LoginError {
+  const isTransient = rateLimited.test(message) || token?.discard?.() === true;
+  return new LoginError(isTransient ? 'transient' : 'refused', message);
 }
 
 const separator = '\x01';

@@ -1,0 +1,59 @@
+// The HTTP client for services that are shared with production, such as a schema registry or Kafka Connect. It limits
+// its own request rate, and waits when the server asks it to (RFC 6585, section 4; RFC 9110, section 10.2.3).
+
+import { RateLimiter, type RateLimit } from '../rate-limiter.ts';
+import type { Clock } from '../runtime.ts';
+import { HttpConnectionPool, sendHttp, type HttpRequest, type HttpResponse, type HttpTls } from './node-http.ts';
+
+/** A third of the 75 reads per second that Confluent Cloud allows for all clients of a registry together. */
+const defaultRateLimit: RateLimit = { perSecond: 25, burst: 25 };
+const attemptsMax = 4;
+/** The longest time that one request waits for a server that throttles it. */
+const throttleWaitMsMax = 15_000;
+/** The first backoff after a 429 response without `Retry-After`. It doubles with each attempt. */
+const backoffMs = 500;
+/** Caps `Retry-After`, so that one wrong header cannot disable the client until it is recreated. */
+const retryAfterMsMax = 300_000;
+
+export class PacedHttpClient {
+  readonly #clock: Clock;
+  readonly #connections: HttpConnectionPool;
+  readonly #rateLimit: RateLimit;
+  readonly #limiters = new Map<string, RateLimiter>();
+
+  constructor(clock: Clock, tls: HttpTls, rateLimit = defaultRateLimit) {
+    this.#rateLimit = rateLimit;
+    this.#clock = clock;
+    this.#connections = new HttpConnectionPool(tls);
+  }
+
+  /**
+   * Like `sendHttp`, but repeats a throttled request. A `Retry-After` header delays every request to that server. If
+   * the server keeps throttling, or asks for a longer wait than a user would accept, the result has the status 429.
+   */
+  async send(request: Omit<HttpRequest, 'connections'>): Promise<HttpResponse> {
+    const { origin } = request.url;
+    const limiter = this.#limiters.get(origin) ?? new RateLimiter(this.#clock, this.#rateLimit);
+    this.#limiters.set(origin, limiter);
+    const deadlineMs = this.#clock.monotonicMs() + throttleWaitMsMax;
+    for (let attempt = 1; await limiter.acquire(deadlineMs); attempt++) {
+      const response = await sendHttp({ ...request, connections: this.#connections });
+      const askedMs = parseRetryAfterMs(response.retryAfter, this.#clock.wallMs());
+      // A 429 means that the request was not processed, so even a write can be repeated. A 503 gives no such guarantee.
+      const isBrieflyDown =
+        response.status === 503 && request.method === 'GET' && askedMs !== null && askedMs <= throttleWaitMsMax;
+      if (response.status !== 429 && !isBrieflyDown) return response;
+      limiter.block(askedMs ?? backoffMs * 2 ** (attempt - 1));
+      if (attempt === attemptsMax || (isBrieflyDown && this.#clock.monotonicMs() + askedMs > deadlineMs))
+        return response;
+    }
+    return { status: 429, body: '', retryAfter: String(Math.ceil(limiter.blockedForMs / 1000)) };
+  }
+}
+
+/** Parses a `Retry-After` header, which holds either seconds or a date. Returns null if it is absent or malformed. */
+export function parseRetryAfterMs(header: string | null, wallMs: number): number | null {
+  if (header === null) return null;
+  const waitMs = /^\d+(?:\.\d+)?$/.test(header) ? Number(header) * 1000 : Date.parse(header) - wallMs;
+  return Number.isNaN(waitMs) ? null : Math.min(Math.max(0, waitMs), retryAfterMsMax);
+}

@@ -1,0 +1,55 @@
+// Chooses the proxy for an HTTP request from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. As in curl, the lower-case
+// variables take precedence. As in Go and Chromium, loopback addresses are reached directly.
+
+import { BlockList, isIP } from 'node:net';
+import { NetworkError } from '../runtime.ts';
+
+/** Chromium's `NO_PROXY` entry that sends loopback requests through the proxy too. */
+const proxyLoopback = '<-loopback>';
+
+/** Returns the proxy's URL, or null for a direct connection. Throws NetworkError if the variable is unusable. */
+export function proxyFor(url: URL, environment: NodeJS.ProcessEnv = process.env): URL | null {
+  const variable = (name: string): string => (environment[name.toLowerCase()] || environment[name] || '').trim();
+  const name = url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
+  const given = variable(name);
+  if (given === '') return null;
+  const exceptions = variable('NO_PROXY')
+    .toLowerCase()
+    .split(/[\s,;]+/);
+  const host = bareHost(url);
+  const port = url.port || (url.protocol === 'https:' ? '443' : '80');
+  if (isLoopback(host) && !exceptions.includes(proxyLoopback)) return null;
+  if (exceptions.some((entry) => matchesException(entry, host, port))) return null;
+  const text = given.includes('://') ? given : `http://${given}`;
+  if (URL.canParse(text) && /^https?:\/\//i.test(text)) return new URL(text);
+  // Do not quote the value, because it may contain the proxy's password.
+  throw new NetworkError('unreachable', `${name} is not the address of an HTTP proxy: set it to http://host:port`);
+}
+
+/** Returns the host name without the brackets of an IPv6 address or the trailing dot of an absolute name. */
+export function bareHost({ hostname }: URL): string {
+  return hostname.replaceAll(/^\[|\]$|\.$/g, '');
+}
+
+function isLoopback(host: string): boolean {
+  return /^(?:(?:.+\.)?localhost|127\.\d+\.\d+\.\d+|::1|0\.0\.0\.0)$/.test(host);
+}
+
+/** An entry is `*`, a CIDR range, or an address or domain with an optional port. A domain includes its subdomains. */
+function matchesException(entry: string, host: string, port: string): boolean {
+  if (entry === '*') return true;
+  if (entry.includes('/')) return isInRange(host, entry);
+  const [, name = entry, onlyPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(entry) ?? [];
+  const domain = name.replaceAll(/^\*?\.|^\[|\]$|\.$/g, '');
+  return domain !== '' && onlyPort === port && (host === domain || (isIP(host) === 0 && host.endsWith(`.${domain}`)));
+}
+
+function isInRange(host: string, range: string): boolean {
+  const [, network = '', bits = ''] = /^(.+)\/(\d+)$/.exec(range) ?? [];
+  const version = isIP(network);
+  if (version === 0 || version !== isIP(host) || Number(bits) > (version === 4 ? 32 : 128)) return false;
+  const family = version === 4 ? 'ipv4' : 'ipv6';
+  const ranges = new BlockList();
+  ranges.addSubnet(network, Number(bits), family);
+  return ranges.check(host, family);
+}

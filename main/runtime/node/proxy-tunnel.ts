@@ -1,0 +1,67 @@
+// Connects through an HTTP proxy. An HTTPS request uses a CONNECT tunnel, so the proxy sees only the server's address.
+
+import type { Agent, ClientRequest, RequestOptions } from 'node:http';
+import type { AgentOptions } from 'node:https';
+import type { LookupFunction, Socket } from 'node:net';
+import { unescape } from 'node:querystring';
+import type { Duplex } from 'node:stream';
+import type { ConnectionOptions } from 'node:tls';
+import { NetworkError } from '../runtime.ts';
+import { loadTls, tlsErrorMessage } from './node-tls-context.ts';
+import { bareHost } from './proxy-settings.ts';
+import { readTrustedCaCertificates } from './system-authorities.ts';
+
+const tunnelTimeoutMs = 10_000;
+
+/** Starts a request to the proxy itself, with the login from the proxy's URL. */
+export function requestToProxy(proxy: URL, options: RequestOptions): ClientRequest {
+  const login = Buffer.from(`${unescape(proxy.username)}:${unescape(proxy.password)}`).toString('base64');
+  const headers = { ...options.headers, ...(proxy.username === '' ? {} : { 'proxy-authorization': `Basic ${login}` }) };
+  const host = bareHost(proxy);
+  const complete = { ...options, host, port: proxy.port, headers };
+  if (proxy.protocol === 'http:') return process.getBuiltinModule('node:http').request(complete);
+  // Without a server name, Node would check the proxy's certificate against the Host header, which names the target.
+  const servername = process.getBuiltinModule('node:net').isIP(host) === 0 ? host : '';
+  return process.getBuiltinModule('node:https').request({ ...complete, servername, ca: readTrustedCaCertificates() });
+}
+
+/** Returns an HTTPS agent whose connections are tunnels through the proxy. */
+export function createTunnelAgent(proxy: URL, options: AgentOptions, lookup: LookupFunction): Agent {
+  const agent = new (process.getBuiltinModule('node:https').Agent)(options);
+  const createConnection = (target: ConnectionOptions, done: (error: unknown, socket?: Duplex) => void): void => {
+    const { host = '', port = 443 } = target;
+    openTunnel(proxy, `${host.includes(':') ? `[${host}]` : host}:${port}`, lookup)
+      .then((socket) => loadTls().connect({ ...target, socket }))
+      .then((socket) => done(null, socket), done);
+  };
+  return Object.assign(agent, { createConnection });
+}
+
+function openTunnel(proxy: URL, authority: string, lookup: LookupFunction): Promise<Socket> {
+  return new Promise((resolve, reject) => {
+    const options = { method: 'CONNECT', path: authority, headers: { host: authority }, agent: false, lookup };
+    const request = requestToProxy(proxy, options);
+    const timer = setTimeout(() => request.destroy(new Error(`no response in ${tunnelTimeoutMs} ms`)), tunnelTimeoutMs);
+    request.on('error', (error) => {
+      clearTimeout(timer);
+      reject(proxyUnreachable(proxy, error));
+    });
+    request.on('connect', ({ statusCode = 0 }, socket) => {
+      clearTimeout(timer);
+      if (statusCode >= 200 && statusCode < 300) return resolve(socket);
+      socket.destroy();
+      reject(proxyRefused(proxy, authority, statusCode));
+    });
+    request.end();
+  });
+}
+
+export function proxyUnreachable({ host }: URL, cause: Error): NetworkError {
+  return new NetworkError('unreachable', `the proxy ${host} can't be reached: ${tlsErrorMessage(cause)}`, cause);
+}
+
+export function proxyRefused({ host }: URL, target: string, status: number): NetworkError {
+  const reason =
+    status === 407 ? `requires a valid login (http://user:password@${host})` : `returns ${status} for ${target}`;
+  return new NetworkError('refused', `the proxy ${host} ${reason}`);
+}

@@ -1,0 +1,43 @@
+// A clock for tests that use real sockets but must not wait in real time.
+
+import { nodeClock } from '../../main/runtime/node/node-clock.ts';
+import type { Clock } from '../../main/runtime/runtime.ts';
+
+export type SkippingClock = Clock & {
+  /** Advances both clocks. */
+  advance(ms: number): void;
+  /** Advances only the wall clock, as when the machine sleeps. */
+  sleep(ms: number): void;
+};
+
+/**
+ * Time stands still, except that a timer of up to `skippedMsMax` fires at once and moves the clock to its deadline.
+ * Longer timers, such as request timeouts, fire only when `advance` passes them.
+ */
+export function createSkippingClock(skippedMsMax: number): SkippingClock {
+  const real = nodeClock();
+  const timers = new Set<{ readonly deadlineMs: number; readonly action: () => void }>();
+  let nowMs = 0;
+  let wallOffsetMs = real.wallMs();
+  const advanceTo = (untilMs: number): void => {
+    for (const timer of [...timers].toSorted((one, other) => one.deadlineMs - other.deadlineMs)) {
+      if (timer.deadlineMs > untilMs || !timers.delete(timer)) continue;
+      nowMs = Math.max(nowMs, timer.deadlineMs);
+      timer.action();
+    }
+    nowMs = Math.max(nowMs, untilMs);
+  };
+  return {
+    wallMs: () => wallOffsetMs + nowMs,
+    monotonicMs: () => nowMs,
+    soon: (action) => real.soon(action),
+    at: (deadlineMs, action) => {
+      const timer = { deadlineMs, action };
+      timers.add(timer);
+      if (deadlineMs - nowMs <= skippedMsMax) real.soon(() => timers.has(timer) && advanceTo(deadlineMs));
+      return { cancel: () => void timers.delete(timer) };
+    },
+    advance: (ms) => advanceTo(nowMs + ms),
+    sleep: (ms) => void (wallOffsetMs += ms),
+  };
+}
