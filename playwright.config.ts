@@ -49,6 +49,8 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     viewport: { width: 1280, height: 800 },
+    // Without a GPU every animation frame is drawn by the processor. A test of an animation turns motion back on.
+    contextOptions: { reducedMotion: 'reduce' },
     launchOptions: { args: buildChromiumArguments(), ...(executablePath === undefined ? {} : { executablePath }) },
     // Tracing doubles a test's duration. Set PWTRACE=1 when you investigate a failure.
     trace: process.env['PWTRACE'] === undefined ? 'off' : 'retain-on-failure',

@@ -57,10 +57,24 @@ export default defineConfig({
     emptyOutDir: true,
     target: 'chrome120',
     modulePreload: { polyfill: false },
-    // Do not print plugin timings when the app is built at startup.
-    rolldownOptions: { checks: { bundlerTimings: false } },
+    cssCodeSplit: false,
+    rolldownOptions: {
+      // Do not print plugin timings when the app is built at startup.
+      checks: { bundlerTimings: false },
+      // Each request costs more than the code of a small file, so the first screen is one file, and the small modules
+      // that several later screens share are another.
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'start', tags: ['$initial'] },
+            { name: 'shared', minShareCount: 2, test: /[\\/](renderer|contract|@lucide)[\\/]/ },
+          ],
+        },
+      },
+    },
     // Never inline fonts and icons, because data: URLs would need a looser content security policy.
     assetsInlineLimit: 0,
-    reportCompressedSize: true,
+    reportCompressedSize: false,
+    chunkSizeWarningLimit: 1000,
   },
 });

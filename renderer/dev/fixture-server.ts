@@ -9,8 +9,8 @@ import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts
 import { FixtureCluster } from './fixture-cluster.ts';
 import { FixtureRefusal, type FixtureScenario } from './fixture-world.ts';
 
-/** Matches the engine's highest push rate (main/host/cluster-publisher.ts). Each push triggers a redraw. */
-const tickMs = 100;
+/** The interval between pushes. Each push triggers a redraw, which a browser test pays for as long as it runs. */
+const tickMs = 250;
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',
