@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { present } from '../../core/assert.ts';
+import type { FirstTopic } from './first-topic.ts';
 import { createStartupTopics } from './first-topics.ts';
 
 /**
@@ -12,15 +13,15 @@ async function started() {
   await cluster.world.runFor(1000);
   const { controllerId } = cluster;
   const bootstrap = [{ host: `node-${controllerId}`, port: 19091 + controllerId }];
-  const topics = [{ name: 'orders', partitions: 2, replicationFactor: 1 }];
+  const runtime = cluster.world.runtimeFor(200);
   return {
     cluster,
     late: present(
       cluster.ids.find((id) => id !== controllerId),
       'another broker',
     ),
-    create: () =>
-      cluster.world.settle(createStartupTopics(cluster.world.runtimeFor(200), bootstrap, { topics }), 10_000),
+    create: (topics: readonly FirstTopic[] = [{ name: 'orders', partitions: 2, replicationFactor: 1 }]) =>
+      cluster.world.settle(createStartupTopics(runtime, bootstrap, { topics }), 60_000),
   };
 }
 
@@ -37,4 +38,12 @@ test('creation does not wait for a broker that is down', async () => {
   const startMs = cluster.world.nowMs;
   await create();
   expect(cluster.world.nowMs - startMs).toBeLessThan(1000);
+});
+
+test('creation fails if a partition never gets a leader', async () => {
+  const { cluster, late, create } = await started();
+  await create([{ name: 'orders', replicaAssignment: [[cluster.controllerId], [late]] }]);
+  cluster.world.kill(late);
+  await cluster.world.runFor(15_000);
+  await expect(create()).rejects.toThrow('orders-1 has no leader after 30 s');
 });

@@ -1,6 +1,6 @@
 // Creates topics at startup, before the cluster is reported as ready. Existing topics are left unchanged.
 
-import type { Runtime } from '../../runtime/runtime.ts';
+import type { Clock, Runtime } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
@@ -21,58 +21,84 @@ const timeoutMs = 30_000;
 const byBrokers = -1;
 const anyGroup = 'highwater';
 
+/** Thrown when the controller rejects one of the topics. */
+export class TopicCreationError extends ClusterError {
+  readonly topic: string;
+  constructor(topic: string, code: string, reason: string) {
+    super(code, `topic ${topic} can't be created: ${reason}`);
+    this.topic = topic;
+  }
+}
+
 /**
- * Resolves when every partition has a leader and every broker knows the topics. Throws ClusterError with Kafka's reason
- * when a topic can't be created.
+ * Resolves with the names of the new topics when every partition has a leader and every broker knows the topics. Throws
+ * ClusterError if a topic can't be created or does not become available in time.
  */
 export async function createStartupTopics(
   runtime: Runtime,
   bootstrap: Bootstrap,
   { topics = [], offsetsTopic = false }: StartupTopics,
-): Promise<void> {
-  if (topics.length === 0 && !offsetsTopic) return;
+): Promise<readonly string[]> {
+  if (topics.length === 0 && !offsetsTopic) return [];
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
   try {
-    if (topics.length > 0) await create(client, topics);
-    if (offsetsTopic) await pollUntil(runtime.clock, () => hasCoordinator(client), timeoutMs);
+    const created = topics.length === 0 ? [] : await create(client, topics);
+    if (offsetsTopic) await waitUntilAvailable(runtime.clock, () => findCoordinatorProblem(client));
     const names = [...topics.map(({ name }) => name), ...(offsetsTopic ? ['__consumer_offsets'] : [])];
-    await pollUntil(runtime.clock, () => haveLeaders(client, names), timeoutMs);
+    await waitUntilAvailable(runtime.clock, () => findLeaderProblem(client, names));
     await waitForTopicPropagation(client, runtime.clock, names);
+    return created;
   } finally {
     client.close();
   }
 }
 
-async function create(client: ClusterClient, topics: readonly FirstTopic[]): Promise<void> {
-  const wanted = topics.map(({ name, partitions, replicationFactor, configs = {} }) => ({
+async function create(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
+  const wanted = topics.map(({ name, partitions, replicationFactor, replicaAssignment = [], configs = {} }) => ({
     name,
-    numPartitions: partitions ?? byBrokers,
-    replicationFactor: replicationFactor ?? byBrokers,
+    // Kafka rejects a request that has both an assignment and counts.
+    numPartitions: replicaAssignment.length > 0 ? byBrokers : (partitions ?? byBrokers),
+    replicationFactor: replicaAssignment.length > 0 ? byBrokers : (replicationFactor ?? byBrokers),
+    assignments: replicaAssignment.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds: [...brokerIds] })),
     configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
   }));
   const answer = await client.sendToController(createTopicsApi, { topics: wanted, timeoutMs }, timeoutMs);
   const allowed: readonly number[] = [ErrorCode.NONE, ErrorCode.TOPIC_ALREADY_EXISTS];
   const failed = answer.topics.find(({ errorCode }) => !allowed.includes(errorCode));
-  if (failed === undefined) return;
-  const reason = errorName(failed.errorCode);
-  throw new ClusterError(reason, `topic ${failed.name} can't be created: ${failed.errorMessage ?? reason}`);
+  if (failed !== undefined) {
+    const code = errorName(failed.errorCode);
+    throw new TopicCreationError(failed.name, code, failed.errorMessage ?? code);
+  }
+  return answer.topics.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ name }) => name);
+}
+
+/** Polls until `findProblem` returns null. Throws ClusterError with the last problem if it does not in time. */
+export async function waitUntilAvailable(clock: Clock, findProblem: () => Promise<string | null>): Promise<void> {
+  const last: { problem: string | null } = { problem: null };
+  await pollUntil(clock, async () => (last.problem = await findProblem()) === null, timeoutMs);
+  if (last.problem === null) return;
+  const advice = 'see the brokers’ logs in highwater/logs of the data directory';
+  throw new ClusterError('LEADER_NOT_AVAILABLE', `${last.problem} after ${timeoutMs / 1000} s`, advice);
 }
 
 /** A FindCoordinator request triggers the creation of `__consumer_offsets`. */
-async function hasCoordinator(client: ClusterClient): Promise<boolean> {
+async function findCoordinatorProblem(client: ClusterClient): Promise<string | null> {
   try {
     await client.coordinatorOf(anyGroup);
-    return true;
+    return null;
   } catch (error) {
-    if (error instanceof ClusterError) return false;
+    if (error instanceof ClusterError) return `__consumer_offsets is not available (${error.message})`;
     throw error;
   }
 }
 
-async function haveLeaders(client: ClusterClient, names: readonly string[]): Promise<boolean> {
+async function findLeaderProblem(client: ClusterClient, names: readonly string[]): Promise<string | null> {
   await client.refresh(names);
-  return names.every((name) => {
+  for (const name of names) {
     const partitions = client.topic(name)?.partitions ?? [];
-    return partitions.length > 0 && partitions.every(({ leader }) => leader >= 0);
-  });
+    if (partitions.length === 0) return `the brokers do not list topic ${name}`;
+    const leaderless = partitions.findIndex(({ leader }) => leader < 0);
+    if (leaderless >= 0) return `${name}-${leaderless} has no leader`;
+  }
+  return null;
 }
