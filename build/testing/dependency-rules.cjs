@@ -18,7 +18,7 @@ const layers = {
   'main/broker': `log metadata raft access replication controller coordinators share-delivery listeners quotas registration
     metrics reporting requests topic-creation client-metrics handlers simulated`,
   'main/broker/coordinators': 'runtime share transaction group',
-  'main/serde': 'json client-config records schemas decoders generator import',
+  'main/serde': 'json yaml client-config records schemas decoders generator import',
   'main/cluster':
     'client inspection security view admin groups messages quorum requests faults topics external supervisor',
   'main/registry': 'formats client server',

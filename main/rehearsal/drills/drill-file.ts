@@ -2,9 +2,9 @@
 // and a fix. plan-drill.ts checks references to topics and roles.
 
 import * as v from 'valibot';
-import { closestName } from '../../core/closest-name.ts';
 import { drillCharactersMax } from '../../contract/drill-source.ts';
 import {
+  configsSchema,
   positiveIntegerSchema,
   durationSchema,
   nameSchema,
@@ -14,7 +14,8 @@ import {
 import { faultSteps, legacyFaultSteps } from './fault-steps.ts';
 import { disturbSchema, programSchema } from './program-schema.ts';
 import { causeKinds } from '../../contract/incident-views.ts';
-import { LineCounter, parseDocument, visit, type Document } from 'yaml';
+import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
+import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serde/yaml/yaml-file.ts';
 
 /** Kafka's rules for topic names, with a lower length limit that leaves room for the run's prefix. */
 const topicName = v.pipe(
@@ -22,7 +23,6 @@ const topicName = v.pipe(
   v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic name has letters, digits, ".", "_" and "-", at most 200'),
 );
 const partition = v.pipe(v.string(), v.regex(/^.+-\d+$/, 'a partition is written TOPIC-N, like payments-0'));
-const setting = v.union([v.string(), v.number(), v.boolean()]);
 
 const keys = v.union([
   v.literal('none'),
@@ -44,13 +44,13 @@ const topic = v.strictObject({
   leadBy: v.optional(brokerRoleSchema),
   /** A broker that gets no replica of the topic. */
   without: v.optional(brokerRoleSchema),
-  configs: v.optional(v.record(v.string(), setting), {}),
+  configs: v.optional(configsSchema, {}),
 });
 
 const producer = v.strictObject({
   topic: topicName,
   preset: v.optional(v.string(), 'durable'),
-  settings: v.optional(v.record(v.string(), setting), {}),
+  settings: v.optional(configsSchema, {}),
   rate: v.optional(v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)), 200),
   keys: v.optional(keys, 100),
   valueBytes: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_536)), 100),
@@ -180,7 +180,7 @@ const actions = {
   killProgram: nameSchema,
   /** Waits until the program processes new records from every partition. */
   programWorks: nameSchema,
-  config: v.strictObject({ topic: topicName, set: v.record(v.string(), setting) }),
+  config: v.strictObject({ topic: topicName, set: configsSchema }),
   /** A null `bytesPerSecond` removes the quota. */
   quota: v.strictObject({ of: nameSchema, bytesPerSecond: v.nullable(positiveIntegerSchema) }),
   electPreferred: partition,
@@ -256,7 +256,7 @@ export const drillSchema = v.pipe(
       v.strictObject({
         brokers: v.optional(v.pipe(positiveIntegerSchema, v.maxValue(9)), 3),
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
-        configs: v.optional(v.record(v.string(), setting), {}),
+        configs: v.optional(configsSchema, {}),
         /** Starts a schema registry for the user's programs. A drill with `registrars` always has one. */
         schemaRegistry: v.optional(v.boolean(), false),
       }),
@@ -285,160 +285,24 @@ export type ExpectationBound = v.InferOutput<typeof bound>;
 export const actionNames = Object.keys(actions);
 export const isActionName = (key: string): boolean => Object.hasOwn(allActions, key);
 
-const problemsShownMax = 20;
-
 /** An invalid drill file. Each problem gives the line, the mistake and a fix. */
-export class DrillFileError extends Error {
-  override readonly name = 'ClusterError';
+export class DrillFileError extends InvalidFileError {
   readonly code = 'BAD_DRILL';
   readonly advice = 'docs/DRILLS.md describes the format; docs/drill.schema.json gives editors completion';
-  readonly problems: readonly string[];
-  constructor(where: string, found: readonly string[]) {
-    // One typo can produce the same syntax error several times.
-    const problems = [...new Set(found)];
-    const more = problems.length - problemsShownMax;
-    const shown = more <= 0 ? problems : [...problems.slice(0, problemsShownMax), `… and ${more} more`];
-    super(`${where} is not a valid drill file:\n${shown.map((problem) => `  ${problem}`).join('\n')}`);
-    this.problems = shown;
+  constructor(where: string, problems: readonly string[]) {
+    super(`${where} is not a valid drill file`, problems);
   }
 }
 
 /** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
-export type DrillValuePath = readonly (string | number)[];
-
-export type ParsedDrillFile = {
-  readonly file: DrillFile;
-  /** Returns `line N` for a path in the document. */
-  at(path: DrillValuePath): string;
-};
-
-const aliasesMax = 100;
+export type DrillValuePath = YamlPath;
 
 /** Parses and validates a drill file. `where` names the file in errors. Throws DrillFileError. */
-export function parseDrillFile(source: string, where: string): ParsedDrillFile {
-  if (source.length > drillCharactersMax) {
-    throw new DrillFileError(where, [`it has ${source.length} characters, ${drillCharactersMax} are allowed`]);
-  }
-  const text = plainYaml(source);
-  const lines = new LineCounter();
-  const document = orRefuse(where, () =>
-    parseDocument(text, { lineCounter: lines, prettyErrors: false, strict: true, logLevel: 'error', merge: true }),
-  );
-  const syntax = document.errors.map((error) => {
-    const { line } = lines.linePos(error.pos[0]);
-    return `line ${line}: ${syntaxText(error, text.split('\n').slice(line - 1, line + 1))}`;
+export function parseDrillFile(source: string, where: string): ParsedYamlFile<DrillFile> {
+  return parseYamlFile(source, {
+    schema: drillSchema,
+    subject: 'a drill',
+    charactersMax: drillCharactersMax,
+    toError: (problems) => new DrillFileError(where, problems),
   });
-  if (syntax.length > 0) throw new DrillFileError(where, syntax);
-  const at = (path: readonly (string | number)[]) => `line ${lineOf(document, lines, path)}`;
-  const value = orRefuse(where, (): unknown => {
-    keepDigits(document);
-    return document.toJS({ maxAliasCount: aliasesMax });
-  });
-  const parsed = v.safeParse(drillSchema, value);
-  if (parsed.success) return { file: parsed.output, at };
-  throw new DrillFileError(
-    where,
-    parsed.issues.map((issue) => {
-      const path = (issue.path ?? []).map((item) => item.key as string | number);
-      return `${at(path)}: ${path.join('.') || 'the file'}${explain(issue, path)}`;
-    }),
-  );
-}
-
-/** Translates the YAML library's syntax errors into advice for the author of a drill. */
-function syntaxText({ code, message }: Document['errors'][number], lines: readonly string[]): string {
-  // The library reports excessive nesting as a stack overflow.
-  if (message.includes('call stack')) return 'nested too deep';
-  if (code === 'BLOCK_AS_IMPLICIT_KEY')
-    return 'a string that contains ": " must be in quotes, or YAML takes it for a setting';
-  if (lines.some((line) => /^ *\t/.test(line))) return 'there is a tab in the indentation: YAML allows only spaces';
-  if (lines.some((line) => line.includes('\u00a0')))
-    return 'there is a no-break space: replace it with a regular space';
-  return message;
-}
-
-/** Strips a Markdown code fence and converts CR line endings, without changing line numbers. */
-function plainYaml(source: string): string {
-  const text = source.replaceAll(/\r(?!\n)/g, '\n');
-  return /^\s*```/.test(text) ? text.replace(/```.*/, '').replace(/```\s*$/, '') : text;
-}
-
-/** Keeps integers beyond the safe range, such as 9223372036854775807, as strings. */
-function keepDigits(document: Document): void {
-  visit(document, {
-    Scalar(_, node) {
-      const { value, source } = node;
-      if (typeof value !== 'number' || Number.isSafeInteger(value)) return;
-      if (source !== undefined && /^[-+]?\d+$/.test(source)) node.value = source;
-    },
-  });
-}
-
-/**
- * Converts the plain errors that the YAML library throws for unresolved aliases, excessive aliases and deep nesting.
- */
-function orRefuse<T>(where: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    const reason = error instanceof RangeError ? 'it is nested too deep' : String((error as Error).message);
-    throw new DrillFileError(where, [reason]);
-  }
-}
-
-function lineOf(document: Document, lines: LineCounter, path: readonly (string | number)[]): number {
-  for (let length = path.length; length >= 0; length--) {
-    const node: unknown = length === 0 ? document.contents : document.getIn(path.slice(0, length), true);
-    const range = (node as { range?: readonly number[] } | null | undefined)?.range;
-    if (range?.[0] !== undefined) return lines.linePos(range[0]).line;
-  }
-  return 1;
-}
-
-/** Returns the part of an error message that follows the setting's name. */
-function explain(issue: v.BaseIssue<unknown>, path: readonly (string | number)[]): string {
-  if (issue.type === 'strict_object' && issue.expected === 'never') {
-    const known = settingsAt(drillSchema, path.slice(0, -1));
-    const near = closestName(String(path.at(-1)), known);
-    const hint = near === null ? `; there are ${known.join(', ')}` : `; did you mean "${near}"?`;
-    return `: there is no such setting here${known.length === 0 ? '' : hint}`;
-  }
-  if (issue.type === 'check') return `: ${issue.message}`;
-  if (issue.received === 'undefined') return ' is missing';
-  if (path.length === 0) return ` must have the settings of a drill: ${settingsAt(drillSchema, []).join(', ')}`;
-  const wanted = issue.message.startsWith('Invalid') ? `must be ${wordsOf(issue.expected)}` : issue.message;
-  return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : wordsOf(issue.received)}`;
-}
-
-/** Translates valibot's type descriptions into plain English. */
-function wordsOf(type: string | null): string {
-  return (type ?? 'something else')
-    .replace('>=', 'at least ')
-    .replace('<=', 'at most ')
-    .replace(/\bObject\b/g, 'a map of settings')
-    .replace(/\bArray\b/g, 'a list')
-    .replace(/\b(number|string|boolean)\b/g, 'a $1')
-    .replace(/^\((.*)\)$/, '$1')
-    .replaceAll(' | ', ' or ');
-}
-
-type AnySchema = {
-  readonly entries?: Readonly<Record<string, AnySchema>>;
-  readonly wrapped?: AnySchema;
-  readonly item?: AnySchema;
-  readonly value?: AnySchema;
-  readonly options?: readonly AnySchema[];
-};
-
-/** Returns the settings allowed at a path in the file. */
-function settingsAt(schema: unknown, path: readonly (string | number)[]): readonly string[] {
-  const { entries, wrapped, item, value, options } = schema as AnySchema;
-  if (wrapped !== undefined) return settingsAt(wrapped, path);
-  // For a union, use the first variant that has settings.
-  if (Array.isArray(options))
-    return options.map((each) => settingsAt(each, path)).find((each) => each.length > 0) ?? [];
-  const [key, ...rest] = path;
-  if (key === undefined) return Object.keys(entries ?? {});
-  const next = entries?.[key] ?? item ?? value;
-  return next === undefined ? [] : settingsAt(next, rest);
 }

@@ -9,6 +9,9 @@ export const nameSchema = v.pipe(
 
 export const positiveIntegerSchema = v.pipe(v.number(), v.integer(), v.minValue(1));
 
+/** Kafka settings by name. */
+export const configsSchema = v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]));
+
 const durationForm = 'a duration is like 250ms, 10s or 2m';
 /** `10s`, `250ms`, or milliseconds. */
 export const durationSchema = v.union(

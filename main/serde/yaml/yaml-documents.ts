@@ -1,0 +1,91 @@
+// Parses YAML text into plain values, and finds the line of each value for error messages. Pure.
+
+import { isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments, visit, type Document } from 'yaml';
+import { errorMessage } from '../../core/error-message.ts';
+
+/** The location of a value in a document, such as `['steps', 3, 'kill']`. */
+export type YamlPath = readonly (string | number)[];
+
+export type YamlDocument = {
+  readonly value: unknown;
+  /** Returns the line of a value, or of its nearest ancestor if the value does not exist. */
+  lineOf(path: YamlPath): number;
+};
+
+/** Limits the expansion of aliases, which can make a small file arbitrarily large. */
+const aliasesMax = 1000;
+
+/** Returns the documents that are not empty. For invalid YAML, throws the error that `toError` creates. */
+export function parseYamlDocuments(source: string, toError: (problems: readonly string[]) => Error): YamlDocument[] {
+  // The library throws plain errors for unresolved aliases, excessive aliases and deep nesting.
+  const attempt = <Result>(read: () => Result): Result => {
+    try {
+      return read();
+    } catch (error) {
+      throw toError([error instanceof RangeError ? 'it is nested too deep' : errorMessage(error)]);
+    }
+  };
+  const text = plainYaml(source);
+  const lines = new LineCounter();
+  const documents = attempt(() =>
+    parseAllDocuments(text, { lineCounter: lines, prettyErrors: false, strict: true, logLevel: 'error', merge: true }),
+  );
+  const textLines = text.split('\n');
+  const problems = documents
+    .flatMap(({ errors }) => errors)
+    .map((error) => {
+      const { line } = lines.linePos(error.pos[0]);
+      return `line ${line}: ${syntaxText(error, textLines.slice(line - 1, line + 1))}`;
+    });
+  if (problems.length > 0) throw toError(problems);
+  return documents
+    .map((document) => ({
+      value: attempt((): unknown => {
+        keepDigits(document);
+        return document.toJS({ maxAliasCount: aliasesMax });
+      }),
+      lineOf: (path: YamlPath) => lines.linePos(offsetOf(document.contents, path) ?? 0).line,
+    }))
+    .filter(({ value }) => value !== null);
+}
+
+/** Translates the YAML library's syntax errors into advice for the author of the file. */
+function syntaxText({ code, message }: Document['errors'][number], lines: readonly string[]): string {
+  // The library reports excessive nesting as a stack overflow.
+  if (message.includes('call stack')) return 'nested too deep';
+  if (code === 'BLOCK_AS_IMPLICIT_KEY')
+    return 'a string that contains ": " must be in quotes, or YAML takes it for a setting';
+  if (lines.some((line) => /^ *\t/.test(line))) return 'there is a tab in the indentation: YAML allows only spaces';
+  if (lines.some((line) => line.includes('\u00a0')))
+    return 'there is a no-break space: replace it with a regular space';
+  return message;
+}
+
+/** Strips a Markdown code fence and converts CR line endings, without changing line numbers. */
+function plainYaml(source: string): string {
+  const text = source.replaceAll(/\r(?!\n)/g, '\n');
+  return /^\s*```/.test(text) ? text.replace(/```.*/, '').replace(/```\s*$/, '') : text;
+}
+
+/** Keeps numeric keys such as 007, and integers beyond the safe range such as 9223372036854775807, as strings. */
+function keepDigits(document: Document): void {
+  visit(document, {
+    Scalar(role, node) {
+      const { value, source } = node;
+      if (typeof value !== 'number' || source === undefined) return;
+      if (role === 'key' || (!Number.isSafeInteger(value) && /^[-+]?\d+$/.test(source))) node.value = source;
+    },
+  });
+}
+
+/** Returns the position of a value in the text. For an entry of a map, this is the position of its key. */
+function offsetOf(root: unknown, path: YamlPath): number | undefined {
+  let [node, start] = [root, root];
+  for (const part of path) {
+    const pair = isMap(node) ? node.items.find(({ key }) => isScalar(key) && String(key.value) === part) : undefined;
+    const item = isSeq(node) && typeof part === 'number' ? node.items[part] : undefined;
+    if (pair === undefined && item === undefined) break;
+    [node, start] = pair === undefined ? [item, item] : [pair.value, pair.key];
+  }
+  return isNode(start) ? start.range?.[0] : undefined;
+}

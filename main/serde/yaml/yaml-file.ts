@@ -1,0 +1,115 @@
+// Validates a YAML file against a schema. Each problem gives the line, the mistake and a fix. Pure.
+
+import * as v from 'valibot';
+import { closestName } from '../../core/closest-name.ts';
+import { parseYamlDocuments, type YamlPath } from './yaml-documents.ts';
+
+const problemsShownMax = 20;
+
+/** The base of the errors for invalid files. It has the name of ClusterError, so that it is shown without a stack. */
+export abstract class InvalidFileError extends Error {
+  override readonly name = 'ClusterError';
+  readonly problems: readonly string[];
+  constructor(headline: string, found: readonly string[]) {
+    // One typo can produce the same syntax error several times.
+    const problems = [...new Set(found)];
+    const more = problems.length - problemsShownMax;
+    const shown = more <= 0 ? problems : [...problems.slice(0, problemsShownMax), `… and ${more} more`];
+    super(`${headline}:\n${shown.map((problem) => `  ${problem}`).join('\n')}`);
+    this.problems = shown;
+  }
+}
+
+export type YamlFormat<Output> = {
+  readonly schema: v.GenericSchema<unknown, Output>;
+  /** Names the file's content in errors, such as "a drill". */
+  readonly subject: string;
+  /** Bounds the parsing time. */
+  readonly charactersMax: number;
+  readonly toError: (problems: readonly string[]) => Error;
+};
+
+export type ParsedYamlFile<Output> = {
+  readonly file: Output;
+  /** Returns `line N` for a path in the document. */
+  readonly at: (path: YamlPath) => string;
+};
+
+/** Parses and validates a file with one document. Throws the format's error. */
+export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>): ParsedYamlFile<Output> {
+  const { schema, charactersMax, toError } = format;
+  if (source.length > charactersMax) {
+    throw toError([`it has ${source.length} characters, ${charactersMax} are allowed`]);
+  }
+  const [document, second] = parseYamlDocuments(source, toError);
+  if (second !== undefined) throw toError([`line ${second.lineOf([])}: the file must have only one YAML document`]);
+  const at = (path: YamlPath) => `line ${document?.lineOf(path) ?? 1}`;
+  const value = document?.value ?? null;
+  const parsed = v.safeParse(schema, value);
+  const problems = (parsed.issues ?? []).map((issue) => {
+    const path = (issue.path ?? []).map((item) => item.key as string | number);
+    return `${at(path)}: ${path.join('.') || 'the file'}${explain(issue, path, format)}`;
+  });
+  if (!parsed.success) throw toError(problems);
+  const reserved = findReservedKeys(value, []).map((path) => `${at(path)}: ${path.join('.')}: this name is reserved`);
+  if (reserved.length > 0) throw toError(reserved);
+  return { file: parsed.output, at };
+}
+
+/** Finds the keys that valibot silently drops from a record to protect JavaScript's prototypes. */
+function findReservedKeys(value: unknown, path: YamlPath): YamlPath[] {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return [];
+  return Object.entries(value).flatMap(([key, member]) =>
+    ['__proto__', 'prototype', 'constructor'].includes(key)
+      ? [[...path, key]]
+      : findReservedKeys(member, [...path, key]),
+  );
+}
+
+/** Returns the part of an error message that follows the setting's name. */
+function explain(issue: v.BaseIssue<unknown>, path: YamlPath, { schema, subject }: YamlFormat<unknown>): string {
+  if (issue.type === 'strict_object' && issue.expected === 'never') {
+    const known = settingsAt(schema, path.slice(0, -1));
+    const near = closestName(String(path.at(-1)), known);
+    const hint = near === null ? `; there are ${known.join(', ')}` : `; did you mean "${near}"?`;
+    return `: there is no such setting here${known.length === 0 ? '' : hint}`;
+  }
+  if (issue.type === 'check') return `: ${issue.message}`;
+  if (issue.received === 'undefined') return ' is missing';
+  if (path.length === 0) return ` must have the settings of ${subject}: ${settingsAt(schema, []).join(', ')}`;
+  const wanted = issue.message.startsWith('Invalid') ? `must be ${wordsOf(issue.expected)}` : issue.message;
+  return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : wordsOf(issue.received)}`;
+}
+
+/** Translates valibot's type descriptions into plain English. */
+function wordsOf(type: string | null): string {
+  return (type ?? 'something else')
+    .replace('>=', 'at least ')
+    .replace('<=', 'at most ')
+    .replace(/\bObject\b/g, 'a map of settings')
+    .replace(/\bArray\b/g, 'a list')
+    .replace(/\b(number|string|boolean)\b/g, 'a $1')
+    .replace(/^\((.*)\)$/, '$1')
+    .replaceAll(' | ', ' or ');
+}
+
+type AnySchema = {
+  readonly entries?: Readonly<Record<string, AnySchema>>;
+  readonly wrapped?: AnySchema;
+  readonly item?: AnySchema;
+  readonly value?: AnySchema;
+  readonly options?: readonly AnySchema[];
+};
+
+/** Returns the settings allowed at a path in the file. */
+function settingsAt(schema: unknown, path: YamlPath): readonly string[] {
+  const { entries, wrapped, item, value, options } = schema as AnySchema;
+  if (wrapped !== undefined) return settingsAt(wrapped, path);
+  // For a union, use the first variant that has settings.
+  if (Array.isArray(options))
+    return options.map((each) => settingsAt(each, path)).find((each) => each.length > 0) ?? [];
+  const [key, ...rest] = path;
+  if (key === undefined) return Object.keys(entries ?? {});
+  const next = entries?.[key] ?? item ?? value;
+  return next === undefined ? [] : settingsAt(next, rest);
+}
