@@ -10,6 +10,7 @@ const brokerPort = valueOption('PORT', 'client port of the first broker (default
 
 const upOptions = {
   brokers: valueOption('N', 'number of brokers (default 3)'),
+  racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),
   data,
   port: brokerPort,
   config: repeatableOption('NAME=VALUE', 'a Kafka broker setting'),

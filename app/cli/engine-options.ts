@@ -3,6 +3,7 @@
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervisor.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
+import { rackCharactersMax } from '../../main/contract/workspace-views.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 import {
   parseConfigOptions,
@@ -24,6 +25,7 @@ import { UsageError } from './usage.ts';
 export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;
   const brokers = integerOption(parsed, 'brokers');
+  const racks = parseRacks(parsed);
   const port = integerOption(parsed, 'port');
   const logDirs = integerOption(parsed, 'log-dirs');
   const profileName = profileOption(parsed);
@@ -33,6 +35,7 @@ export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Om
   const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'tls-host'), '--tls-host'), ...ownHostName()];
   const options = {
     ...(brokers === undefined ? {} : { brokers }),
+    ...(racks === undefined ? {} : { racks }),
     ...(port === undefined ? {} : { port }),
     ...(logDirs === undefined ? {} : { logDirs }),
     ...(profileName === undefined ? {} : { profile: profileName }),
@@ -54,6 +57,13 @@ export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Om
 
 function reportBrokerEnd({ brokerId, message, advice }: UnexpectedBrokerExit): void {
   console.error(`highwater: ${message}\n  ${advice}; start it again with: highwater broker start ${brokerId}`);
+}
+
+function parseRacks(parsed: ParsedArguments): readonly string[] | undefined {
+  const given = stringOption(parsed, 'racks');
+  const racks = given?.split(',').map((rack) => rack.trim());
+  if (racks?.some((rack) => rack === '' || rack.length > rackCharactersMax) !== true) return racks;
+  throw new UsageError(`--racks needs names of 1 to ${rackCharactersMax} characters, such as a,b,c, not "${given}"`);
 }
 
 function advertisedHost(parsed: ParsedArguments): string | undefined {

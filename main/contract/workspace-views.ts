@@ -82,3 +82,4 @@ export type WorkspaceList = {
 
 export const workspacesMax = 64;
 export const workspaceBrokersMax = 32;
+export const rackCharactersMax = 60;

@@ -53,12 +53,12 @@ test('a stopped cluster’s ports are not reused by clusters that start soon aft
 test('a resumed cluster reserves its ports like a new one', async () => {
   const { open, network } = machine();
   const first = open();
-  const places = await assignBrokerPorts({ network, free: first }, 3, 0, null);
+  const places = await assignBrokerPorts({ network, free: first }, [1, 2, 3], 0, null);
   await first.close();
   const topology = { brokers: places } as unknown as Topology;
-  expect(await assignBrokerPorts({ network, free: open() }, 3, undefined, topology)).toEqual(places);
+  expect(await assignBrokerPorts({ network, free: open() }, [1, 2, 3], undefined, topology)).toEqual(places);
   // The clock has not advanced, so the same port group would be tried first.
-  const ofAnother = await assignBrokerPorts({ network, free: open() }, 3, 0, null);
+  const ofAnother = await assignBrokerPorts({ network, free: open() }, [1, 2, 3], 0, null);
   const portsOf = (of: typeof places) => of.flatMap((each) => [each.port, each.controllerPort]);
   expect(shared(portsOf(ofAnother), portsOf(places))).toEqual([]);
 });
@@ -68,7 +68,7 @@ test('all listeners of a cluster get distinct ports from one port group', async 
   const free = open();
   const brokers = await assignSecuredPorts(
     { network, free },
-    await assignBrokerPorts({ network, free }, 3, 0, null),
+    await assignBrokerPorts({ network, free }, [1, 2, 3], 0, null),
     true,
   );
   const registry = await assignRegistryPort({ network, free }, brokers, { picksFree: true, known: undefined });

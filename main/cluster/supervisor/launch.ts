@@ -21,12 +21,16 @@ import {
   assignSecuredPorts,
   type PortSources,
 } from './port-assignment.ts';
-import { brokersMax, logDirsMax, type Topology } from './topology.ts';
+import { brokersMax, logDirsMax, type Topology, type TopologyBroker } from './topology.ts';
 
 export type LaunchOptions = {
   readonly dataDir: string;
   /** Defaults to the stored cluster's broker count, or 3 for a new cluster. */
   readonly brokers?: number;
+  /** The ids of a new cluster's brokers, one per broker. Defaults to 1, 2, 3 and so on. */
+  readonly brokerIds?: readonly number[];
+  /** Racks, assigned to the brokers in turn. Defaults to the stored racks. */
+  readonly racks?: readonly (string | null)[];
   /** The first client port, or 0 to pick free ports. Defaults to the stored ports, or 19092 for a new cluster. */
   readonly port?: number;
   readonly profile?: ProfileName;
@@ -40,6 +44,8 @@ export type LaunchOptions = {
   readonly secured?: SecuredAccess;
   /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
+  /** The schema registry's port, unless `port` is 0. By default it follows from the first client port. */
+  readonly schemaRegistryPort?: number;
   /** Additional host names for generated certificates. */
   readonly certificates?: { readonly hosts: readonly string[] };
   /**
@@ -125,8 +131,9 @@ async function decideTopology(
   }
   const logDirs = decideLogDirs(options.logDirs, stored);
   const secured = decideAccess(runtime.random, stored, options.secured);
+  const ids = options.brokerIds ?? Array.from({ length: count }, (_, index) => index + 1);
   const surroundings = { network: runtime.network, free };
-  const places = await assignBrokerPorts(surroundings, count, options.port, stored);
+  const places = withRacks(await assignBrokerPorts(surroundings, ids, options.port, stored), options.racks);
   const { advertise } = options;
   const picksFree = options.port === 0;
   const ofThisMachine = secured === undefined ? places : await assignSecuredPorts(surroundings, places, picksFree);
@@ -137,11 +144,11 @@ async function decideTopology(
   const configs = { ...stored?.configs, ...options.configs };
   const hasRegistry = options.schemaRegistry ?? stored?.schemaRegistryPort !== undefined;
   const registry = hasRegistry
-    ? await decideRegistry(surroundings, options.port, stored, { brokers, secured, configs })
+    ? await decideRegistry(surroundings, options, stored, { brokers, secured, configs })
     : {};
   return {
     formatVersion: 1,
-    clusterId: stored?.clusterId ?? directory.existingClusterId(1) ?? randomUuid(runtime.random),
+    clusterId: stored?.clusterId ?? directory.existingClusterId(ids[0] ?? 1) ?? randomUuid(runtime.random),
     profile: options.profile ?? stored?.profile ?? 'laptop',
     host: loopbackHost,
     brokers,
@@ -153,13 +160,18 @@ async function decideTopology(
   };
 }
 
+function withRacks(brokers: TopologyBroker[], racks: LaunchOptions['racks'] = []): TopologyBroker[] {
+  if (racks.length === 0) return brokers;
+  return brokers.map((broker, index) => ({ ...broker, rack: racks[index % racks.length] ?? null }));
+}
+
 /**
  * Assigns the schema registry's ports. If the cluster has a secured listener, the registry gets a secured port too. The
  * exception is a cluster with user-supplied TLS certificates, which the registry cannot serve.
  */
 async function decideRegistry(
   surroundings: PortSources,
-  port: number | undefined,
+  { port, schemaRegistryPort: requested }: LaunchOptions,
   stored: Topology | null,
   { brokers, secured, configs }: Pick<Topology, 'brokers' | 'secured' | 'configs'>,
 ): Promise<Pick<Topology, 'schemaRegistryPort' | 'securedSchemaRegistryPort'>> {
@@ -167,7 +179,7 @@ async function decideRegistry(
   const known = port === undefined ? stored : null;
   const schemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
     picksFree,
-    known: known?.schemaRegistryPort,
+    known: requested ?? known?.schemaRegistryPort,
   });
   if (secured === undefined || (secured.tls !== undefined && !usesGeneratedCertificates(secured, configs))) {
     return { schemaRegistryPort };

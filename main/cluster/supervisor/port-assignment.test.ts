@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Network } from '../../runtime/runtime.ts';
 import type { FreePortAllocator } from './free-ports.ts';
-import { assignBrokerPorts, assignExternalPorts, assignSecuredPorts } from './port-assignment.ts';
+import {
+  assignAddedBrokerPorts,
+  assignBrokerPorts,
+  assignExternalPorts,
+  assignSecuredPorts,
+} from './port-assignment.ts';
 import type { Topology } from './topology.ts';
 
 const stored: Topology = {
@@ -24,14 +29,22 @@ const stored: Topology = {
   configs: {},
 };
 
+const listen = ({ port }: { port: number }) => Promise.resolve({ port, close: () => Promise.resolve() });
+const surroundings = {
+  network: { listen } as unknown as Network,
+  free: { keep: () => Promise.resolve() } as unknown as FreePortAllocator,
+};
+
+test('brokers with explicit ids get consecutive ports, and an added broker gets the next one', async () => {
+  const brokers = await assignBrokerPorts(surroundings, [0, 1001, 7], 9092, null);
+  expect(brokers.map(({ id, port }) => `${id}:${port}`)).toEqual(['0:9092', '1001:9093', '7:9094']);
+  const added = await assignAddedBrokerPorts(surroundings, { ...stored, brokers }, null);
+  expect(added).toMatchObject({ id: 1002, port: 9095 });
+});
+
 test('changing the first port changes the ports of every listener, and omitting it keeps the stored ports', async () => {
-  const listen = ({ port }: { port: number }) => Promise.resolve({ port, close: () => Promise.resolve() });
-  const surroundings = {
-    network: { listen } as unknown as Network,
-    free: { keep: () => Promise.resolve() } as unknown as FreePortAllocator,
-  };
   const placed = async (port: number | undefined) => {
-    const brokers = await assignBrokerPorts(surroundings, 1, port, stored);
+    const brokers = await assignBrokerPorts(surroundings, [1], port, stored);
     return assignExternalPorts(surroundings, await assignSecuredPorts(surroundings, brokers, false), 'laptop', false);
   };
   expect(await placed(undefined)).toEqual(stored.brokers);

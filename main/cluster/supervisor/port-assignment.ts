@@ -21,16 +21,16 @@ export const loopbackHost = '127.0.0.1';
 export type PortSources = { readonly network: Network; readonly free: FreePortAllocator };
 
 /**
- * Assigns ports to all brokers. `port` is broker 1's port: 0 picks free ports, and undefined keeps the stored ones.
- * Throws ClusterError if a port is in use.
+ * Assigns ports to all brokers. `port` is the first broker's port: 0 picks free ports, and undefined keeps the stored
+ * ones. `newIds` applies only if there is no stored cluster. Throws ClusterError if a port is in use.
  */
 export async function assignBrokerPorts(
   { network, free }: PortSources,
-  count: number,
+  newIds: readonly number[],
   port: number | undefined,
   stored: Topology | null,
 ): Promise<TopologyBroker[]> {
-  const known = stored?.brokers ?? Array.from({ length: count }, (_, index) => ({ id: index + 1, rack: null }));
+  const known = stored?.brokers ?? newIds.map((id) => ({ id, rack: null }));
   if (port === 0) {
     const ports = await free.take(known.length * 3);
     return known.map((each, index) => ({
@@ -43,7 +43,10 @@ export async function assignBrokerPorts(
   const places =
     port === undefined && stored !== null
       ? stored.brokers.map((place) => ({ ...place, metricsPort: place.metricsPort ?? place.port + metricsPortOffset }))
-      : known.map((each) => ({ ...withoutPorts(each), ...portsFrom(port ?? defaultPort, each.id) }));
+      : known.map((each) => ({
+          ...withoutPorts(each),
+          ...portsFrom((port ?? defaultPort) + portOffsetOf(each.id, known)),
+        }));
   const wereFree = places.filter((each) => each.controllerPort !== each.port + controllerPortOffset);
   await free.keep(wereFree.flatMap(portsOf));
   for (const place of places) await requireFreePorts(network, place);
@@ -64,8 +67,8 @@ export async function assignAddedBrokerPorts(
     throw new ClusterError('BAD_OPTION', `a cluster has at most ${brokersMax} brokers`, 'remove one first');
   }
   const id = Math.max(...brokers.map((each) => each.id)) + 1;
-  const [first = defaultPort, ...others] = brokers.map((each) => each.port - each.id + 1);
-  const beside = { id, rack, isObserver: true, ...portsFrom(first, id) };
+  const [first = defaultPort, ...others] = brokers.map((each) => each.port - portOffsetOf(each.id, brokers));
+  const beside = { id, rack, isObserver: true, ...portsFrom(first + portOffsetOf(id, brokers)) };
   const place = {
     ...beside,
     ...(secured === undefined ? {} : { securedPort: beside.port + securedPortOffset }),
@@ -89,8 +92,17 @@ function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rac
   return { id, rack, ...(isObserver === undefined ? {} : { isObserver }) };
 }
 
-function portsFrom(first: number, id: number): Pick<TopologyBroker, 'port' | 'controllerPort' | 'metricsPort'> {
-  const port = first + id - 1;
+/**
+ * Returns the distance between a broker's port and the first port. The initial brokers have consecutive ports, whatever
+ * their ids. Added brokers follow by id, so that removing one does not move the others.
+ */
+function portOffsetOf(id: number, brokers: readonly Pick<TopologyBroker, 'id' | 'isObserver'>[]): number {
+  const initialIds = brokers.filter((each) => each.isObserver !== true).map((each) => each.id);
+  const index = initialIds.indexOf(id);
+  return index >= 0 ? index : initialIds.length - 1 + id - Math.max(0, ...initialIds);
+}
+
+function portsFrom(port: number): Pick<TopologyBroker, 'port' | 'controllerPort' | 'metricsPort'> {
   return { port, controllerPort: port + controllerPortOffset, metricsPort: port + metricsPortOffset };
 }
 

@@ -4,13 +4,13 @@ import * as v from 'valibot';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
-import { workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
+import { rackCharactersMax, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
 
 const id = v.pipe(v.string(), v.regex(/^[\w.-]{1,64}$/, 'is no workspace id'));
 const name = v.pipe(v.string(), v.trim(), v.minLength(1, 'a workspace needs a name'), v.maxLength(60));
 const whole = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const configs = v.record(v.string(), v.string());
-const rack = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60));
+const rack = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(rackCharactersMax));
 
 const localSchema = v.object({
   kind: v.literal('local'),
