@@ -12,7 +12,7 @@ const brokerContract = '^main/broker/contract\\.ts$';
  * which rules out cycles between them.
  */
 const layers = {
-  main: 'core runtime wire broker serde contract cluster registry rehearsal host',
+  main: 'core runtime wire broker serde contract cluster registry connect rehearsal host',
   'main/runtime': 'node faulty simulated',
   'main/wire': 'protocol records net',
   'main/broker': `log metadata raft access replication controller coordinators share-delivery listeners quotas registration
@@ -95,7 +95,7 @@ module.exports = {
     rule(
       'broker-internals-are-private',
       'Code outside the broker uses only broker/contract.ts and the Kafka protocol, like any client.',
-      { path: main('contract', 'cluster', 'registry', 'rehearsal'), pathNot: tests },
+      { path: main('contract', 'cluster', 'registry', 'connect', 'rehearsal'), pathNot: tests },
       { path: '^main/broker/', pathNot: brokerContract },
     ),
     rule(

@@ -11,6 +11,7 @@ import * as v from 'valibot';
 import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
 import { brokerInputs, type BrokerOutputs } from './endpoints/brokers.ts';
 import { clusterInputs, type ClusterOutputs } from './endpoints/cluster.ts';
+import { connectInputs, type ConnectOutputs } from './endpoints/connect.ts';
 import { drillInputs, type DrillOutputs } from './endpoints/drills.ts';
 import { faultInputs, type FaultOutputs } from './endpoints/faults.ts';
 import { groupInputs, type GroupOutputs } from './endpoints/groups.ts';
@@ -43,6 +44,7 @@ export const endpointInputSchemas = {
   ...accessInputs,
   ...brokerInputs,
   ...clusterInputs,
+  ...connectInputs,
   ...drillInputs,
   ...groupInputs,
   ...incidentInputs,
@@ -67,6 +69,7 @@ export const endpointInputSchemas = {
 export type EndpointOutputs = AccessOutputs &
   BrokerOutputs &
   ClusterOutputs &
+  ConnectOutputs &
   DrillOutputs &
   GroupOutputs &
   IncidentOutputs &

@@ -1,5 +1,6 @@
 // Types and limits for workspaces, which are the app's local clusters and its connections to external clusters.
 
+import type { ConnectSecrets, ConnectSettings } from './connect-views.ts';
 import type { ConnectionSecrets, ExternalSettings } from './connection-views.ts';
 import type { ClusterView } from './views.ts';
 
@@ -33,6 +34,9 @@ export type WorkspaceView = {
   readonly settings: WorkspaceSettings;
   /** The names of the secrets saved for a connection. Their values are never included in a view. */
   readonly secrets: readonly (keyof ConnectionSecrets)[];
+  /** The Kafka Connect settings and the names of their saved secrets. Absent if there is no Connect address. */
+  readonly connect?:
+    { readonly settings: ConnectSettings; readonly secrets: readonly (keyof ConnectSecrets)[] } | undefined;
   readonly state: WorkspaceState;
   /** Why the workspace failed to start, and how to fix it. Null if there is no problem. */
   readonly problem: string | null;

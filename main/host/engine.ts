@@ -16,6 +16,9 @@ import { startControlServer } from '../cluster/supervisor/control-server.ts';
 import { ensureScramUsers } from '../cluster/supervisor/scram-users.ts';
 import { prepareCluster, type LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
+import { readConnectAccess } from '../connect/connect-file.ts';
+import { createConnectHandlers } from '../connect/connect-handlers.ts';
+import type { ConnectHandlers } from '../connect/open-connect.ts';
 import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
@@ -62,6 +65,7 @@ export class Engine implements HostedCluster {
   readonly #drills: DrillHost;
   readonly #probes: ProbeHost;
   readonly #keyLab: KeyLab;
+  readonly #connect: ConnectHandlers;
   readonly #pushes = new PushDispatcher();
   readonly #shown: ClusterPublisher;
   readonly #token: string;
@@ -147,6 +151,10 @@ export class Engine implements HostedCluster {
       directory: this.directory.file('probes'),
       openCluster,
       push: (view) => this.#pushes.push('probe.progress', view),
+    });
+    this.#connect = createConnectHandlers(() => readConnectAccess(runtime.disk, this.directory.path), {
+      clock: runtime.clock,
+      clusterTls: null,
     });
     this.#keyLab = new KeyLab({
       runtime,
@@ -290,6 +298,7 @@ export class Engine implements HostedCluster {
         ...this.#drills.handlers(),
         ...this.#probes.handlers(),
         ...this.#keyLab.handlers(),
+        ...this.#connect,
         ...delegatingSchemaHandlers(() => this.#schemaRegistry?.handlers ?? null),
         'cluster.snapshot': () => this.#shown.snapshot(),
         'broker.start': ({ brokerId }) => done(this.#started(supervisor.start(brokerId))),

@@ -25,6 +25,8 @@ import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatch } from '../cluster/external/cluster-watch.ts';
 import { localCredentialSources, resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
 import { wrapNetworkWithTls } from '../cluster/external/tls-handshake.ts';
+import { readConnectAccess } from '../connect/connect-file.ts';
+import { createConnectHandlers } from '../connect/connect-handlers.ts';
 import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -116,7 +118,9 @@ export class ExternalCluster implements HostedCluster {
       read: () => directory?.readOffsetChanges() ?? [],
       write: (changes) => directory?.writeOffsetChanges(changes),
     });
-    this.#handlers = guarded(this.#ownHandlers(), settings, () => this.#watch.pollNow());
+    const readConnect = () => (path === null ? null : readConnectAccess(runtime.disk, path));
+    const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls });
+    this.#handlers = guarded({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watch.pollNow());
   }
 
   /** Connects and runs the first poll. Throws ClusterError on failure. */

@@ -1,6 +1,7 @@
 // Endpoints of the Workspaces screen. They address the app instead of one cluster.
 
 import * as v from 'valibot';
+import type { ConnectCheck } from '../connect-views.ts';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
@@ -32,6 +33,22 @@ const headerValue = v.pipe(v.string(), v.trim(), v.regex(/^[\w.,-]{0,256}$/, 'is
 
 const storeFile = v.pipe(v.string(), v.base64(), v.maxLength(2 * 1024 * 1024));
 
+const registrySchema = v.object({
+  name: v.optional(v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60))),
+  url: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is needed'), v.maxLength(4096)),
+  login: v.picklist(registryAuthMethods),
+  user: v.pipe(v.string(), v.maxLength(256)),
+  readOnly: v.boolean(),
+  token: v.optional(
+    v.object({
+      url: v.pipe(v.string(), v.trim(), v.maxLength(4096)),
+      scope: v.pipe(v.string(), v.trim(), v.maxLength(4096)),
+    }),
+  ),
+  cloud: v.optional(v.object({ logicalCluster: headerValue, identityPool: headerValue })),
+  tls: v.optional(v.object({ authority: v.nullable(pem), certificate: v.nullable(pem) })),
+});
+
 const externalSchema = v.object({
   kind: v.literal('external'),
   bootstrap: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is needed'), v.maxLength(4096)),
@@ -59,23 +76,7 @@ const externalSchema = v.object({
   awsRegion: v.optional(v.pipe(v.string(), v.trim(), v.regex(/^[a-z0-9-]{0,40}$/, 'is not a region'))),
   authority: v.nullable(pem),
   certificate: v.nullable(pem),
-  registry: v.optional(
-    v.object({
-      name: v.optional(v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60))),
-      url: v.pipe(v.string(), v.trim(), v.minLength(1, 'an address is needed'), v.maxLength(4096)),
-      login: v.picklist(registryAuthMethods),
-      user: v.pipe(v.string(), v.maxLength(256)),
-      readOnly: v.boolean(),
-      token: v.optional(
-        v.object({
-          url: v.pipe(v.string(), v.trim(), v.maxLength(4096)),
-          scope: v.pipe(v.string(), v.trim(), v.maxLength(4096)),
-        }),
-      ),
-      cloud: v.optional(v.object({ logicalCluster: headerValue, identityPool: headerValue })),
-      tls: v.optional(v.object({ authority: v.nullable(pem), certificate: v.nullable(pem) })),
-    }),
-  ),
+  registry: v.optional(registrySchema),
   environment: v.picklist(environments),
   readOnly: v.boolean(),
 });
@@ -95,11 +96,19 @@ const changedSecrets = v.optional(v.partial(secretsSchema));
 /** Confirms that the user agreed to turn off TLS for a connection that previously used it. */
 const withoutTls = v.optional(v.boolean());
 
+const connectSettings = v.pick(registrySchema, ['url', 'login', 'user', 'readOnly', 'token', 'tls']);
+const connectSecrets = v.pick(secretsSchema, ['password', 'privateKey']);
+export const connectAccessSchema = v.object({ settings: connectSettings, secrets: connectSecrets });
+
 export const workspaceInputs = {
   'workspaces.list': v.object({}),
   'workspaces.create': v.object({ name, settings: settingsSchema, secrets: changedSecrets }),
   /** Changes a stopped workspace's name and settings. The broker count cannot change once the cluster has data. */
   'workspaces.update': v.object({ id, name, settings: settingsSchema, secrets: changedSecrets, withoutTls }),
+  /** Sets or removes the Kafka Connect settings, even while the cluster runs. Omitted secrets keep their values. */
+  'workspaces.setConnect': v.object({ id, settings: v.nullable(connectSettings), secrets: v.partial(connectSecrets) }),
+  /** Tests unsaved Kafka Connect settings. */
+  'workspaces.testConnect': v.object({ id, settings: connectSettings, secrets: v.partial(connectSecrets) }),
   'workspaces.start': v.object({ id }),
   'workspaces.stop': v.object({ id }),
   'workspaces.duplicate': v.object({ id, name, withData: v.boolean() }),
@@ -141,6 +150,8 @@ export type WorkspaceOutputs = {
   'workspaces.list': WorkspaceList;
   'workspaces.create': { readonly id: string };
   'workspaces.update': null;
+  'workspaces.setConnect': null;
+  'workspaces.testConnect': readonly ConnectCheck[];
   'workspaces.start': null;
   'workspaces.stop': null;
   'workspaces.duplicate': { readonly id: string };

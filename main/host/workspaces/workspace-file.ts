@@ -2,8 +2,9 @@
 // never data, and holds secrets only on request, so it can be shared and kept in version control. Pure.
 
 import * as v from 'valibot';
+import type { ConnectAccess } from '../../contract/connect-views.ts';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
-import { secretsSchema, settingsSchema } from '../../contract/endpoints/workspaces.ts';
+import { connectAccessSchema, secretsSchema, settingsSchema } from '../../contract/endpoints/workspaces.ts';
 import type { WorkspaceSettings } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 
@@ -14,6 +15,8 @@ export type WorkspaceFile = {
   readonly name: string;
   readonly settings: WorkspaceSettings;
   readonly secrets?: ConnectionSecrets | undefined;
+  /** Only in exports. A workspace's directory has a separate file for it. */
+  readonly connect?: ConnectAccess | undefined;
 };
 
 const head = v.object({ format: v.literal(format), version: v.number() });
@@ -21,10 +24,11 @@ const body = v.object({
   name: v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60)),
   settings: settingsSchema,
   secrets: v.optional(secretsSchema),
+  connect: v.optional(connectAccessSchema),
 });
 
-export function serializeWorkspaceFile({ name, settings, secrets }: WorkspaceFile): string {
-  return `${JSON.stringify({ format, version, name, settings, secrets }, null, 2)}\n`;
+export function serializeWorkspaceFile({ name, settings, secrets, connect }: WorkspaceFile): string {
+  return `${JSON.stringify({ format, version, name, settings, secrets, connect }, null, 2)}\n`;
 }
 
 /** Throws ClusterError if the file is invalid. `where` names the file in the message. */

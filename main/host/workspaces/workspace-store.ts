@@ -36,7 +36,7 @@ import {
 const fileName = 'workspace.json';
 const host = '127.0.0.1';
 
-export type StoredWorkspace = Omit<WorkspaceFile, 'secrets'> & {
+export type StoredWorkspace = Omit<WorkspaceFile, 'secrets' | 'connect'> & {
   readonly id: string;
   readonly path: string;
   /** The names of the secrets saved for a connection. */
@@ -389,7 +389,10 @@ export class WorkspaceStore {
 
   #writeFile(id: string, file: WorkspaceFile): void {
     const path = this.#directory(id).file(fileName);
-    this.#runtime.disk.writeFileAtomic(path, Buffer.from(serializeWorkspaceFile({ ...file, secrets: undefined })));
+    this.#runtime.disk.writeFileAtomic(
+      path,
+      Buffer.from(serializeWorkspaceFile({ name: file.name, settings: file.settings })),
+    );
   }
 
   #directory(id: string): ClusterDirectory {

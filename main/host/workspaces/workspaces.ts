@@ -8,6 +8,7 @@ import type { AppApi, AppHandlers, EngineApi } from '../../contract/host.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { connectService } from '../../connect/connect-client.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import { hideSecretValues, restoreHiddenSecrets, withoutSecrets } from '../../core/secret-settings.ts';
 import { resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
@@ -17,12 +18,13 @@ import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { openStoreFile } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
+import { ConnectSettingsStore } from './connect-settings.ts';
 import { resolveConnectionSecrets } from './connection-secrets.ts';
 import type { HostedCluster } from './hosted-cluster.ts';
 import { HostedWorkspace } from './hosted-workspace.ts';
 import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
 import { SharedRegistries } from './shared-registries.ts';
-import { parseWorkspaceFile, serializeWorkspaceFile } from './workspace-file.ts';
+import { parseWorkspaceFile, serializeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
 
 export type WorkspacesOptions = {
@@ -59,6 +61,7 @@ export class Workspaces implements AppApi {
   readonly #options: WorkspacesOptions;
   readonly #store: WorkspaceStore;
   readonly #registries: SharedRegistries;
+  readonly #connect: ConnectSettingsStore;
   readonly #preferences: PreferenceFiles;
   readonly #tests: ConnectionTestRunner;
   readonly #hosted = new Map<string, HostedWorkspace>();
@@ -75,6 +78,7 @@ export class Workspaces implements AppApi {
     this.#store = new WorkspaceStore({ root, runtime, processes, home: home.dataDir, homeName });
     this.homeId = this.#store.idOf(home.dataDir) ?? 'default';
     this.#registries = new SharedRegistries(this.#store);
+    this.#connect = new ConnectSettingsStore(this.#store, runtime);
     this.#preferences = new PreferenceFiles(runtime.disk);
     this.#tests = new ConnectionTestRunner(runtime);
     this.handlers = this.#handlers();
@@ -158,6 +162,11 @@ export class Workspaces implements AppApi {
         await this.#registries.follow(id);
         return told(null);
       },
+      'workspaces.setConnect': (input) => {
+        this.#connect.save(input);
+        return told(null);
+      },
+      'workspaces.testConnect': (input) => this.#connect.test(input),
       'workspaces.start': async ({ id }) => {
         await this.#start(id);
         return null;
@@ -169,7 +178,11 @@ export class Workspaces implements AppApi {
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
         if (withData) this.#requireStopped(id, 'is copied with its data');
-        return told({ id: await store.duplicate(id, name, withData) });
+        // A copy of a local cluster is another Kafka cluster, which the original's workers do not use.
+        const connect = store.get(id).settings.kind === 'external' ? this.#connect.export(id, true) : undefined;
+        const copy = await store.duplicate(id, name, withData);
+        if (connect !== undefined) this.#connect.write(copy, connect);
+        return told({ id: copy });
       },
       'workspaces.reset': ({ id }) => {
         if (store.get(id).settings.kind === 'external') {
@@ -191,9 +204,16 @@ export class Workspaces implements AppApi {
         const settings =
           withSecrets || kept.kind === 'external' ? kept : { ...kept, configs: withoutSecrets(kept.configs) };
         const secrets = withSecrets && kept.kind === 'external' ? store.secretsOf(id) : undefined;
-        return { fileName: `${id}.highwater.json`, text: serializeWorkspaceFile({ name, settings, secrets }) };
+        const connect = this.#connect.export(id, withSecrets);
+        return { fileName: `${id}.highwater.json`, text: serializeWorkspaceFile({ name, settings, secrets, connect }) };
       },
-      'workspaces.import': async ({ text, name }) => told({ id: await this.#import(text, name) }),
+      'workspaces.import': async ({ text, name }) => {
+        const file = parseWorkspaceFile(text, 'the file');
+        if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, connectService);
+        const id = await this.#import(file, name);
+        if (file.connect !== undefined) this.#connect.write(id, file.connect);
+        return told({ id });
+      },
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
         const secrets = this.#secretsFor(id, settings, given, withoutTls);
@@ -231,8 +251,7 @@ export class Workspaces implements AppApi {
     return { directory: `${this.#store.get(id).path}/highwater`, isEphemeral: isRootEphemeral };
   }
 
-  async #import(text: string, name: string | null): Promise<string> {
-    const file = parseWorkspaceFile(text, 'the file');
+  async #import(file: WorkspaceFile, name: string | null): Promise<string> {
     const wanted = name ?? file.name;
     this.#requireValid(file.settings);
     if (file.settings.kind === 'external') {
@@ -305,6 +324,7 @@ export class Workspaces implements AppApi {
       name,
       settings: settings.kind === 'external' ? settings : { ...settings, configs: hideSecretValues(settings.configs) },
       secrets,
+      connect: this.#connect.view(workspace),
       ...(this.#hosted.get(id)?.view ?? notHosted),
       isHome,
       isAdopted: this.#store.isAdopted(id),

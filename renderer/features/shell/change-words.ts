@@ -42,6 +42,12 @@ export function describeChange(endpoint: string, input: unknown): string {
     'access.deleteUser': `deletes the login of ${user}`,
     'access.setQuota': 'changes quotas',
     'schemas.delete': `deletes subject ${subject} from the schema registry`,
+    'connect.update': `changes the config of connector ${name} and restarts it`,
+    'connect.pause': `pauses connector ${name}`,
+    'connect.stop': `stops connector ${name}`,
+    'connect.delete': `deletes connector ${name}`,
+    'connect.alterOffsets': `changes the offsets of connector ${name}`,
+    'connect.resetOffsets': `removes all offsets of connector ${name}`,
     'groups.deleteOffsets': `deletes offsets of group ${groupId} for ${topic}`,
   };
   return words[endpoint] ?? 'changes the cluster';

@@ -1,0 +1,93 @@
+// Masks the secrets of a connector's config, and removes them from text that may quote it. Connect returns passwords
+// in clear text. A key is secret by its type or its name, and other values can embed a secret, as a JDBC URL does. Pure.
+
+import type { ConnectorConfig } from '../contract/connect-views.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { hiddenSecretPlaceholder as mask, isSecretSetting } from '../core/secret-settings.ts';
+
+/** Returns whether a key's whole value is secret. */
+export type IsSecretKey = (key: string) => boolean;
+
+/** Names that plugins use for secrets, in addition to those of Kafka's own settings. */
+const secretName =
+  /(?:^|[._-])(?:pass|passwd|pwd|authorization|keyfile|user\.info|(?:api|access|account|private|secret|sas)[_-]?key|(?:password|secret|credentials?)[._-](?:json|value|base64)|connection[._-]?string)$/i;
+
+export const hasSecretName: IsSecretKey = (key) => isSecretSetting(key) || secretName.test(key);
+
+const placeholder = /\$\{[^}:]+:[^}]*\}/;
+export const hasPlaceholder = (value: string): boolean => placeholder.test(value);
+/** A config provider's placeholder, such as `${env:DB_PASSWORD}`, only refers to a secret. */
+const isPlaceholder = (value: string): boolean => placeholder.exec(value)?.[0] === value.trim();
+
+/** Each pattern captures the text before a secret, and the secret. */
+const embeddedSecrets = [
+  /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g,
+  /(jdbc:oracle:\w+:[^\s/@]+\/)(\S+)(?=@)/gi,
+  /((?:password|passwd|pwd|secret|token|api[_-]?key|(?:access|account)[_-]?key|\bsig)=)(\$\{[^}]*\}|"[^"]*"|'[^']*'|\{[^}]*\}|[^\s&;"']+)/gi,
+  /("[\w.-]*(?:password|secret|token|private_key|api[_-]?key)"\s*:\s*")((?:[^"\\]|\\.)+)/gi,
+  /((?:authorization["']?\s*[:=]\s*["']?(?:basic|bearer|token)|api-?key\s*:)\s*)([^\s,;|"']+)/gi,
+];
+
+export function maskEmbeddedSecrets(text: string): string {
+  return embeddedSecrets.reduce(
+    (masked, pattern) =>
+      masked.replaceAll(pattern, (all, before: string, secret: string) =>
+        isPlaceholder(secret.replaceAll(/^["']|["']$/g, '')) || secret.startsWith(mask) ? all : before + mask,
+      ),
+    text,
+  );
+}
+
+function maskValue(key: string, value: string, isSecret: IsSecretKey): string {
+  if (value === '' || isPlaceholder(value)) return value;
+  return isSecret(key) ? mask : maskEmbeddedSecrets(value);
+}
+
+export function maskConfig(config: ConnectorConfig, isSecret: IsSecretKey): ConnectorConfig {
+  return Object.fromEntries(Object.entries(config).map(([key, value]) => [key, maskValue(key, value, isSecret)]));
+}
+
+/** A shorter secret is removed only where it is a whole word, because it also occurs inside ordinary words. */
+const distinctiveLengthMin = 6;
+
+/** Returns a function that removes the config's secrets from a trace or an error message. */
+export function createRedactor(config: ConnectorConfig, isSecret: IsSecretKey): (text: string) => string {
+  const secrets = Object.entries(config)
+    .flatMap(([key, value]) => [
+      ...(isSecret(key) ? [value.trim()] : []),
+      ...embeddedSecrets.flatMap((pattern) => Array.from(value.matchAll(pattern), ([, , secret = '']) => secret)),
+    ])
+    .flatMap((secret) => [secret, secret.replaceAll(/^["'{]|["'}]$/g, '')])
+    .filter((secret) => secret !== '' && !secret.startsWith('${'))
+    .toSorted((a, b) => b.length - a.length);
+  if (secrets.length === 0) return maskEmbeddedSecrets;
+  const alternatives = secrets.map((secret) => {
+    const literal = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
+    return secret.length < distinctiveLengthMin ? String.raw`(?<!\w)${literal}(?!\w)` : literal;
+  });
+  const pattern = new RegExp(alternatives.join('|'), 'g');
+  return (text) => maskEmbeddedSecrets(text.replaceAll(pattern, mask));
+}
+
+/** Replaces each unchanged mask with the stored value. Throws ClusterError if a mask remains. */
+export function restoreMasks(config: ConnectorConfig, stored: ConnectorConfig): ConnectorConfig {
+  const restored = Object.entries(config).map(([key, value]): [string, string] => {
+    const original = stored[key];
+    if (original === undefined || !value.includes(mask)) return [key, value];
+    return [key, value === mask || value === maskEmbeddedSecrets(original) ? original : value];
+  });
+  rejectMasks(restored.filter(([key, value]) => value !== stored[key]));
+  return Object.fromEntries(restored);
+}
+
+/** Some vendors' workers and other tools mask passwords with a row of asterisks or bullets. */
+const foreignMask = /^(?:\*{4,}|•{4,})$/;
+
+/** Throws ClusterError if a value is or contains a mask, which would replace the real password. */
+export function rejectMasks(entries: readonly (readonly [key: string, value: string | null])[]): void {
+  for (const [key, value] of entries) {
+    if (value === null || !(value.includes(mask) || (hasSecretName(key) && foreignMask.test(value)))) continue;
+    const advice = 'enter the whole value, including its secret';
+    throw new ClusterError('HIDDEN_VALUE', `${key} contains a mask instead of its real value`, advice);
+  }
+}

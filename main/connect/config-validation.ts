@@ -1,0 +1,67 @@
+// Turns Connect's validation response into the fields of a form. Pure.
+//
+// The response's values are never passed on: Connect resolves placeholders such as `${env:X}` before it validates, and
+// returns the resolved secret for every type except PASSWORD.
+
+import type { ConfigField, ConfigValidation, ConnectorConfig } from '../contract/connect-views.ts';
+import { closestName } from '../core/closest-name.ts';
+import { createRedactor, hasPlaceholder, hasSecretName } from './config-secrets.ts';
+import type { ValidationResponse } from './responses.ts';
+
+/** Prefixes of keys that Connect passes on to clients and converters without defining them. */
+const passedThrough = /^(?:(?:key|value|header)\.converter|(?:producer|consumer|admin)\.override|topic\.creation)\./;
+
+export function buildValidation(config: ConnectorConfig, { groups, configs }: ValidationResponse): ConfigValidation {
+  const passwords = new Set(
+    configs.flatMap(({ definition }) => (definition?.type === 'PASSWORD' ? definition.name : [])),
+  );
+  const isSecret = (key: string): boolean => passwords.has(key) || hasSecretName(key);
+  const redactConfig = createRedactor(config, isSecret);
+  const resolved = configs.flatMap(({ value }) =>
+    value?.value && hasPlaceholder(config[value.name] ?? '') ? [[value.name, value.value] as const] : [],
+  );
+  const redactResolved = createRedactor(Object.fromEntries(resolved), () => true);
+  const redact = (text: string): string => redactResolved(redactConfig(text));
+
+  // A key can appear twice, once from Connect and once from the plugin.
+  const fields = new Map<string, ConfigField>();
+  for (const { definition, value } of configs) {
+    const name = definition?.name ?? value?.name;
+    if (name === undefined) continue;
+    const earlier = fields.get(name);
+    const errors = [...(earlier?.errors ?? []), ...readableErrors(value?.errors ?? [], config[name]).map(redact)];
+    fields.set(name, {
+      name,
+      label: definition?.display_name || name,
+      type: definition?.type ?? 'STRING',
+      group: earlier?.group ?? definition?.group ?? null,
+      isRequired: definition?.required ?? false,
+      isImportant: definition?.importance === 'HIGH',
+      isSecret: isSecret(name),
+      isVisible: value?.visible ?? true,
+      defaultValue: isSecret(name) ? null : (definition?.default_value ?? null),
+      help: definition?.documentation ?? '',
+      choices: [...new Set(value?.recommended_values)].flatMap((choice) => (choice === null ? [] : redact(choice))),
+      errors: [...new Set(errors)],
+    });
+  }
+  const names = [...fields.keys()];
+  return {
+    fields: [...fields.values()].toSorted((a, b) => groups.indexOf(a.group ?? '') - groups.indexOf(b.group ?? '')),
+    unknownKeys: Object.keys(config)
+      .filter((key) => !fields.has(key) && !passedThrough.test(key))
+      .map((name) => ({ name, suggestion: closestName(name, names) })),
+  };
+}
+
+/**
+ * A value of the wrong type is parsed as null, which causes a second, misleading error. The first error quotes the
+ * value after its placeholders were resolved, so the value as written replaces it.
+ */
+function readableErrors(errors: readonly string[], written: string | undefined): readonly string[] {
+  const relevant = errors.filter((error, index) => index === 0 || !error.startsWith('Invalid value null for '));
+  if (written === undefined || !hasPlaceholder(written)) return relevant;
+  return relevant.map((error) =>
+    error.startsWith('Invalid value ') ? `The value that ${written} resolves to is not valid here.` : error,
+  );
+}

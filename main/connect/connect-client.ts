@@ -1,0 +1,180 @@
+// An HTTP client for the workers of one Connect cluster. It fails over between their addresses and waits out
+// rebalances, but never repeats a change that may have been applied.
+
+import type * as v from 'valibot';
+import { connectorNameProblem, type ConnectAccess } from '../contract/connect-views.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import {
+  resolveRegistryEndpoint,
+  type RegistryEndpoint,
+  type ServiceName,
+} from '../registry/client/registry-endpoint.ts';
+import {
+  HttpConnectionPool,
+  sendHttp,
+  type HttpRequest,
+  type HttpResponse,
+  type HttpTls,
+} from '../runtime/node/node-http.ts';
+import { pause } from '../runtime/pause.ts';
+import { NetworkError, type Clock } from '../runtime/runtime.ts';
+import { LoginError } from '../wire/net/sasl/sasl-client.ts';
+import { classifyNetworkError, classifyResponse, outcomeUnknown, type Failure } from './connect-errors.ts';
+import { parseResponse } from './responses.ts';
+
+export const connectService: ServiceName = { noun: 'Connect worker', code: 'CONNECT' };
+
+export type ConnectOptions = ConnectAccess & {
+  /** The TLS settings of the Kafka connection, which apply unless Connect has its own. */
+  readonly clusterTls: HttpTls | null;
+  readonly clock: Clock;
+};
+
+export type ConnectRequest = {
+  readonly method: HttpRequest['method'];
+  readonly path: string;
+  readonly body?: string;
+  /** Whether the request changes something. Validation uses PUT, but does not. */
+  readonly isChange: boolean;
+  readonly deadlineMs: number;
+};
+
+/**
+ * The time limit for one operation, including its retries. Connect itself gives up after 90 s, and the page after
+ * 30 s. The limit is long enough for the workers to replace a dead leader, which takes 10 s by default.
+ */
+const operationMsMax = 25_000;
+/** The timeout of one GET request, which leaves time to try another worker. */
+const readTimeoutMs = 8000;
+/** A request is not started with less time than this, because its timeout would make a change's outcome unknown. */
+const attemptMsMin = 2000;
+const retryDelayMs = { first: 100, max: 1500 };
+const responseBytesMax = 64 * 1024 * 1024;
+
+export class ConnectClient {
+  readonly clock: Clock;
+  readonly endpoint: RegistryEndpoint;
+  readonly #readConnections: HttpConnectionPool;
+  /** Its connections are never reused, because `sendHttp` repeats a request if a reused connection is reset. */
+  readonly #changeConnections: HttpConnectionPool;
+  #preferred: URL | null = null;
+
+  /** Throws ClusterError if the settings are invalid. */
+  constructor({ settings, secrets, clusterTls, clock }: ConnectOptions) {
+    this.clock = clock;
+    this.endpoint = resolveRegistryEndpoint({
+      settings,
+      secrets: {
+        password: null,
+        privateKey: null,
+        registryPassword: secrets.password,
+        registryKey: secrets.privateKey,
+      },
+      clusterTls,
+      clock,
+      service: connectService,
+    });
+    this.#readConnections = new HttpConnectionPool(this.endpoint.tls);
+    this.#changeConnections = new HttpConnectionPool(this.endpoint.tls);
+  }
+
+  /** Returns the deadline of an operation that starts now. */
+  deadline(): number {
+    return this.clock.monotonicMs() + operationMsMax;
+  }
+
+  /** Makes `url` the first address that requests try. */
+  prefer(url: URL): void {
+    this.#preferred = url;
+  }
+
+  async get<Schema extends v.GenericSchema>(
+    path: string,
+    schema: Schema,
+    deadlineMs: number,
+  ): Promise<v.InferOutput<Schema>> {
+    return parseResponse(schema, await this.request({ method: 'GET', path, isChange: false, deadlineMs }));
+  }
+
+  /** Returns the body of a successful response. Throws ClusterError, whose message can quote the request's body. */
+  async request(request: ConnectRequest): Promise<string> {
+    for (let delayMs = retryDelayMs.first; ; delayMs = Math.min(2 * delayMs, retryDelayMs.max)) {
+      const result = await this.#tryWorkers(request);
+      if (typeof result === 'string') return result;
+      if (result.kind === 'uncertain' && request.isChange) throw outcomeUnknown(result.error);
+      if (result.kind !== 'transient' || !this.hasTime(request.deadlineMs - delayMs)) throw result.error;
+      await pause(this.clock, delayMs);
+    }
+  }
+
+  /** Whether another request can start before the deadline. */
+  hasTime(deadlineMs: number): boolean {
+    return deadlineMs - this.clock.monotonicMs() >= attemptMsMin;
+  }
+
+  async #tryWorkers(request: ConnectRequest): Promise<string | Failure> {
+    const urls = this.endpoint.urls.toSorted((a, b) => Number(b === this.#preferred) - Number(a === this.#preferred));
+    const late = new ClusterError('CONNECT_TIMEOUT', 'Kafka Connect responds too slowly', 'try again');
+    let failure: Failure = { kind: 'unavailable', error: late };
+    for (const url of urls) {
+      if (!this.hasTime(request.deadlineMs)) break;
+      const leftMs = Math.floor(request.deadlineMs - this.clock.monotonicMs());
+      try {
+        const timeoutMs = request.method === 'GET' ? Math.min(leftMs, readTimeoutMs) : leftMs;
+        const { status, body } = await this.send(url, request, timeoutMs);
+        if (status >= 200 && status < 300) {
+          this.prefer(url);
+          return body;
+        }
+        failure = classifyResponse(status, body, url.host);
+      } catch (error) {
+        if (!(error instanceof NetworkError)) throw error;
+        failure = classifyNetworkError(error);
+      }
+      const canTryNext = failure.kind === 'unavailable' || (failure.kind === 'uncertain' && !request.isChange);
+      if (!canTryNext) break;
+    }
+    return failure;
+  }
+
+  /** Sends one request to one worker. Throws NetworkError if there is no response. */
+  async send(url: URL, request: Omit<ConnectRequest, 'deadlineMs'>, timeoutMs: number): Promise<HttpResponse> {
+    const { method, path, body, isChange } = request;
+    const authorization = await this.#authorization();
+    return sendHttp({
+      url: new URL(workerAddress(url) + path),
+      method,
+      timeoutMs,
+      bytesMax: responseBytesMax,
+      connections: isChange ? this.#changeConnections : this.#readConnections,
+      headers: {
+        accept: 'application/json',
+        ...(method === 'GET' ? {} : { 'content-type': 'application/json' }),
+        ...(isChange ? { connection: 'close' } : {}),
+        ...(authorization === null ? {} : { authorization }),
+      },
+      ...(body === undefined ? {} : { body }),
+    });
+  }
+
+  async #authorization(): Promise<string | null> {
+    try {
+      return (await this.endpoint.authorization?.()) ?? null;
+    } catch (error) {
+      if (!(error instanceof LoginError)) throw error;
+      const advice = 'check the token URL, client id and secret in the Kafka Connect settings';
+      throw new ClusterError('CONNECT_LOGIN', `Kafka Connect: ${error.message}`, advice, error);
+    }
+  }
+}
+
+export const workerAddress = (url: URL): string => url.href.replace(/\/$/, '');
+
+/** Throws ClusterError for a name that the REST API cannot address. */
+export function connectorPath(name: string): string {
+  const problem = connectorNameProblem(name);
+  if (problem === null) return `/connectors/${encodeURIComponent(name)}`;
+  throw new ClusterError('BAD_CONNECTOR_NAME', problem, 'the REST API cannot read or delete a connector of that name');
+}
+
+export const pluginPath = (className: string): string => `/connector-plugins/${encodeURIComponent(className.trim())}`;

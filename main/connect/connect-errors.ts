@@ -1,0 +1,76 @@
+// Classifies failed requests. Connect's HTTP status does not identify the kind of error: a 500 can be a rebalance, a
+// timeout or the caller's mistake, and a 409 can be a rebalance or a name that exists. Pure.
+
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { systemErrorCode } from '../runtime/node/disk-errors.ts';
+import type { NetworkError } from '../runtime/runtime.ts';
+import { responseSchemas, tryParseResponse } from './responses.ts';
+
+export type Failure = {
+  /**
+   * - `final`: Connect rejected the request.
+   * - `transient`: the request was not applied, and may succeed shortly.
+   * - `unavailable`: the request was not applied, and another worker may accept it.
+   * - `uncertain`: the request may have been applied, or may still be.
+   */
+  readonly kind: 'final' | 'transient' | 'unavailable' | 'uncertain';
+  readonly error: ClusterError;
+};
+
+const rebalance = /stale configuration|conflicting operation|rebalance is expected|no known leader/i;
+const leaderIsDown = /trying to forward.*(Connection refused|Connect Timeout|NoRouteToHost|UnresolvedAddress)/is;
+const noResult = /^Request timed out|^Request interrupted|trying to forward/i;
+
+export function classifyResponse(status: number, body: string, host: string): Failure {
+  const message = tryParseResponse(responseSchemas.message, body)?.message ?? null;
+  const failure = (kind: Failure['kind'], code: string, text: string, advice: string | null = null): Failure => ({
+    kind,
+    error: new ClusterError(code, text, advice),
+  });
+  const code = `CONNECT_${status}`;
+  if (status === 401 || status === 403) {
+    const text = status === 401 ? `${host} refuses the login` : (message ?? `${host} denies this request`);
+    return failure('final', code, text, 'check the login in the Kafka Connect settings, and its permissions');
+  }
+  if (status === 429) return failure('transient', code, `${host} limits the request rate`, 'try again');
+  if (status === 503) return failure('unavailable', code, message ?? `${host} is not available`);
+  if (status === 502 || status === 504) return failure('uncertain', code, `the proxy at ${host} returned ${status}`);
+  if (message === null) {
+    // A worker opens its port before its REST resources exist, and returns an HTML page until then.
+    const text = `${host} returned ${status}: it is still starting, or it is not a Connect worker`;
+    return failure(status >= 500 ? 'uncertain' : 'unavailable', 'NOT_CONNECT', text, 'check the address');
+  }
+  if ((status === 409 || status === 500) && (rebalance.test(message) || leaderIsDown.test(message))) {
+    return failure('transient', 'CONNECT_REBALANCING', message, 'the workers are rebalancing: try again shortly');
+  }
+  if (status === 500 && noResult.test(message)) {
+    return failure('uncertain', 'CONNECT_TIMEOUT', message, 'check that the workers can reach Kafka and each other');
+  }
+  return failure('final', code, withoutPluginList(message));
+}
+
+/** The error for an unknown class lists every installed plugin, which takes several kilobytes. */
+const withoutPluginList = (message: string): string =>
+  message.replace(/, available connectors are:.*/s, '').replace(/^(org\.apache\.kafka\.[\w.]+Exception: )+/, '');
+
+const neverConnected = new Set(['ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
+
+export function classifyNetworkError(error: NetworkError): Failure {
+  const isUnsent =
+    error.code === 'refused' || error.code === 'handshake' || neverConnected.has(systemErrorCode(error.cause) ?? '');
+  const advice = 'test the addresses in the Kafka Connect settings: the test names the cause';
+  return {
+    kind: isUnsent ? 'unavailable' : 'uncertain',
+    error: new ClusterError('CONNECT_UNREACHABLE', `Kafka Connect does not respond: ${error.message}`, advice, error),
+  };
+}
+
+export function outcomeUnknown({ message }: ClusterError): ClusterError {
+  return new ClusterError(
+    'OUTCOME_UNKNOWN',
+    `The change may have been applied, or may still be. ${message}`,
+    'Check the connector before you try again.',
+  );
+}
+
+export const hasCode = (error: unknown, code: string): boolean => error instanceof ClusterError && error.code === code;

@@ -1,0 +1,56 @@
+// Stores a cluster's Kafka Connect settings and their secrets in `DIR/highwater/connect.json`, which only its owner can
+// read. The file is separate from the cluster's own settings, so that it can change while the cluster runs.
+
+import * as v from 'valibot';
+import type { ConnectAccess, ConnectSecrets, ConnectSettings } from '../contract/connect-views.ts';
+import { connectAccessSchema } from '../contract/endpoints/workspaces.ts';
+import { canReuseRegistrySecrets } from '../contract/registry-settings.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import type { Disk } from '../runtime/runtime.ts';
+
+const pathIn = (directory: string): string => `${directory}/highwater/connect.json`;
+
+/** Returns null if the cluster has no Connect address. Throws ClusterError if the file is damaged. */
+export function readConnectAccess(disk: Disk, directory: string): ConnectAccess | null {
+  const path = pathIn(directory);
+  if (!disk.exists(path)) return null;
+  try {
+    return v.parse(connectAccessSchema, JSON.parse(new TextDecoder().decode(disk.readFile(path))));
+  } catch (error) {
+    // Do not include the parser's message, because it could quote the secrets.
+    if (!(error instanceof SyntaxError || error instanceof v.ValiError)) throw error;
+    throw new ClusterError(
+      'CONNECT_SETTINGS_DAMAGED',
+      `${path} cannot be read`,
+      'enter the Kafka Connect settings again',
+    );
+  }
+}
+
+export function writeConnectAccess(disk: Disk, directory: string, access: ConnectAccess | null): void {
+  if (access === null) return disk.remove(pathIn(directory));
+  disk.makeDirectory(`${directory}/highwater`);
+  disk.writeFileAtomic(pathIn(directory), new TextEncoder().encode(JSON.stringify(access)));
+}
+
+/**
+ * Combines newly entered secrets with the saved ones. A saved secret is sent only to the addresses that it was saved
+ * for, so this throws ClusterError if it must be entered again.
+ */
+export function resolveConnectAccess(
+  settings: ConnectSettings,
+  given: { readonly [Name in keyof ConnectSecrets]?: string | null | undefined },
+  saved: ConnectAccess | null,
+): ConnectAccess {
+  const resolve = (name: keyof ConnectSecrets, noun: string, isUsed: boolean): string | null => {
+    if (!isUsed) return null;
+    if (given[name] !== undefined) return given[name];
+    if (saved === null || saved.secrets[name] === null) return null;
+    if (canReuseRegistrySecrets(saved.settings, settings)) return saved.secrets[name];
+    const message = `the saved ${noun} is for ${saved.settings.url}`;
+    throw new ClusterError('SAVED_FOR_OTHERS', message, 'enter it again for this address');
+  };
+  const password = resolve('password', 'password', settings.login !== 'none');
+  const privateKey = resolve('privateKey', 'private key', Boolean(settings.tls?.certificate));
+  return { settings, secrets: { password, privateKey } };
+}

@@ -1,0 +1,45 @@
+// Reads and writes the body of Connect's offset requests without rounding its numbers. Pure.
+
+import type { ConnectorOffset } from '../contract/connect-views.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { isJson, jsonItems, jsonMembers } from '../serde/json/exact-json.ts';
+import { parseJson, printJson } from '../serde/json/json-tree.ts';
+import { maskEmbeddedSecrets, rejectMasks } from './config-secrets.ts';
+import { unexpectedResponse } from './responses.ts';
+
+const memberOf = (text: string, name: string): string =>
+  jsonMembers(text)?.find((member) => member.name === name)?.text ?? 'null';
+const compact = (text: string): string => printJson(parseJson(text));
+
+export function parseOffsets(body: string): readonly ConnectorOffset[] {
+  const items = jsonItems(memberOf(body, 'offsets'));
+  if (items === null) throw unexpectedResponse();
+  return items
+    .map((item) => {
+      const offset = compact(memberOf(item, 'offset'));
+      return { partition: compact(memberOf(item, 'partition')), offset: offset === 'null' ? null : offset };
+    })
+    .toSorted((a, b) => a.partition.localeCompare(b.partition, 'en', { numeric: true }));
+}
+
+/** Some sources use their connection URL, including its password, as the partition. */
+export const maskOffsets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
+  offsets.map(({ partition, offset }) => ({ partition: maskEmbeddedSecrets(partition), offset }));
+
+/** A masked partition is replaced with the one in `current` that it stands for. Throws ClusterError. */
+export function serializeOffsets(offsets: readonly ConnectorOffset[], current: readonly ConnectorOffset[]): string {
+  const items = offsets.map(({ partition: given, offset }) => {
+    const matches = current.filter((each) => maskEmbeddedSecrets(each.partition) === given);
+    const partition = (matches.length === 1 ? matches[0]?.partition : undefined) ?? given;
+    rejectMasks([['the partition', partition]]);
+    if (!isJson(partition) || (offset !== null && jsonMembers(offset) === null)) {
+      throw new ClusterError(
+        'BAD_OFFSET',
+        `the offset of ${given} is not a JSON object`,
+        'keep the format of the others',
+      );
+    }
+    return `{"partition":${partition},"offset":${offset ?? 'null'}}`;
+  });
+  return `{"offsets":[${items.join(',')}]}`;
+}

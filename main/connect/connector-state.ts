@@ -1,0 +1,108 @@
+// Derives one state per connector. Connect reports RUNNING for a connector whose tasks have failed, which has no tasks,
+// or whose worker is dead. Pure.
+
+import type { ConnectorState, ConnectorView, InstanceView, WorkerView } from '../contract/connect-views.ts';
+import type { ConnectorStatus, ExpandedConnector } from './responses.ts';
+import { isResponsive } from './worker-health.ts';
+
+const rootCauseLengthMax = 500;
+
+/** Returns the last `Caused by:` of a Java stack trace. The first line may only report that a tolerance was exceeded. */
+export function rootCauseOf(trace: string): string {
+  // Causes of suppressed exceptions are indented, and are therefore skipped.
+  const cause = trace.split(/^Caused by: /m).at(-1) ?? '';
+  const [message = ''] = cause.split(/\n\s+(?:at [\w$./<>]+\(|\.\.\. \d+ more|Suppressed: )/);
+  const text = message.replaceAll(/\s+/g, ' ').trim();
+  const short = text.replace(/^(?:[a-z][\w$]*\.)+(?=[A-Z][\w$]*(?::|$))/, '');
+  return short.length > rootCauseLengthMax ? `${short.slice(0, rootCauseLengthMax)}…` : short;
+}
+
+/** `redact` removes the connector's secrets from a trace. */
+export function buildConnectorView(
+  name: string,
+  { status, info }: ExpandedConnector,
+  workers: readonly WorkerView[],
+  redact: (text: string) => string,
+): ConnectorView {
+  const config = info?.config ?? {};
+  const viewOf = (task: number | null, { state, worker_id, trace }: ConnectorStatus['connector']): InstanceView => ({
+    task,
+    state,
+    worker: worker_id,
+    isStale: isStale(worker_id, workers),
+    rootCause: trace === null ? null : rootCauseOf(redact(trace)),
+  });
+  const instance = status === undefined ? null : viewOf(null, status.connector);
+  const reported = (status?.tasks ?? []).map((task) => viewOf(task.id, task));
+  const unreported = (instance?.state === 'RUNNING' ? (info?.tasks ?? []) : [])
+    .filter(({ task }) => !reported.some((each) => each.task === task))
+    .map(({ task }) => viewOf(task, { state: 'UNASSIGNED', worker_id: null, trace: null }));
+  const tasks = [...reported, ...unreported].toSorted((a, b) => (a.task ?? 0) - (b.task ?? 0));
+  const type = status?.type ?? info?.type;
+  const { state, reason } = deriveState(instance, tasks);
+  const topics = config['topics'] ?? config['topic'] ?? config['kafka.topic'] ?? '';
+  return {
+    name,
+    type: type === 'source' || type === 'sink' ? type : 'unknown',
+    className: config['connector.class'] ?? null,
+    state,
+    reason,
+    instance,
+    tasks,
+    topics: [...new Set(topics.split(',').map((topic) => topic.trim()))].filter((topic) => topic !== ''),
+    groupId: type === 'sink' ? (config['consumer.override.group.id'] ?? `connect-${name}`) : null,
+    deadLetterTopic: (type === 'sink' && config['errors.deadletterqueue.topic.name']?.trim()) || null,
+  };
+}
+
+/** A status is stale if its worker fails the health check, or if no configured worker passes it. */
+function isStale(workerId: string | null, workers: readonly WorkerView[]): boolean {
+  const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));
+  return own === undefined ? !workers.some(isResponsive) : !isResponsive(own);
+}
+
+function hostAndPort(url: string): string {
+  const { hostname, port, protocol } = new URL(url);
+  return withoutLoopbackAlias(`${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`);
+}
+
+const withoutLoopbackAlias = (address: string): string => address.toLowerCase().replace(/^localhost:/, '127.0.0.1:');
+
+function deriveState(
+  instance: InstanceView | null,
+  tasks: readonly InstanceView[],
+): { readonly state: ConnectorState; readonly reason: string | null } {
+  if (instance === null) return { state: 'starting', reason: 'Connect has not reported a status yet.' };
+  const all = [instance, ...tasks];
+  const inState = (state: string) => all.filter((each) => each.state === state);
+
+  // A failure takes precedence, even under a pause: it lasts until a restart or a new config.
+  const failed = inState('FAILED');
+  if (failed.length > 0) {
+    const isTotal = instance.state === 'FAILED' || failed.length === tasks.length;
+    const reason = failed.find(({ rootCause }) => rootCause !== null)?.rootCause ?? 'Connect reported no trace.';
+    return { state: isTotal ? 'failed' : 'degraded', reason };
+  }
+  // A stopped connector runs nothing, so the health of its worker does not matter.
+  if (instance.state === 'STOPPED' && tasks.length === 0) return { state: 'stopped', reason: null };
+  const stale = all.find((each) => each.isStale && each.state !== 'UNASSIGNED');
+  if (stale !== undefined) {
+    const reason = `The last reported state is ${stale.state}, but worker ${stale.worker ?? ''} is not known to be healthy.`;
+    return { state: 'unknown', reason };
+  }
+  if (inState('RESTARTING').length > 0) return { state: 'starting', reason: 'A restart is in progress.' };
+  const unassigned = inState('UNASSIGNED');
+  if (unassigned.length > 0) {
+    const count = unassigned.filter(({ task }) => task !== null).length;
+    const what = count === 0 ? 'the connector' : `${count} of ${tasks.length} tasks`;
+    return { state: 'unassigned', reason: `No worker runs ${what}.` };
+  }
+  if (inState('PAUSED').length === all.length) return { state: 'paused', reason: null };
+  if (inState('RUNNING').length === all.length) {
+    if (tasks.length > 0) return { state: 'running', reason: null };
+    return { state: 'idle', reason: 'The connector has no tasks, so it moves no data.' };
+  }
+  const states = [...new Set(all.map(({ state }) => state))];
+  const isKnown = states.every((state) => ['RUNNING', 'PAUSED', 'STOPPED'].includes(state));
+  return { state: isKnown ? 'changing' : 'unknown', reason: `Connect reports ${states.join(' and ')}.` };
+}

@@ -1,0 +1,176 @@
+// Validates, creates, changes and deletes connectors and their offsets.
+
+import type { ConfigValidation, ConnectorConfig, ConnectorOffset } from '../contract/connect-views.ts';
+import type { InputOf, OutputOf } from '../contract/contract.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { hiddenSecretPlaceholder } from '../core/secret-settings.ts';
+import { pause } from '../runtime/pause.ts';
+import { createRedactor, hasPlaceholder, rejectMasks, restoreMasks } from './config-secrets.ts';
+import { buildValidation } from './config-validation.ts';
+import { connectorPath, pluginPath, type ConnectClient, type ConnectRequest } from './connect-client.ts';
+import { hasCode } from './connect-errors.ts';
+import { maskOffsets, parseOffsets, serializeOffsets } from './connector-offsets.ts';
+import type { PluginDefinitions } from './plugin-definitions.ts';
+import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts';
+
+const stopPollIntervalMs = 250;
+
+export class ConnectorWriter {
+  readonly #client: ConnectClient;
+  readonly #definitions: PluginDefinitions;
+
+  constructor(client: ConnectClient, definitions: PluginDefinitions) {
+    this.#client = client;
+    this.#definitions = definitions;
+  }
+
+  async validate({ config: given, existing }: InputOf<'connect.validate'>): Promise<ConfigValidation> {
+    const deadlineMs = this.#client.deadline();
+    const path = `${pluginPath(requireClass(given))}/config/validate`;
+    const hasMasks = Object.values(given).some((value) => value.includes(hiddenSecretPlaceholder));
+    const config = restoreMasks(given, existing !== null && hasMasks ? await this.#stored(existing, deadlineMs) : {});
+    const request = { method: 'PUT', path, body: JSON.stringify(config), isChange: false, deadlineMs } as const;
+    return buildValidation(config, parseResponse(responseSchemas.validation, await this.#send(request, config)));
+  }
+
+  async create({ name: given, config, stopped }: InputOf<'connect.create'>): Promise<null> {
+    // Connect trims names.
+    const name = given.trim();
+    connectorPath(name);
+    requireClass(config);
+    rejectMasks(Object.entries(config));
+    const body = JSON.stringify({ name, config: { ...config, name }, initial_state: stopped ? 'STOPPED' : undefined });
+    const deadlineMs = this.#client.deadline();
+    await this.#send({ method: 'POST', path: '/connectors', body, isChange: true, deadlineMs }, config);
+    return null;
+  }
+
+  /** Sends only the changed keys, so that passwords and concurrent changes to other keys are kept. */
+  async update({ name, changes }: InputOf<'connect.update'>): Promise<null> {
+    const deadlineMs = this.#client.deadline();
+    const path = `${connectorPath(name)}/config`;
+    rejectMasks(Object.entries(changes));
+    if (changes['name'] !== undefined && changes['name'] !== name) {
+      throw new ClusterError('BAD_CONNECTOR_NAME', 'a connector cannot be renamed', 'create a new connector instead');
+    }
+    const merged = Object.entries({ ...(await this.#stored(name, deadlineMs)), ...changes });
+    const config = Object.fromEntries(
+      merged.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const])),
+    );
+    try {
+      await this.#send({ method: 'PATCH', path, body: JSON.stringify(changes), isChange: true, deadlineMs }, config);
+    } catch (error) {
+      // Workers before Kafka 3.8 have no PATCH, so replace the whole config, unless the worker itself masked it.
+      if (!hasCode(error, 'CONNECT_405')) throw error;
+      rejectMasks(Object.entries(config));
+      await this.#send({ method: 'PUT', path, body: JSON.stringify(config), isChange: true, deadlineMs }, config);
+    }
+    return null;
+  }
+
+  async setState(name: string, action: 'pause' | 'resume' | 'stop'): Promise<null> {
+    await this.#change('PUT', `${connectorPath(name)}/${action}`);
+    return null;
+  }
+
+  async restart({ name, scope }: InputOf<'connect.restart'>): Promise<OutputOf<'connect.restart'>> {
+    if (typeof scope === 'number') {
+      await this.#change('POST', `${connectorPath(name)}/tasks/${scope}/restart`);
+      return { restarting: 1 };
+    }
+    // Without `includeTasks`, Connect restarts only the connector instance and leaves failed tasks as they are.
+    const path = `${connectorPath(name)}/restart?includeTasks=true&onlyFailed=${scope === 'failed'}`;
+    const status = tryParseResponse(responseSchemas.status, await this.#change('POST', path));
+    if (status === null) return { restarting: null };
+    return { restarting: [status.connector, ...status.tasks].filter(({ state }) => state === 'RESTARTING').length };
+  }
+
+  /** Offsets outlive their connector, and can be removed only while it exists and is stopped. */
+  async delete({ name, withOffsets }: InputOf<'connect.delete'>): Promise<null> {
+    const deadlineMs = this.#client.deadline();
+    const path = connectorPath(name);
+    if (!withOffsets) {
+      await this.#change('DELETE', path, deadlineMs);
+      return null;
+    }
+    await this.#change('PUT', `${path}/stop`, deadlineMs);
+    let done = 'was stopped';
+    try {
+      await this.#untilStopped(name, deadlineMs);
+      await this.#changeOffsets(name, 'DELETE', deadlineMs);
+      done = 'was stopped and its offsets were removed';
+      await this.#change('DELETE', path, deadlineMs);
+      return null;
+    } catch (error) {
+      if (!(error instanceof ClusterError)) throw error;
+      throw new ClusterError(error.code, `${name} ${done}, but the next step failed: ${error.message}`, error.advice);
+    }
+  }
+
+  async offsets(name: string): Promise<readonly ConnectorOffset[]> {
+    return maskOffsets(await this.#offsets(name, this.#client.deadline()));
+  }
+
+  async alterOffsets({ name, offsets }: InputOf<'connect.alterOffsets'>): Promise<{ message: string }> {
+    const deadlineMs = this.#client.deadline();
+    const body = serializeOffsets(offsets, await this.#offsets(name, deadlineMs));
+    return this.#changeOffsets(name, 'PATCH', deadlineMs, body);
+  }
+
+  resetOffsets(name: string): Promise<{ message: string }> {
+    return this.#changeOffsets(name, 'DELETE', this.#client.deadline());
+  }
+
+  async #offsets(name: string, deadlineMs: number): Promise<readonly ConnectorOffset[]> {
+    const path = `${connectorPath(name)}/offsets`;
+    return parseOffsets(await this.#client.request({ method: 'GET', path, isChange: false, deadlineMs }));
+  }
+
+  async #changeOffsets(name: string, method: 'PATCH' | 'DELETE', deadlineMs: number, body?: string) {
+    const path = `${connectorPath(name)}/offsets`;
+    const request = { method, path, isChange: true, deadlineMs, ...(body === undefined ? {} : { body }) };
+    // The plugin takes part in the change, and its error can quote the config.
+    return parseResponse(responseSchemas.message, await this.#send(request, await this.#stored(name, deadlineMs)));
+  }
+
+  async #untilStopped(name: string, deadlineMs: number): Promise<void> {
+    const path = `${connectorPath(name)}/status`;
+    for (;;) {
+      const { connector, tasks } = await this.#client.get(path, responseSchemas.status, deadlineMs);
+      if (connector.state === 'STOPPED' && tasks.length === 0) return;
+      await pause(this.#client.clock, stopPollIntervalMs);
+    }
+  }
+
+  #stored(name: string, deadlineMs: number): Promise<ConnectorConfig> {
+    return this.#client.get(`${connectorPath(name)}/config`, responseSchemas.config, deadlineMs);
+  }
+
+  #change(method: ConnectRequest['method'], path: string, deadlineMs = this.#client.deadline()): Promise<string> {
+    return this.#send({ method, path, isChange: true, deadlineMs }, {});
+  }
+
+  /** Sends a request, and removes the secrets of `config` from its error. */
+  async #send(request: ConnectRequest, config: ConnectorConfig): Promise<string> {
+    // Read the definitions first, because a request that times out leaves no time for them.
+    const { isSecret } = await this.#definitions.secretKeysOf(config, request.deadlineMs);
+    try {
+      return await this.#client.request(request);
+    } catch (error) {
+      if (!(error instanceof ClusterError)) throw error;
+      // Connect quotes an invalid value after it has resolved its placeholders.
+      const message = error.message.replaceAll(
+        /^Invalid value .* for configuration (\S+):.*$/gm,
+        (line, key: string) =>
+          hasPlaceholder(config[key] ?? '') ? `The value that ${key} resolves to is not valid.` : line,
+      );
+      throw new ClusterError(error.code, createRedactor(config, isSecret)(message), error.advice);
+    }
+  }
+}
+
+function requireClass(config: ConnectorConfig): string {
+  const className = config['connector.class']?.trim() ?? '';
+  if (/[^.]/.test(className)) return className;
+  throw new ClusterError('NO_CONNECTOR_CLASS', 'the config has no connector.class', 'choose a plugin');
+}

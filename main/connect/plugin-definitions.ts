@@ -1,0 +1,74 @@
+// Finds out which keys of a config are secret. A plugin's definitions give the type PASSWORD to keys whose names do not
+// reveal it, and so do the definitions of its transformations, predicates and converters.
+
+import type { ConnectorConfig } from '../contract/connect-views.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { hasSecretName, type IsSecretKey } from './config-secrets.ts';
+import { pluginPath, type ConnectClient } from './connect-client.ts';
+import { responseSchemas } from './responses.ts';
+
+export type SecretKeys = {
+  readonly isSecret: IsSecretKey;
+  /** The plugins whose definitions could not be read. All their settings are treated as secret. */
+  readonly unreadPlugins: readonly string[];
+};
+
+/** Keys that Connect itself defines, none of which is a password. */
+const frameworkKey =
+  /^(?:name|connector\.class|tasks\.max|topics?|topics\.regex|transforms|predicates|(?:key|value|header)\.converter|errors\..+|(?:transforms|predicates)\.[^.]+\.type)$/;
+/** Matches a key that names a nested plugin, and captures the prefix of that plugin's own keys. */
+const nestedPluginKey = /^((?:transforms|predicates)\..+)\.type$|^((?:key|value|header)\.converter)$/;
+
+/** A plugin can be upgraded, so its definitions are read again after this time. */
+const keptMs = 60_000;
+const pluginsKeptMax = 500;
+
+export class PluginDefinitions {
+  readonly #client: ConnectClient;
+  readonly #known = new Map<string, { readonly untilMs: number; readonly keys: Promise<readonly string[] | null> }>();
+
+  constructor(client: ConnectClient) {
+    this.#client = client;
+  }
+
+  async secretKeysOf(config: ConnectorConfig, deadlineMs: number): Promise<SecretKeys> {
+    const plugins = Object.entries(config).flatMap(([key, className]) => {
+      if (key === 'connector.class') return [{ prefix: '', className }];
+      const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
+      // A transformation can have a setting that ends in `.type`, such as `target.type`, so check the alias.
+      const [list = '', ...alias] = transform?.split('.') ?? [];
+      const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
+      const prefix = isListed ? transform : converter;
+      return prefix === undefined || className.trim() === '' ? [] : [{ prefix: `${prefix}.`, className }];
+    });
+    const read = await Promise.all(
+      plugins.map(async (plugin) => ({ ...plugin, keys: await this.#passwordKeys(plugin.className, deadlineMs) })),
+    );
+    const passwords = new Set(read.flatMap(({ prefix, keys }) => (keys ?? []).map((key) => prefix + key)));
+    const unread = read.filter(({ keys }) => keys === null);
+    return {
+      isSecret: (key) =>
+        passwords.has(key) ||
+        hasSecretName(key) ||
+        (!frameworkKey.test(key) && unread.some(({ prefix }) => key.startsWith(prefix))),
+      unreadPlugins: [...new Set(unread.map(({ className }) => className))],
+    };
+  }
+
+  #passwordKeys(className: string, deadlineMs: number): Promise<readonly string[] | null> {
+    const nowMs = this.#client.clock.monotonicMs();
+    const known = this.#known.get(className);
+    if (known !== undefined && known.untilMs > nowMs) return known.keys;
+    if (this.#known.size >= pluginsKeptMax) this.#known.clear();
+    const keys = this.#client.get(`${pluginPath(className)}/config`, responseSchemas.definitions, deadlineMs).then(
+      (definitions) => definitions.filter(({ type }) => type === 'PASSWORD').map(({ name }) => name),
+      (error: unknown) => {
+        this.#known.delete(className);
+        if (error instanceof ClusterError) return null;
+        throw error;
+      },
+    );
+    this.#known.set(className, { untilMs: nowMs + keptMs, keys });
+    return keys;
+  }
+}

@@ -1,0 +1,43 @@
+// Tests each address of a Connect cluster, and names the setting to fix if it fails.
+
+import type { ConnectCheck } from '../contract/connect-views.ts';
+import { explainUnreachable } from '../registry/client/registry-causes.ts';
+import { NetworkError } from '../runtime/runtime.ts';
+import { ConnectClient, workerAddress, type ConnectOptions } from './connect-client.ts';
+import { classifyResponse } from './connect-errors.ts';
+import { responseSchemas, tryParseResponse, unexpectedResponse } from './responses.ts';
+
+const timeoutMs = 8000;
+
+/** Throws ClusterError if the settings are invalid or no token can be obtained. */
+export function testConnect(options: ConnectOptions): Promise<readonly ConnectCheck[]> {
+  const client = new ConnectClient(options);
+  return Promise.all(client.endpoint.urls.map((url) => check(client, url)));
+}
+
+async function check(client: ConnectClient, url: URL): Promise<ConnectCheck> {
+  const failed = ({ message, advice }: { message: string; advice: string | null }): ConnectCheck => ({
+    url: workerAddress(url),
+    isOk: false,
+    message: advice === null ? message : `${message}: ${advice}`,
+    kafkaClusterId: null,
+  });
+  const get = (path: string) => client.send(url, { method: 'GET', path, isChange: false }, timeoutMs);
+  try {
+    const [list, root] = await Promise.all([get('/connectors'), get('/')]);
+    if (list.status !== 200) return failed(classifyResponse(list.status, list.body, url.host).error);
+    const names = tryParseResponse(responseSchemas.names, list.body);
+    if (names === null) return failed(unexpectedResponse());
+    const worker = tryParseResponse(responseSchemas.root, root.body);
+    const product = worker === null ? 'Kafka Connect' : `Kafka Connect ${worker.version}`;
+    return {
+      url: workerAddress(url),
+      isOk: true,
+      message: `${product}, ${names.length} ${names.length === 1 ? 'connector' : 'connectors'}`,
+      kafkaClusterId: worker?.kafka_cluster_id ?? null,
+    };
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    return failed(await explainUnreachable(url, client.endpoint.tls, error, 'worker'));
+  }
+}

@@ -1,0 +1,68 @@
+// Checks the health of the configured workers. A connector's status stays RUNNING while its worker is dead or cut off
+// from Kafka, so a status is only as reliable as the worker's health check.
+
+import type { WorkerView } from '../contract/connect-views.ts';
+import { NetworkError } from '../runtime/runtime.ts';
+import { workerAddress, type ConnectClient } from './connect-client.ts';
+import { classifyResponse } from './connect-errors.ts';
+import { responseSchemas, tryParseResponse } from './responses.ts';
+
+/** An unhealthy worker takes 10 s to report it. */
+const checkTimeoutMs = 12_000;
+/** How long a caller waits for a check. The check continues, and later callers get its result. */
+const waitMs = 3000;
+
+export const isResponsive = ({ health }: WorkerView): boolean => health === 'healthy' || health === 'unchecked';
+
+export class WorkerHealth {
+  readonly #client: ConnectClient;
+  readonly #inFlight = new Map<URL, Promise<WorkerView>>();
+  readonly #latest = new Map<URL, WorkerView>();
+
+  constructor(client: ConnectClient) {
+    this.#client = client;
+  }
+
+  /** Checks all workers, and directs the client's next requests to a healthy one. */
+  async check(): Promise<readonly WorkerView[]> {
+    const { urls } = this.#client.endpoint;
+    const workers = await Promise.all(urls.map((url) => this.#checkWithinWait(url)));
+    const healthy = urls[workers.findIndex(isResponsive)];
+    if (healthy !== undefined) this.#client.prefer(healthy);
+    return workers;
+  }
+
+  #checkWithinWait(url: URL): Promise<WorkerView> {
+    const { clock } = this.#client;
+    const check = this.#inFlight.get(url) ?? this.#request(url).finally(() => this.#inFlight.delete(url));
+    this.#inFlight.set(url, check);
+    return new Promise((resolve, reject) => {
+      const timer = clock.at(clock.monotonicMs() + waitMs, () => {
+        const latest = this.#latest.get(url);
+        const problem = `no response to the health check within ${waitMs / 1000} s`;
+        const isKnownProblem = latest !== undefined && !isResponsive(latest);
+        resolve(isKnownProblem ? latest : { url: workerAddress(url), health: 'slow', problem });
+      });
+      check.finally(() => timer.cancel()).then(resolve, reject);
+    });
+  }
+
+  async #request(url: URL): Promise<WorkerView> {
+    const view = (health: WorkerView['health'], problem: string | null): WorkerView => {
+      const worker = { url: workerAddress(url), health, problem };
+      this.#latest.set(url, worker);
+      return worker;
+    };
+    try {
+      const request = { method: 'GET', path: '/health', isChange: false } as const;
+      const { status, body } = await this.#client.send(url, request, checkTimeoutMs);
+      if (status === 200) return view('healthy', null);
+      const message = tryParseResponse(responseSchemas.message, body)?.message;
+      if (status === 403 || (status === 404 && message !== undefined)) return view('unchecked', null);
+      return view('unhealthy', message ?? classifyResponse(status, body, url.host).error.message);
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error;
+      return view('unreachable', error.message);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+// Settings and views of a Kafka Connect cluster. No view contains a password: the engine masks them first.
+
+import type { RegistrySettings } from './registry-settings.ts';
+
+/** `url` has one address, or several comma-separated addresses of workers in the same Connect cluster. */
+export type ConnectSettings = Pick<RegistrySettings, 'url' | 'login' | 'user' | 'readOnly' | 'token' | 'tls'>;
+
+export type ConnectSecrets = {
+  /** The password, token or OAuth client secret. */
+  readonly password: string | null;
+  /** The private key for the client certificate, as PEM text. */
+  readonly privateKey: string | null;
+};
+
+export type ConnectAccess = { readonly settings: ConnectSettings; readonly secrets: ConnectSecrets };
+
+/** The result of testing one address. */
+export type ConnectCheck = {
+  readonly url: string;
+  readonly isOk: boolean;
+  readonly message: string;
+  readonly kafkaClusterId: string | null;
+};
+
+export type ConnectorConfig = Readonly<Record<string, string>>;
+
+export type WorkerView = {
+  readonly url: string;
+  /**
+   * `slow` means that the health check is still in progress. `unchecked` means that the worker responds but has no
+   * health endpoint, as before Kafka 3.9.
+   */
+  readonly health: 'healthy' | 'unchecked' | 'slow' | 'unhealthy' | 'unreachable';
+  readonly problem: string | null;
+};
+
+/** The single state of a connector, derived from its instance, its tasks and the health of their workers. */
+export type ConnectorState =
+  | 'running'
+  | 'degraded'
+  | 'failed'
+  | 'paused'
+  | 'stopped'
+  | 'starting'
+  | 'changing'
+  | 'unassigned'
+  | 'idle'
+  | 'unknown';
+
+/** The status of the connector instance or of one task, as Connect reports it. */
+export type InstanceView = {
+  /** Null for the connector instance. */
+  readonly task: number | null;
+  readonly state: string;
+  readonly worker: string | null;
+  /** True if the worker does not pass its health check, so that `state` may be outdated. */
+  readonly isStale: boolean;
+  /** The last `Caused by:` of the trace. */
+  readonly rootCause: string | null;
+};
+
+export type ConnectorView = {
+  readonly name: string;
+  readonly type: 'source' | 'sink' | 'unknown';
+  readonly className: string | null;
+  readonly state: ConnectorState;
+  /** Why the connector is in this state. For a failure, it is the root cause. Null if the state needs no reason. */
+  readonly reason: string | null;
+  /** Null until Connect reports a status. */
+  readonly instance: InstanceView | null;
+  readonly tasks: readonly InstanceView[];
+  /** The topics that the config names. */
+  readonly topics: readonly string[];
+  /** The consumer group of a sink. */
+  readonly groupId: string | null;
+  readonly deadLetterTopic: string | null;
+};
+
+export type ConnectOverview = {
+  readonly version: string | null;
+  /** The id of the Kafka cluster that the workers use. */
+  readonly kafkaClusterId: string | null;
+  readonly workers: readonly WorkerView[];
+  /** Sorted by name. */
+  readonly connectors: readonly ConnectorView[];
+};
+
+export type ConnectorDetails = Omit<ConnectOverview, 'connectors'> & {
+  readonly connector: ConnectorView;
+  /** Null until Connect reports the connector's status. */
+  readonly config: ConnectorConfig | null;
+  /** Why more than the passwords is masked, or null. */
+  readonly maskingNote: string | null;
+  readonly traces: readonly { readonly task: number | null; readonly trace: string }[];
+  /** The topics that the connector has used so far. Null if Connect did not report them. */
+  readonly usedTopics: readonly string[] | null;
+};
+
+export type ConnectorPlugin = { readonly className: string; readonly type: string; readonly version: string | null };
+
+export type ConfigField = {
+  readonly name: string;
+  readonly label: string;
+  readonly type: string;
+  readonly group: string | null;
+  readonly isRequired: boolean;
+  readonly isImportant: boolean;
+  readonly isSecret: boolean;
+  readonly isVisible: boolean;
+  readonly defaultValue: string | null;
+  readonly help: string;
+  readonly choices: readonly string[];
+  readonly errors: readonly string[];
+};
+
+export type ConfigValidation = {
+  /** In the order of the form: the plugin's own settings first, then Connect's groups. */
+  readonly fields: readonly ConfigField[];
+  /** Keys that the plugin does not define. Connect accepts them without a warning. */
+  readonly unknownKeys: readonly { readonly name: string; readonly suggestion: string | null }[];
+};
+
+/** Both parts are JSON text, because a source's offsets can have numbers above 2^53. A null offset removes it. */
+export type ConnectorOffset = { readonly partition: string; readonly offset: string | null };
+
+/** Returns why Connect could create a connector of this name but never address it again, or null. */
+export function connectorNameProblem(name: string): string | null {
+  if (name.trim() === '') return 'a connector needs a name';
+  if (/[/\\%\p{Cc}]/u.test(name)) return 'a connector name cannot contain /, \\, % or control characters';
+  return /^\.\.?$/.test(name.trim()) ? 'a connector name cannot be . or ..' : null;
+}
+
+export const shortClassName = (className: string): string => className.slice(className.lastIndexOf('.') + 1);

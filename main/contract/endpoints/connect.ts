@@ -1,0 +1,59 @@
+// Endpoints of the Connectors screen and of `highwater connector`.
+
+import * as v from 'valibot';
+import type {
+  ConfigValidation,
+  ConnectOverview,
+  ConnectorDetails,
+  ConnectorOffset,
+  ConnectorPlugin,
+} from '../connect-views.ts';
+
+const name = v.pipe(v.string(), v.minLength(1), v.maxLength(1024));
+const config = v.record(v.string(), v.string());
+const named = v.object({ name });
+
+export const connectInputs = {
+  'connect.list': v.object({}),
+  'connect.describe': named,
+  'connect.plugins': v.object({}),
+  /** `existing` names the connector that is being edited. Its stored values replace the masks in `config`. */
+  'connect.validate': v.object({ config, existing: v.nullable(name) }),
+  'connect.create': v.object({ name, config, stopped: v.boolean() }),
+  /** Changes only the given keys. Null removes a key. */
+  'connect.update': v.object({ name, changes: v.record(v.string(), v.nullable(v.string())) }),
+  'connect.pause': named,
+  'connect.resume': named,
+  'connect.stop': named,
+  /** Restarts the failed instances, all of them, or the task with the given id. */
+  'connect.restart': v.object({
+    name,
+    scope: v.union([v.picklist(['failed', 'all']), v.pipe(v.number(), v.integer(), v.minValue(0))]),
+  }),
+  'connect.delete': v.object({ name, withOffsets: v.boolean() }),
+  'connect.offsets': named,
+  'connect.alterOffsets': v.object({
+    name,
+    offsets: v.pipe(v.array(v.object({ partition: v.string(), offset: v.nullable(v.string()) })), v.minLength(1)),
+  }),
+  'connect.resetOffsets': named,
+} as const;
+
+export type ConnectOutputs = {
+  'connect.list': ConnectOverview;
+  'connect.describe': ConnectorDetails;
+  'connect.plugins': readonly ConnectorPlugin[];
+  'connect.validate': ConfigValidation;
+  'connect.create': null;
+  'connect.update': null;
+  'connect.pause': null;
+  'connect.resume': null;
+  'connect.stop': null;
+  /** The number of instances that restart, or null if Connect does not report it. */
+  'connect.restart': { readonly restarting: number | null };
+  'connect.delete': null;
+  'connect.offsets': readonly ConnectorOffset[];
+  /** Connect's own description of the result, which reports whether the plugin needs manual steps. */
+  'connect.alterOffsets': { readonly message: string };
+  'connect.resetOffsets': { readonly message: string };
+};

@@ -1,0 +1,74 @@
+// Saves, tests and exports the Kafka Connect settings of workspaces.
+
+import type { ConnectAccess, ConnectCheck } from '../../contract/connect-views.ts';
+import type { InputOf } from '../../contract/contract.ts';
+import type { WorkspaceView } from '../../contract/workspace-views.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { normalizeClientTls } from '../../cluster/external/connection-settings.ts';
+import { ConnectClient, type ConnectOptions } from '../../connect/connect-client.ts';
+import { readConnectAccess, resolveConnectAccess, writeConnectAccess } from '../../connect/connect-file.ts';
+import { testConnect } from '../../connect/test-connect.ts';
+import { usesTls } from '../../contract/connection-views.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import type { StoredWorkspace, WorkspaceStore } from './workspace-store.ts';
+
+const noSecrets = { password: null, privateKey: null };
+
+export class ConnectSettingsStore {
+  readonly #store: WorkspaceStore;
+  readonly #runtime: Runtime;
+
+  constructor(store: WorkspaceStore, runtime: Runtime) {
+    this.#store = store;
+    this.#runtime = runtime;
+  }
+
+  view({ path }: StoredWorkspace): WorkspaceView['connect'] {
+    const saved = this.#read(path);
+    if (saved === null) return undefined;
+    const secrets = (['password', 'privateKey'] as const).filter((name) => saved.secrets[name] !== null);
+    return { settings: saved.settings, secrets };
+  }
+
+  save({ id, settings, secrets }: InputOf<'workspaces.setConnect'>): void {
+    const { path } = this.#store.get(id);
+    if (settings === null) return this.write(id, null);
+    const access = resolveConnectAccess(settings, secrets, this.#read(path));
+    // The constructor rejects invalid addresses, logins and certificates.
+    void new ConnectClient({ ...access, clusterTls: null, clock: this.#runtime.clock });
+    this.write(id, access);
+  }
+
+  test({ id, settings, secrets }: InputOf<'workspaces.testConnect'>): Promise<readonly ConnectCheck[]> {
+    const workspace = this.#store.get(id);
+    const access = resolveConnectAccess(settings, secrets, this.#read(workspace.path));
+    return testConnect({ ...access, clusterTls: this.#clusterTls(workspace), clock: this.#runtime.clock });
+  }
+
+  /** Returns the settings for an export or a duplicate. Throws ClusterError if they are damaged. */
+  export(id: string, withSecrets: boolean): ConnectAccess | undefined {
+    const saved = readConnectAccess(this.#runtime.disk, this.#store.get(id).path);
+    if (saved === null) return undefined;
+    return withSecrets ? saved : { settings: saved.settings, secrets: noSecrets };
+  }
+
+  write(id: string, access: ConnectAccess | null): void {
+    writeConnectAccess(this.#runtime.disk, this.#store.get(id).path, access);
+  }
+
+  #clusterTls({ id, settings }: StoredWorkspace): ConnectOptions['clusterTls'] {
+    if (settings.kind === 'local' || !usesTls(settings.protocol)) return null;
+    const { authority, certificate } = settings;
+    return normalizeClientTls({ authority, certificate, privateKey: this.#store.secretsOf(id).privateKey });
+  }
+
+  /** A damaged file is read as empty settings. The Connectors screen then reports it, and saving replaces it. */
+  #read(path: string): ConnectAccess | null {
+    try {
+      return readConnectAccess(this.#runtime.disk, path);
+    } catch (error) {
+      if (!(error instanceof ClusterError)) throw error;
+      return { settings: { url: '', login: 'none', user: '', readOnly: false }, secrets: noSecrets };
+    }
+  }
+}
