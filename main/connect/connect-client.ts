@@ -6,16 +6,12 @@ import { connectorNameProblem, type ConnectAccess } from '../contract/connect-vi
 import { ClusterError } from '../cluster/cluster-error.ts';
 import {
   resolveRegistryEndpoint,
+  type Authorization,
   type RegistryEndpoint,
   type ServiceName,
 } from '../registry/client/registry-endpoint.ts';
-import {
-  HttpConnectionPool,
-  sendHttp,
-  type HttpRequest,
-  type HttpResponse,
-  type HttpTls,
-} from '../runtime/node/node-http.ts';
+import type { HttpRequest, HttpResponse, HttpTls } from '../runtime/node/node-http.ts';
+import { PacedHttpClient } from '../runtime/node/paced-http-client.ts';
 import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
 import { LoginError } from '../wire/net/sasl/sasl-client.ts';
@@ -54,9 +50,9 @@ const responseBytesMax = 64 * 1024 * 1024;
 export class ConnectClient {
   readonly clock: Clock;
   readonly endpoint: RegistryEndpoint;
-  readonly #readConnections: HttpConnectionPool;
+  readonly #reads: PacedHttpClient;
   /** Its connections are never reused, because `sendHttp` repeats a request if a reused connection is reset. */
-  readonly #changeConnections: HttpConnectionPool;
+  readonly #changes: PacedHttpClient;
   #preferred: URL | null = null;
 
   /** Throws ClusterError if the settings are invalid. */
@@ -74,8 +70,8 @@ export class ConnectClient {
       clock,
       service: connectService,
     });
-    this.#readConnections = new HttpConnectionPool(this.endpoint.tls);
-    this.#changeConnections = new HttpConnectionPool(this.endpoint.tls);
+    this.#reads = new PacedHttpClient(clock, this.endpoint.tls);
+    this.#changes = new PacedHttpClient(clock, this.endpoint.tls);
   }
 
   /** Returns the deadline of an operation that starts now. */
@@ -139,14 +135,21 @@ export class ConnectClient {
 
   /** Sends one request to one worker. Throws NetworkError if there is no response. */
   async send(url: URL, request: Omit<ConnectRequest, 'deadlineMs'>, timeoutMs: number): Promise<HttpResponse> {
+    for (let isRepeated = false; ; isRepeated = true) {
+      const authorization = await this.#authorization();
+      const response = await this.#sendWith(authorization?.header ?? null, url, request, timeoutMs);
+      // Repeat the request once with a new token if the worker rejects a cached one.
+      if (response.status !== 401 || authorization?.discard() !== true || isRepeated) return response;
+    }
+  }
+
+  #sendWith(authorization: string | null, url: URL, request: Omit<ConnectRequest, 'deadlineMs'>, timeoutMs: number) {
     const { method, path, body, isChange } = request;
-    const authorization = await this.#authorization();
-    return sendHttp({
+    return (isChange ? this.#changes : this.#reads).send({
       url: new URL(workerAddress(url) + path),
       method,
       timeoutMs,
       bytesMax: responseBytesMax,
-      connections: isChange ? this.#changeConnections : this.#readConnections,
       headers: {
         accept: 'application/json',
         ...(method === 'GET' ? {} : { 'content-type': 'application/json' }),
@@ -157,12 +160,15 @@ export class ConnectClient {
     });
   }
 
-  async #authorization(): Promise<string | null> {
+  async #authorization(): Promise<Authorization | null> {
     try {
       return (await this.endpoint.authorization?.()) ?? null;
     } catch (error) {
       if (!(error instanceof LoginError)) throw error;
-      const advice = 'check the token URL, client id and secret in the Kafka Connect settings';
+      const advice =
+        error.code === 'transient'
+          ? 'the credentials were not rejected: try again in a few seconds'
+          : 'check the token URL, client id and secret in the Kafka Connect settings';
       throw new ClusterError('CONNECT_LOGIN', `Kafka Connect: ${error.message}`, advice, error);
     }
   }

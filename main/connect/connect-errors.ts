@@ -32,7 +32,7 @@ export function classifyResponse(status: number, body: string, host: string): Fa
     const text = status === 401 ? `${host} refuses the login` : (message ?? `${host} denies this request`);
     return failure('final', code, text, 'check the login in the Kafka Connect settings, and its permissions');
   }
-  if (status === 429) return failure('transient', code, `${host} limits the request rate`, 'try again');
+  if (status === 429) return failure('final', code, `${host} limits the request rate`, 'try again later');
   if (status === 503) return failure('unavailable', code, message ?? `${host} is not available`);
   if (status === 502 || status === 504) return failure('uncertain', code, `the proxy at ${host} returned ${status}`);
   if (message === null) {
@@ -53,7 +53,7 @@ export function classifyResponse(status: number, body: string, host: string): Fa
 const withoutPluginList = (message: string): string =>
   message.replace(/, available connectors are:.*/s, '').replace(/^(org\.apache\.kafka\.[\w.]+Exception: )+/, '');
 
-const neverConnected = new Set(['ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
+const neverConnected = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
 
 export function classifyNetworkError(error: NetworkError): Failure {
   const isUnsent =
