@@ -60,8 +60,8 @@ export type DrillSample = {
 };
 
 /**
- * A topic's offsets, summed over the partitions for which they are known. The difference between the two is the number
- * of records not yet replicated.
+ * A topic's offsets, summed over its partitions. A partition without a leader counts with its last known offsets. The
+ * difference between the two is the number of records not yet replicated.
  */
 export type TopicSample = { readonly logEndOffset: number; readonly highWatermark: number };
 
@@ -266,12 +266,18 @@ export type AnsweredQuestion = DrillQuestion & {
 /** A timeout that affected the run and was shorter than Kafka's default. */
 export type ShortTimeout = { readonly setting: string; readonly defaultMs: number };
 
+/** The charts of a verdict. `records` shows the ledgers, and the others are plotted over time. */
+export const drillChartKinds = ['writes', 'reads', 'latency', 'lag', 'offsets', 'records'] as const;
+export type DrillChartKind = (typeof drillChartKinds)[number];
+
 export type DrillVerdict = {
   readonly passed: boolean;
   /** A one-sentence summary. */
   readonly summary: string;
   /** The lesson stated in the drill file. Absent in runs saved by earlier Highwater versions. */
   readonly teaches?: string;
+  /** The chart that the verdict leads with. Absent unless the drill file names one. */
+  readonly chart?: DrillChartKind;
   /** Why the run could not finish, or null if it finished. */
   readonly failure: string | null;
   readonly expectations: readonly ExpectationResult[];

@@ -11,6 +11,8 @@
     readonly dashed?: boolean;
     readonly values: readonly (number | null)[];
   };
+  /** An outage to shade on the elapsed-time axis. `toMs` is null while it lasts. */
+  type ChartBand = { readonly fromMs: number; readonly toMs: number | null; readonly label: string };
 </script>
 
 <script lang="ts">
@@ -50,6 +52,13 @@
     fromMs?: number;
     /** Time of an external cursor. The legend shows the values at that time unless the pointer is over the chart. */
     atMs?: number | null;
+    /** The top of the y axis. If null, the axis fits the highest value. */
+    ceiling?: number | null;
+    /** A remark at the end of the legend. */
+    note?: string | null;
+    bands?: readonly ChartBand[];
+    /** If false, the legend shows values only while the pointer is over the chart. */
+    showsValues?: boolean;
     onpick?: (wallMs: number) => void;
   };
   const {
@@ -65,6 +74,10 @@
     elapsedMs = null,
     fromMs = 0,
     atMs = null,
+    ceiling = null,
+    note = null,
+    bands = [],
+    showsValues = true,
     onpick,
   }: Props = $props();
 
@@ -142,7 +155,7 @@
                   range: (_: uPlot, oldest: number, newest: number) => windowOf(oldest, newest, spanMs / 1000),
                 }),
         },
-        y: { range: (_: uPlot, __: number, most: number) => [0, Math.max(1, (most || 0) * 1.1)] },
+        y: { range: (_: uPlot, __: number, most: number) => [0, ceiling ?? Math.max(1, (most || 0) * 1.1)] },
       },
       axes: [
         {
@@ -195,6 +208,7 @@
     };
   }
   let at = $state<number | null>(null);
+  let isHovered = $state(false);
   const shownAt = $derived(at ?? placeOf(atMs));
 
   function placeOf(moment: number | null): number {
@@ -225,7 +239,28 @@
     void elapsedMs;
     void fromMs;
     void spanMs;
+    void ceiling;
     chart?.setData(fresh);
+  });
+
+  /** The visible bands, in pixels. Only the widest may have a label that is wider than the band. */
+  const shadings = $derived.by(() => {
+    const [from, to] = elapsedRange();
+    const x = (ms: number): number =>
+      valuesWidth + Math.min(1, Math.max(0, (ms / 1000 - from) / (to - from))) * (width - valuesWidth - endRoom);
+    const visible = bands
+      .map((band) => ({ text: band.label, left: x(band.fromMs), length: x(band.toMs ?? Infinity) - x(band.fromMs) }))
+      .filter(({ length }) => length > 0);
+    const widest = Math.max(...visible.map(({ length }) => length));
+    return visible.map(({ text, left, length }) => {
+      const textWidth = text.length * letterWidth;
+      return {
+        left,
+        length,
+        text: length === widest || length > textWidth ? text : '',
+        isAtEnd: left + textWidth > width,
+      };
+    });
   });
 
   function pick(): void {
@@ -240,9 +275,10 @@
       {@const value = one.values[shownAt]}
       <span class="legend"
         ><i class:dashed={one.dashed} style:--colour="var(--{one.colour})"></i>{one.label}
-        <b>{value === null || value === undefined ? '—' : format(value)}</b></span
+        {#if showsValues || isHovered}<b>{value === null || value === undefined ? '—' : format(value)}</b>{/if}</span
       >
     {/each}
+    {#if note !== null}<span class="note">{note}</span>{/if}
   </figcaption>
   <!-- Clicking is only a shortcut. The same selection is available by keyboard in lists and tables. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
@@ -252,12 +288,26 @@
     {@attach observeSize((view) => (width = Math.floor(view.width)))}
     style:height="{height}px"
     onclick={pick}
+    onpointerenter={() => (isHovered = true)}
+    onpointerleave={() => (isHovered = false)}
     aria-hidden="true"
   ></div>
+  {#each shadings as { left, length, text, isAtEnd }, index (index)}
+    <div
+      class="band"
+      class:at-end={isAtEnd}
+      style:left="{left}px"
+      style:width="{length}px"
+      style:height="{height - 32}px"
+    >
+      {text}
+    </div>
+  {/each}
 </figure>
 
 <style>
   figure {
+    position: relative;
     margin: 0;
     min-width: 0;
   }
@@ -286,6 +336,27 @@
     font-weight: 600;
     color: var(--text-1);
     min-width: 3em;
+  }
+  .note {
+    margin-left: auto;
+    color: var(--text-3);
+  }
+  /* A band covers the plot area, which ends above the 24 px of the time axis. */
+  .band {
+    position: absolute;
+    bottom: 24px;
+    display: flex;
+    min-width: 2px;
+    text-indent: 4px;
+    white-space: nowrap;
+    font-size: var(--size-caption);
+    line-height: 16px;
+    color: var(--lost-text);
+    background: color-mix(in srgb, var(--lost) 12%, transparent);
+    pointer-events: none;
+  }
+  .at-end {
+    justify-content: flex-end;
   }
   .canvas {
     overflow: hidden;

@@ -28,11 +28,11 @@ export type EditorOptions = {
 export type CodeEditorHandle = { setText(text: string): void; focus(): void; destroy(): void };
 
 const colours = HighlightStyle.define([
-  { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: 'var(--epoch-0)' },
-  { tag: [tags.string, tags.special(tags.string)], color: 'var(--epoch-2)' },
-  { tag: [tags.number, tags.bool, tags.null, tags.atom], color: 'var(--epoch-1)' },
+  { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: 'var(--field-0)' },
+  { tag: [tags.string, tags.special(tags.string)], color: 'var(--field-2)' },
+  { tag: [tags.number, tags.bool, tags.null, tags.atom], color: 'var(--field-1)' },
   { tag: [tags.comment, tags.meta], color: 'var(--text-3)' },
-  { tag: [tags.keyword, tags.typeName], color: 'var(--epoch-3)' },
+  { tag: [tags.keyword, tags.typeName], color: 'var(--field-3)' },
 ]);
 
 const look = EditorView.theme({

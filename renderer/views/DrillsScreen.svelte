@@ -58,7 +58,7 @@
   {#if first === 'run' && feed.run !== null}
     {#if feed.run.onCall}<OnCallRun run={feed.run} onCall={feed.run.onCall} />{:else}<LiveRun run={feed.run} />{/if}
   {:else if first === 'runs' && second !== ''}
-    {#key second}<RunPage runId={second} runs={runs.value ?? []} />{/key}
+    {#key second}<RunPage runId={second} runs={runs.value ?? []} library={library.value ?? []} />{/key}
   {:else if first === 'probe' && second !== ''}
     <ProbeReportPage probeId={second} />
   {:else}

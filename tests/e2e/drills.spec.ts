@@ -47,6 +47,10 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
   await expect(verdict).toContainText('Correct: No (');
   await expect(verdict).toContainText('drill-payments-0');
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('No acknowledged record was lost');
+  await expect(page.getByRole('region', { name: 'Main chart' })).toContainText('writes blocked');
+  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('broker down');
+  await expect(page.getByRole('region', { name: 'Next' })).toContainText('Replication and the ISR');
   const evidence = page.getByRole('region', { name: 'Evidence' });
   await expectAccessible(page, 'run');
 

@@ -55,10 +55,14 @@ test('an incident is noticed from another screen, diagnosed, fixed and explained
   await bar.getByRole('button', { name: 'Diagnosis and repairs' }).click();
   await expect(log).toContainText('resumes writing');
   await page.getByRole('button', { name: 'Close the incident' }).click();
+  const question = page.getByRole('dialog', { name: 'Close the incident?' });
+  await expect(question).toContainText('Your diagnosis: A setting of topic drill-payments was changed');
+  await question.getByRole('button', { name: 'Close and show the report' }).click();
 
+  const verdict = page.getByRole('region', { name: 'Verdict' });
+  await expect(verdict).toContainText('Found and fixed', { timeout: 90_000 });
+  await expect(verdict).toContainText('topic drill-payments');
   const report = page.getByRole('region', { name: 'The incident' });
-  await expect(report).toContainText('Found and fixed', { timeout: 90_000 });
-  await expect(report).toContainText('topic drill-payments');
   await expect(report.getByRole('listitem').first()).toContainText('max.message.bytes was changed');
   await expect(report.locator('dl')).not.toContainText('never');
   await expect(page.getByRole('list', { name: 'Timeline as a list' })).toContainText('closed the incident');

@@ -190,6 +190,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await choose('Repairs', 'restart-client', 'Request repair');
       await page.getByRole('button', { name: 'Request repair' }).waitFor();
       await page.getByRole('button', { name: 'Close the incident' }).click();
+      await page.getByRole('button', { name: 'Close and show the report' }).click();
       await page.getByRole('region', { name: 'The incident' }).waitFor({ timeout: 90_000 });
       await page.getByRole('slider', { name: 'Moment of the run' }).waitFor();
     },

@@ -1,6 +1,6 @@
 // Owns the clients of one run, their shared history and their timeline marks.
 
-import type { ClientTimelineEvent, DrillSample, TopicSample } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent, DrillSample } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { HistoryEvent } from '../delivery-checks/history.ts';
@@ -10,6 +10,7 @@ import { PacedProducer } from '../clients/paced-producer.ts';
 import { SchemaRegistrationLoad } from '../clients/schema-registration-load.ts';
 import { ProgramUnderTest } from '../program/program-under-test.ts';
 import type { DrillPlan } from './drill-plan.ts';
+import { TopicOffsets } from './topic-offsets.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
 /** Identical timeline marks within this interval are merged into one mark with a count. */
@@ -30,6 +31,7 @@ export class DrillClients {
   readonly #seed: number;
   readonly #originMs: number;
   readonly #marks: ClientTimelineEvent[] = [];
+  readonly #offsets = new TopicOffsets();
   #marksTaken = 0;
   /** The indexes of timeline marks whose repeat count has increased since they were last published. */
   readonly #updatedMarks = new Set<number>();
@@ -201,7 +203,7 @@ export class DrillClients {
       producers: Object.fromEntries([...this.producers].map(([name, each]) => [name, each.sample(nowMs)])),
       groups: Object.fromEntries([...this.groups].map(([name, each]) => [name, each.sample(nowMs)])),
       topics: Object.fromEntries(
-        this.#plan.topics.map(({ name }) => [name, offsetsOf(this.#world.prefix + name, view)]),
+        this.#plan.topics.map(({ name }) => [name, this.#offsets.sample(this.#world.prefix + name, view.partitions)]),
       ),
     };
   }
@@ -249,14 +251,4 @@ export class DrillClients {
     }
     if (this.#marks.length < marksMax) this.#marks.push({ ...mark, atMs, count: 1, untilMs: atMs });
   }
-}
-
-function offsetsOf(topic: string, { partitions }: ClusterView): TopicSample {
-  const own = partitions.filter((each) => each.topic === topic);
-  const sum = (values: readonly (number | null)[]): number =>
-    values.reduce<number>((all, each) => all + (each ?? 0), 0);
-  return {
-    logEndOffset: sum(own.map((each) => each.logEndOffset)),
-    highWatermark: sum(own.map((each) => each.highWatermark)),
-  };
 }

@@ -2,6 +2,7 @@
 // and a fix. plan-drill.ts checks references to topics and roles.
 
 import * as v from 'valibot';
+import { drillChartKinds } from '../../contract/drill-views.ts';
 import { drillCharactersMax } from '../../contract/drill-source.ts';
 import {
   configsSchema,
@@ -250,6 +251,8 @@ export const drillSchema = v.pipe(
     title: v.string(),
     teaches: v.string(),
     story: v.string(),
+    /** The chart that the verdict leads with. By default, it is chosen from the expectations and the outcome. */
+    chart: v.optional(v.picklist(drillChartKinds)),
     level: v.optional(v.picklist(['first', 'basic', 'advanced']), 'basic'),
     tags: v.optional(v.array(v.string()), []),
     cluster: v.optional(

@@ -121,6 +121,7 @@ export type DrillPlan = {
   readonly title: string;
   readonly teaches: string;
   readonly story: string;
+  readonly chart: DrillFile['chart'];
   readonly level: DrillFile['level'];
   readonly tags: readonly string[];
   readonly brokers: number;

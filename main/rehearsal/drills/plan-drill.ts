@@ -26,6 +26,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     title,
     teaches,
     story: story.trim(),
+    chart: file.chart,
     level,
     tags,
     brokers: cluster.brokers ?? 3,

@@ -4,9 +4,11 @@
 import type { ClientTimelineEvent, DrillSample, DrillStepRecord, ClientOutage } from '../../contract/drill-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 
-/** Leader epochs cycle through six colours and are always shown with their number. */
+/** Red, amber and green report a state. Nothing else in a verdict has these colors. */
+export type StateTone = 'ok' | 'degraded' | 'lost' | 'muted';
+/** Epochs and chart lines cycle through six colors that report no state. An epoch is always shown with its number. */
 export const epochTones = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
-export type LaneTone = 'accent' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'muted' | (typeof epochTones)[number];
+export type LaneTone = StateTone | 'accent' | 'frozen' | (typeof epochTones)[number];
 
 export type LaneSpan = {
   readonly fromMs: number;
@@ -14,8 +16,8 @@ export type LaneSpan = {
   readonly toMs: number | null;
   readonly tone: LaneTone;
   readonly text: string;
-  /** Shown inside the span if there is room. */
-  readonly label?: string;
+  /** Shown inside the span, as far as there is room. */
+  readonly label: string;
 };
 
 export type LaneMark = {

@@ -36,8 +36,8 @@ test('leaves a gap between a dead leader and its successor, for partitions and t
   const back = at(5000, 'supervisor', { kind: 'process.started', brokerId: 1, pid: 8 });
   const controller = at(1700, 'broker-2', { kind: 'controller.active', epoch: 5 });
   expect(shown([leads(100, 1, 0), killed, controller, leads(2800, 2, 1), back])).toEqual([
-    ['Controller', [0, 1000, '1, epoch 4'], [1700, null, '2, epoch 5']],
-    ['orders-0', [100, 1000, '1, epoch 0'], [2800, null, '2, epoch 1']],
+    ['Controller', [0, 1000, 'broker 1, epoch 4'], [1700, null, 'broker 2, epoch 5']],
+    ['orders-0', [100, 1000, 'broker 1, epoch 0'], [2800, null, 'broker 2, epoch 1']],
   ]);
 });
 
@@ -54,9 +54,9 @@ test("continues a leader's term after a freeze, unless it was replaced in the me
   ]);
   expect(partition).toEqual([
     'orders-0',
-    [100, 1000, '1, epoch 0'],
-    [1200, 2000, '1, epoch 0'],
-    [3500, null, '3, epoch 1'],
+    [100, 1000, 'broker 1, epoch 0'],
+    [1200, 2000, 'broker 1, epoch 0'],
+    [3500, null, 'broker 3, epoch 1'],
   ]);
 });
 

@@ -68,7 +68,7 @@ function spansOf(terms: readonly Term[], absences: Absences, say: (leader: numbe
   return inOrder.flatMap(({ fromMs, leader, epoch }, index) => {
     const untilMs = inOrder[index + 1]?.fromMs ?? null;
     const tone: LaneTone = epochTones[epoch % epochTones.length] ?? 'accent';
-    const look = { tone, text: `${say(leader)}, epoch ${epoch}`, label: `${leader}, epoch ${epoch}` };
+    const look = { tone, text: `${say(leader)}, epoch ${epoch}`, label: `broker ${leader}, epoch ${epoch}` };
     const spans: LaneSpan[] = [];
     let beginMs: number | null = fromMs;
     for (const absence of absences.get(leader) ?? []) {

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ClientTimelineEvent, DrillSample } from '../../contract/drill-views.ts';
+import type { JournalEntry } from '../../contract/views.ts';
+import { buildLaneLegend, fitBarLabel } from './lane-legend.ts';
+import type { TimedEvent } from './lane-types.ts';
 import { buildRunLanes } from './run-lanes.ts';
 
 const sample = (atMs: number, acknowledged: number, failed: number, unansweredMs = 0): DrillSample => {
@@ -32,4 +35,43 @@ test('sorts member lanes numerically', () => {
       .map(({ id }) => id)
       .filter((id) => id.startsWith('billing')),
   ).toEqual(['billing-1', 'billing-2', 'billing-10']);
+});
+
+test("a broker's bars are labeled, do not overlap, and are the only entries of the legend", () => {
+  const kinds: JournalEntry['kind'][] = [
+    'process.killed',
+    'process.exited',
+    'broker.fenced',
+    'process.started',
+    'broker.unfenced',
+  ];
+  const events = kinds.map(
+    (kind, index) => ({ atMs: index * 100, source: 'supervisor', entry: { kind, brokerId: 3 } }) as TimedEvent,
+  );
+  const all = buildRunLanes({
+    samples: [],
+    marks: [],
+    steps: [],
+    events,
+    topics: [],
+    brokers: [3],
+    controllerBefore: null,
+    gaps: null,
+  });
+  expect(
+    all.find(({ id }) => id === 'broker-3')?.spans.map(({ fromMs, toMs, label }) => [fromMs, toMs, label]),
+  ).toEqual([
+    [0, 200, 'killed'],
+    [200, 300, 'killed, fenced'],
+    [300, 400, 'fenced'],
+  ]);
+  expect(buildLaneLegend(all).map(({ text }) => text)).toEqual(['broker down', 'broker fenced']);
+});
+
+test('a label is shortened to fit its bar, or omitted', () => {
+  expect([200, 70, 20].map((width) => fitBarLabel('broker 2, epoch 1', width))).toEqual([
+    'broker 2, epoch 1',
+    'broker 2,…',
+    '',
+  ]);
 });

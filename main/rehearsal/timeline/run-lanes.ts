@@ -1,29 +1,26 @@
 // Lays out a drill run on one time axis, with lanes for steps, leaders, brokers, clients and transactions.
 
 import {
+  type ClientOutage,
   type ClientTimelineEvent,
   type DrillRunRecord,
   type DrillStepRecord,
   isWaitStep,
 } from '../../contract/drill-views.ts';
-import type { ClusterView } from '../../contract/views.ts';
-import { formatCount } from './format.ts';
+import type { ClusterView, JournalKind } from '../../contract/views.ts';
+import { findClientGaps, gapLabel, sampledNames } from './client-gaps.ts';
+import { formatCount, formatList } from './format.ts';
 import { describeJournalEvent } from './journal-sentences.ts';
 import type { TimelineLane, TimelineInput, LaneMark, LaneSpan, LaneTone, TimedEvent } from './lane-types.ts';
 import { buildLeaderLanes } from './leader-lanes.ts';
 import { buildTransactionLanes } from './transaction-lanes.ts';
 
-/** A producer's timeline lane shows an outage once a record has been pending for this long. */
-const gapFromMs = 250;
-/** A group's timeline lane shows an outage once the group has read nothing for this long despite a backlog. */
-const unreadFromMs = 500;
-
 /** Sorts `billing-2` before `billing-10`. */
 const byNumber = new Intl.Collator('en', { numeric: true }).compare;
 
 export function buildRunLanes(input: TimelineInput): readonly TimelineLane[] {
-  const producers = [...new Set(input.samples.flatMap((sample) => Object.keys(sample.producers)))];
-  const groups = [...new Set(input.samples.flatMap((sample) => Object.keys(sample.groups)))];
+  const producers = sampledNames('producers', input.samples);
+  const groups = sampledNames('groups', input.samples);
   const marked = [...new Set(input.marks.map((mark) => mark.client))].filter((name) => !producers.includes(name));
   const [controller, ...partitions] = buildLeaderLanes(input);
   return [
@@ -48,6 +45,7 @@ function stepsLane(steps: readonly DrillStepRecord[]): TimelineLane {
       fromMs: step.startMs,
       toMs: step.endMs,
       tone: step.outcome === 'failed' ? 'lost' : 'muted',
+      label: step.text,
       text: `${step.index + 1}. ${step.text}${step.detail === '' ? '' : `: ${step.detail}`}`,
     })),
     marks: steps
@@ -61,33 +59,33 @@ function stepsLane(steps: readonly DrillStepRecord[]): TimelineLane {
   };
 }
 
+type Downtime = { readonly tone: LaneTone; readonly text: string };
+
+const downtimes: Readonly<Partial<Record<JournalKind, Downtime>>> = {
+  'process.killed': { tone: 'lost', text: 'killed' },
+  'process.powerLost': { tone: 'lost', text: 'without power' },
+  'process.paused': { tone: 'frozen', text: 'frozen' },
+  'process.exited': { tone: 'muted', text: 'not running' },
+};
+
+/** A new span begins whenever the broker's process or its fencing changes, so that spans and labels never overlap. */
 function brokerLane(id: number, { events, topics }: TimelineInput): TimelineLane {
   const spans: LaneSpan[] = [];
-  const marks: LaneMark[] = [];
-  let down: { fromMs: number; tone: LaneTone; text: string } | null = null;
-  let fencedMs: number | null = null;
-  for (const event of events) {
-    const { atMs, entry } = event;
-    if ('brokerId' in entry && entry.brokerId === id) {
-      if (entry.kind === 'process.killed') down ??= { fromMs: atMs, tone: 'lost', text: 'killed' };
-      if (entry.kind === 'process.powerLost') down ??= { fromMs: atMs, tone: 'lost', text: 'without power' };
-      if (entry.kind === 'process.paused') down ??= { fromMs: atMs, tone: 'frozen', text: 'frozen' };
-      if (entry.kind === 'process.exited') down ??= { fromMs: atMs, tone: 'muted', text: 'not running' };
-      if ((entry.kind === 'process.started' || entry.kind === 'process.resumed') && down !== null) {
-        spans.push({ ...down, toMs: atMs });
-        down = null;
-      }
-      if (entry.kind === 'broker.fenced') fencedMs ??= atMs;
-      if (entry.kind === 'broker.unfenced' && fencedMs !== null) {
-        spans.push({ fromMs: fencedMs, toMs: atMs, tone: 'degraded', text: 'fenced' });
-        fencedMs = null;
-      }
-    }
-    const mark = brokerMark(id, event, topics);
-    if (mark !== null) marks.push(mark);
+  let down: Downtime | null = null;
+  let isFenced = false;
+  // Brokers report at different times, so events can arrive out of order.
+  for (const { atMs, entry } of events.toSorted((one, other) => one.atMs - other.atMs)) {
+    if (!('brokerId' in entry) || entry.brokerId !== id) continue;
+    if (entry.kind === 'process.started' || entry.kind === 'process.resumed') down = null;
+    else if (down === null || down.tone === 'frozen') down = downtimes[entry.kind] ?? down;
+    if (entry.kind === 'broker.fenced' || entry.kind === 'broker.unfenced') isFenced = entry.kind === 'broker.fenced';
+    const text: string = [...(down === null ? [] : [down.text]), ...(isFenced ? ['fenced'] : [])].join(', ');
+    const open = spans.at(-1)?.toMs === null ? spans.at(-1) : undefined;
+    if (text === (open?.text ?? '')) continue;
+    if (open !== undefined) spans[spans.length - 1] = { ...open, toMs: atMs };
+    if (text !== '') spans.push({ fromMs: atMs, toMs: null, tone: down?.tone ?? 'degraded', text, label: text });
   }
-  if (down !== null) spans.push({ ...down, toMs: null });
-  if (fencedMs !== null) spans.push({ fromMs: fencedMs, toMs: null, tone: 'degraded', text: 'fenced' });
+  const marks = events.flatMap((event) => brokerMark(id, event, topics) ?? []);
   return { id: `broker-${id}`, label: `Broker ${id}`, kind: 'broker', spans, marks };
 }
 
@@ -151,59 +149,20 @@ function clientLane(name: string, { marks }: TimelineInput): Omit<TimelineLane, 
 }
 
 function producerLane(name: string, input: TimelineInput): TimelineLane {
-  const spans: LaneSpan[] = [];
-  let open: { readonly fromMs: number; untilMs: number } | null = null;
-  let before = { atMs: 0, acknowledged: 0, failed: 0 };
-  for (const { atMs, producers } of input.samples) {
-    const { acknowledged = 0, failed = 0, unansweredMs = 0 } = producers[name] ?? {};
-    // A record that is rejected immediately is never pending, but its failure still counts as an outage.
-    const isRefused = failed > before.failed && acknowledged === before.acknowledged;
-    if (unansweredMs >= gapFromMs || isRefused) {
-      open ??= { fromMs: isRefused ? before.atMs : atMs - unansweredMs, untilMs: atMs };
-      open.untilMs = atMs;
-    } else if (open !== null && acknowledged > before.acknowledged) {
-      spans.push({ fromMs: open.fromMs, toMs: atMs, tone: 'lost', text: `${name} could not write` });
-      open = null;
-    }
-    before = { atMs, acknowledged, failed };
-  }
-  // End the outage if the producer was stopped before it recovered.
-  if (open !== null && open.untilMs < before.atMs)
-    spans.push({ fromMs: open.fromMs, toMs: open.untilMs, tone: 'lost', text: `${name} could not write` });
-  else if (open !== null) spans.push({ fromMs: open.fromMs, toMs: null, tone: 'lost', text: `${name} can’t write` });
-  return { ...clientLane(name, input), spans };
+  return { ...clientLane(name, input), spans: outageSpans('writes', name, input) };
 }
 
-/**
- * Builds the timeline lane that shows when a group left a backlog unread. Outages are shown per partition after the run
- * has ended, and for the whole group while it is running.
- */
-function groupLane(name: string, { gaps, samples }: TimelineInput): TimelineLane {
-  const unread = gaps?.filter(({ client, kind }) => client === name && kind === 'reads');
-  const spans = unread?.map(({ partition, fromMs, toMs }): LaneSpan => ({
-    fromMs,
-    toMs,
-    tone: 'lost',
-    text: `${name} read nothing of ${partition}`,
-  }));
-  return { id: `group-${name}`, label: name, kind: 'client', spans: spans ?? unreadSpans(name, samples), marks: [] };
+function groupLane(name: string, input: TimelineInput): TimelineLane {
+  return { id: `group-${name}`, label: name, kind: 'client', spans: outageSpans('reads', name, input), marks: [] };
 }
 
-function unreadSpans(name: string, samples: TimelineInput['samples']): readonly LaneSpan[] {
-  const spans: LaneSpan[] = [];
-  let sinceMs: number | null = null;
-  const close = (toMs: number | null, nowMs: number): void => {
-    if (sinceMs !== null && nowMs - sinceMs >= unreadFromMs)
-      spans.push({ fromMs: sinceMs, toMs, tone: 'lost', text: `${name} read nothing` });
-    sinceMs = null;
-  };
-  for (const { atMs, groups } of samples) {
-    const group = groups[name];
-    if (group !== undefined && group.consumedPerSecond === 0 && (group.lag ?? 0) > 0) sinceMs ??= atMs;
-    else close(atMs, atMs);
-  }
-  close(null, samples.at(-1)?.atMs ?? 0);
-  return spans;
+function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineInput): readonly LaneSpan[] {
+  return findClientGaps(kind, [name], input).map((gap) => {
+    const { fromMs, toMs, partitions } = gap;
+    const what = kind === 'reads' ? 'read nothing' : toMs === null ? 'can’t write' : 'could not write';
+    const where = partitions.length === 0 ? '' : ` ${kind === 'reads' ? 'of' : 'to'} ${formatList(partitions)}`;
+    return { fromMs, toMs, tone: 'lost', text: `${name} ${what}${where}`, label: gapLabel(kind, gap) };
+  });
 }
 
 export function laneInputFromRun(run: DrillRunRecord): TimelineInput {

@@ -41,7 +41,7 @@ export function addOpenTransactionSpans(
   for (const { transactionalId, fromMs } of open) {
     const lane = byId.get(laneIdOf(transactionalId)) ?? laneOf(transactionalId, []);
     if (lane.spans.some(({ toMs }) => toMs === null)) continue;
-    const span: LaneSpan = { fromMs: Math.max(0, fromMs), toMs: null, tone: 'muted', text: 'Open' };
+    const span: LaneSpan = { fromMs: Math.max(0, fromMs), toMs: null, tone: 'muted', text: 'Open', label: 'open' };
     byId.set(lane.id, { ...lane, spans: [...lane.spans, span] });
   }
   return [...byId.values()];
@@ -75,7 +75,14 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
         break;
       case 'transaction.completed': {
         const fromMs: number = open?.fromMs ?? atMs - Math.max(0, wallMs - entry.startedWallMs);
-        spans.push({ fromMs, toMs: atMs, tone: entry.decision === 'commit' ? 'ok' : 'degraded', text });
+        const isCommit = entry.decision === 'commit';
+        spans.push({
+          fromMs,
+          toMs: atMs,
+          tone: isCommit ? 'ok' : 'degraded',
+          text,
+          label: isCommit ? 'committed' : 'aborted',
+        });
         open = null;
         break;
       }
@@ -86,7 +93,8 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
         break;
     }
   }
-  if (open !== null) spans.push({ fromMs: open.fromMs, toMs: null, tone: 'muted', text: `Open: ${open.text}` });
+  if (open !== null)
+    spans.push({ fromMs: open.fromMs, toMs: null, tone: 'muted', text: `Open: ${open.text}`, label: 'open' });
   return { id: laneIdOf(id), label: shortId(id), kind: 'transaction', spans, marks };
 }
 

@@ -72,8 +72,8 @@
             <td class="end">{formatCount(each.acknowledged)}</td>
             <td class="end">{formatCount(each.failed)}</td>
             <td class="end" class:bad={each.lost > 0}>{formatCount(each.lost)}</td>
-            <td class="end" class:bad={each.duplicated > 0}>{formatCount(each.duplicated)}</td>
-            <td class="end" class:bad={each.reordered > 0}>{formatCount(each.reordered)}</td>
+            <td class="end" class:degraded={each.duplicated > 0}>{formatCount(each.duplicated)}</td>
+            <td class="end" class:degraded={each.reordered > 0}>{formatCount(each.reordered)}</td>
             <td class="end">{ms(each.unavailableMs)}</td>
             <td class="end">{ms(each.latencyP99Ms)}</td>
           </tr>
@@ -121,8 +121,8 @@
             <th scope="row">{each.client}</th>
             <td class="end">{formatCount(each.copies)}</td>
             <td class="end" class:bad={(each.copiesLost ?? 0) > 0}>{formatCount(each.copiesLost)}</td>
-            <td class="end" class:bad={(each.copiesDuplicated ?? 0) > 0}>{formatCount(each.copiesDuplicated)}</td>
-            <td class="end" class:bad={(each.workedAgain ?? 0) > 0}>{formatCount(each.workedAgain)}</td>
+            <td class="end" class:degraded={(each.copiesDuplicated ?? 0) > 0}>{formatCount(each.copiesDuplicated)}</td>
+            <td class="end" class:degraded={(each.workedAgain ?? 0) > 0}>{formatCount(each.workedAgain)}</td>
             <td class="end">{formatCount(each.fenced)}</td>
           </tr>
         {/each}
@@ -168,10 +168,10 @@
   <ul class="expectations">
     {#each verdict.expectations as each (each.measure)}
       <li>
-        <StateGlyph shape={each.passed ? 'disc' : 'cross'} tone={each.passed ? 'ok' : 'lost'} />
+        <StateGlyph shape={each.passed ? 'disc' : 'cross'} tone={each.passed ? 'muted' : 'lost'} />
         <span>{measureLabel(each.measure)}</span>
         <strong>{measureText(each.measure, each.actual)}</strong>
-        <span class="because">expected {each.expected}</span>
+        <span class="because">{each.passed ? 'as expected:' : 'expected'} {each.expected}</span>
       </li>
     {/each}
   </ul>
@@ -234,6 +234,10 @@
   }
   .bad {
     color: var(--lost-text);
+    font-weight: 600;
+  }
+  .degraded {
+    color: var(--degraded-text);
     font-weight: 600;
   }
   .because {

@@ -1,7 +1,9 @@
 <!-- A timeline with a lane for each broker and client, and a cursor. Its events are also listed for screen readers. -->
 <script lang="ts">
+  import { barLabelInset, fitBarLabel, markPaths } from '../../../main/rehearsal/timeline/lane-legend.ts';
   import type { TimelineLane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { observeSize } from '../../ui/observe-size.ts';
+  import LaneLegend from './LaneLegend.svelte';
 
   type Props = {
     lanes: readonly TimelineLane[];
@@ -57,43 +59,44 @@
     {/each}
     {#each lanes as lane, row (lane.id)}
       {@const top = row * laneHeight}
+      {@const spans = lane.spans.filter((span) => span.fromMs <= endMs && (span.toMs ?? endMs) >= fromMs)}
       <text class="label" x="0" y={top + 16}
         >{cut(lane.label)}{#if lane.label.length > labelMax}<title>{lane.label}</title>{/if}</text
       >
       <line class="axis" x1={labelWidth} x2={width - 12} y1={top + 12} y2={top + 12} />
-      {#each lane.spans.filter((span) => span.fromMs <= endMs && (span.toMs ?? endMs) >= fromMs) as span, index (index)}
+      {#each spans as span, index (index)}
         {@const length = Math.max(2, x(span.toMs ?? endMs) - x(span.fromMs))}
         <rect
           class={span.tone}
-          class:thin={lane.kind === 'steps'}
-          class:term={lane.kind === 'leader'}
           style:--tone={colour(span.tone)}
           x={x(span.fromMs)}
-          y={top + (lane.kind === 'steps' ? 9 : 5)}
+          y={top + 4}
           width={length}
-          height={lane.kind === 'steps' ? 6 : 14}
+          height="16"
           rx="2"><title>{span.text}</title></rect
         >
-        {#if span.label !== undefined && length > span.label.length * letterWidth + 8}
-          <text class="term" x={x(span.fromMs) + 5} y={top + 16}>{span.label}</text>
-        {/if}
       {/each}
       {#each lane.marks.filter((mark) => isShown(mark.atMs)) as mark, index (index)}
         {@const left = x(mark.atMs)}
         <g transform="translate({left} {top + 12})" style:color={colour(mark.tone)}>
           <title>{mark.text}</title>
-          {#if mark.shape === 'diamond'}<path d="M0-6 6 0 0 6-6 0z" fill="currentColor" />
-          {:else if mark.shape === 'crown'}<path d="M-6 4v-7l3 3 3-5 3 5 3-3v7z" fill="currentColor" />
-          {:else if mark.shape === 'disc'}<circle r="5" fill="currentColor" />
-          {:else if mark.shape === 'cross'}<path d="m-4-4 8 8m0-8-8 8" stroke="currentColor" stroke-width="2.5" />
-          {:else}<rect x="-1.25" y="-6" width="2.5" height="12" fill="currentColor" />{/if}
+          <path d={markPaths[mark.shape]} fill="currentColor" />
         </g>
+      {/each}
+      {#each spans as span, index (index)}
+        {@const label = fitBarLabel(span.label, x(span.toMs ?? endMs) - x(span.fromMs))}
+        {#if label !== ''}
+          <text class="bar-label" style:--tone={colour(span.tone)} x={x(span.fromMs) + barLabelInset} y={top + 16}
+            >{label}</text
+          >
+        {/if}
       {/each}
     {/each}
     {#if atMs !== null && isShown(atMs)}
       <line class="cursor" x1={x(atMs)} x2={x(atMs)} y1="0" y2={height - 16} />
     {/if}
   </svg>
+  <LaneLegend {lanes} />
   <ul class="visually-hidden" aria-label="Timeline as a list">
     {#each lanes as lane (lane.id)}
       {#each lane.marks as mark, index (index)}<li>{(mark.atMs / 1000).toFixed(2)} s: {mark.text}</li>{/each}
@@ -131,43 +134,22 @@
     stroke: var(--text-1);
     stroke-width: 1.5;
   }
-  rect.lost {
-    fill: var(--lost);
-    fill-opacity: 0.45;
-    stroke: var(--lost);
-  }
-  rect.frozen {
-    fill: var(--frozen);
-    fill-opacity: 0.4;
-    stroke: var(--frozen);
-  }
-  rect.degraded {
-    fill: var(--degraded);
+  rect {
+    fill: var(--tone);
     fill-opacity: 0.25;
-    stroke: var(--degraded);
-    stroke-dasharray: 3 2;
-  }
-  rect.ok {
-    fill: var(--ok);
-    fill-opacity: 0.25;
-    stroke: var(--ok);
-  }
-  rect.muted {
-    fill: var(--text-3);
-    fill-opacity: 0.2;
-    stroke: var(--text-3);
-  }
-  /* Each epoch's number appears in its bar or tooltip, so that epochs do not differ by color alone. */
-  rect.term {
-    fill: color-mix(in srgb, var(--tone) 16%, var(--surface-1));
     stroke: var(--tone);
   }
-  text.term {
-    fill: var(--text-1);
-    pointer-events: none;
+  rect.degraded {
+    stroke-dasharray: 3 2;
   }
-  rect.thin {
-    stroke: none;
-    fill-opacity: 0.5;
+  /* The outline keeps a label readable where marks lie beneath it. */
+  .bar-label {
+    fill: var(--text-1);
+    stroke: color-mix(in srgb, var(--tone) 25%, var(--surface-1));
+    stroke-width: 3;
+    stroke-linejoin: round;
+    paint-order: stroke;
+    pointer-events: none;
+    font-variant-numeric: normal;
   }
 </style>

@@ -21,6 +21,7 @@
   import Narrator from './Narrator.svelte';
   import RunCharts from './RunCharts.svelte';
   import ChoiceForm from '../incidents/ChoiceForm.svelte';
+  import CloseIncidentDialog from '../incidents/CloseIncidentDialog.svelte';
 
   const { run, onCall }: { run: DrillProgress; onCall: OnCallView } = $props();
   const { actions, router } = getPage();
@@ -62,12 +63,12 @@
   );
   const diagnosis = $derived(onCall.diagnoses.at(-1));
   let repairing = $state(false);
+  let isConfirmingClose = $state(false);
 
   $effect(() => {
     if (run.isOver) router.go('drills', ['runs', run.runId]);
   });
 
-  const close = (): void => void actions.closeIncident();
   async function repair(kind: keyof typeof incidentRepairs, place: string): Promise<void> {
     repairing = true;
     await actions.requestRepair(kind, place);
@@ -78,11 +79,15 @@
 <PageHead title="On call" crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
   {#snippet facts()}<span>for {formatStopwatch(run.elapsedMs)}</span>{/snippet}
   {#snippet actions()}
-    <Button look="primary" disabled={isBusy} tip="Ends the incident, fixed or not, and shows its cause" onclick={close}
-      >Close the incident</Button
+    <Button
+      look="primary"
+      disabled={isBusy}
+      tip="Ends the incident, fixed or not, and shows its cause"
+      onclick={() => (isConfirmingClose = true)}>Close the incident</Button
     >
   {/snippet}
 </PageHead>
+<CloseIncidentDialog bind:open={isConfirmingClose} {onCall} />
 <Narrator>
   {#if onCall.isClosed || run.state === 'settling'}Closed. Checking whether the clients recover. The report follows.
   {:else if run.state === 'preparing'}The topics are made and the clients begin.

@@ -1,15 +1,23 @@
 <!--
-  Charts of a run's throughput, latency and lag, on the same time axis as its timeline. A compared run is drawn dashed.
+  Charts of a run's throughput, latency, lag and offsets, on the same time axis as its timeline. Outages are shaded, and
+  a compared run is drawn dashed.
 -->
 <script lang="ts">
-  import type { DrillSample } from '../../../main/contract/drill-views.ts';
-  import { formatCount } from '../../text/format.ts';
+  import type { ClientOutage, DrillSample } from '../../../main/contract/drill-views.ts';
+  import { epochTones } from '../../../main/rehearsal/timeline/lane-types.ts';
+  import { buildRunCharts, type RunChart } from '../../../main/rehearsal/timeline/run-charts.ts';
   import TimeChart, { type ChartSeries } from '../../ui/TimeChart.svelte';
-  import { alignSamplesToTimes } from './samples-at.ts';
+  import { sampleIndexesAt } from './samples-at.ts';
   import { plotMarginLeft, plotMarginRight } from './time-axis.ts';
 
   type Props = {
     samples: readonly DrillSample[];
+    /** The outages from the run's verdict. While the run is in progress, they are estimated from the samples. */
+    gaps?: readonly ClientOutage[] | null;
+    /** Selects the charts to draw. */
+    shows?: (kind: RunChart['kind']) => boolean;
+    /** Draws larger charts, for the one that a verdict leads with. */
+    isMain?: boolean;
     /** Samples of a second run to compare with. */
     other?: readonly DrillSample[] | null;
     otherName?: string;
@@ -20,112 +28,87 @@
     atMs?: number | null;
     onseek?: (atMs: number) => void;
   };
-  const { samples, other = null, otherName = '', fromMs = 0, toMs, atMs = null, onseek }: Props = $props();
+  const {
+    samples,
+    gaps = null,
+    shows = () => true,
+    isMain = false,
+    other = null,
+    otherName = '',
+    fromMs = 0,
+    toMs,
+    atMs = null,
+    onseek,
+  }: Props = $props();
 
   let width = $state(800);
-  const colours = ['accent', 'degraded', 'ok', 'epoch-3'];
   const longer = $derived(other !== null && other.length > samples.length ? other : samples);
   const times = $derived(longer.map((sample) => sample.atMs));
-  const hasGroups = $derived(namesOf('groups', samples).length > 0);
-  const hasProducers = $derived(
-    [...samples, ...(other ?? [])].some((sample) => Object.keys(sample.producers).length > 0),
+  const ownIndexes = $derived(sampleIndexesAt(times, samples));
+  const otherIndexes = $derived(sampleIndexesAt(times, other ?? []));
+  const ownCharts = $derived(buildRunCharts({ samples, gaps }));
+  // The offsets chart already uses dashes, so it shows only this run.
+  const otherCharts = $derived(
+    buildRunCharts({ samples: other ?? [], gaps: [] }).filter(({ kind }) => kind !== 'offsets'),
+  );
+  const onlyInOther = $derived(otherCharts.filter(({ kind }) => !ownCharts.some((own) => own.kind === kind)));
+  const charts = $derived(
+    [...ownCharts, ...onlyInOther.map((chart) => ({ ...chart, lines: [], note: null }))].filter(({ kind }) =>
+      shows(kind),
+    ),
   );
 
-  const own = $derived(alignSamplesToTimes(times, samples));
-  const others = $derived(alignSamplesToTimes(times, other ?? []));
-
-  type Client = 'producers' | 'groups';
-  function namesOf(client: Client, of: readonly DrillSample[]): readonly string[] {
-    return [...new Set(of.flatMap((sample) => Object.keys(sample[client])))];
+  /** Returns this run's lines, followed by those of the compared run. A client has the same color in both runs. */
+  function seriesOf(chart: RunChart, compared: RunChart | undefined): ChartSeries[] {
+    const lines = [
+      ...chart.lines.map((line) => ({ ...line, indexes: ownIndexes })),
+      ...(compared?.lines ?? []).map((line) => {
+        return { ...line, label: `${line.label}, ${otherName}`, isDashed: true, indexes: otherIndexes };
+      }),
+    ];
+    const owners = [...new Set(lines.map(({ owner }) => owner))];
+    return lines.map(({ label, owner, isDashed, values, indexes }) => ({
+      label,
+      colour: epochTones[owners.indexOf(owner) % epochTones.length] ?? 'accent',
+      dashed: isDashed,
+      values: indexes.map((index) => (index === null ? null : (values[index] ?? null))),
+    }));
   }
-  /**
-   * Returns a chart series for each client of this run, followed by a dashed series for each client of the compared
-   * run. A client has the same color in both runs.
-   */
-  function series(client: Client, value: (sample: DrillSample, name: string) => number | null): ChartSeries[] {
-    const names = namesOf(client, samples);
-    const theirs = namesOf(client, other ?? []);
-    const all = [...new Set([...names, ...theirs])];
-    const line = (name: string, isOther: boolean): ChartSeries => ({
-      label: isOther ? `${name}, ${otherName}` : name,
-      colour: colours[all.indexOf(name) % colours.length] ?? 'accent',
-      dashed: isOther,
-      values: (isOther ? others : own).map((sample) => (sample === null ? null : value(sample, name))),
-    });
-    return [...names.map((name) => line(name, false)), ...theirs.map((name) => line(name, true))];
-  }
-  const topics = $derived([...new Set(samples.flatMap((sample) => Object.keys(sample.topics ?? {})))]);
-  /**
-   * Plot both the high watermark and the log end offset, because the records between them are uncommitted and may be
-   * lost.
-   */
-  const offsets = $derived(
-    topics.flatMap((topic, index): ChartSeries[] => {
-      const colour = colours[index % colours.length] ?? 'accent';
-      const values = (of: 'highWatermark' | 'logEndOffset') =>
-        own.map((sample) => sample?.topics?.[topic]?.[of] ?? null);
-      return [
-        { label: `${topic}, high watermark`, colour, values: values('highWatermark') },
-        { label: `${topic}, log end`, colour, dashed: true, values: values('logEndOffset') },
-      ];
-    }),
-  );
-  // Switch to seconds for large values, because an axis label has room for about six characters.
-  const milliseconds = (value: number): string =>
-    value < 10_000 ? `${formatCount(Math.round(value))} ms` : `${formatCount(Math.round(value / 1000))} s`;
-  const rounded = (value: number): string => formatCount(Math.round(value));
 </script>
 
-{#snippet chart(title: string, label: string, lines: readonly ChartSeries[], format: (value: number) => string)}
-  <section>
-    <h2>{title}</h2>
-    <TimeChart
-      {times}
-      series={lines}
-      {label}
-      {format}
-      height={80}
-      syncKey="drill"
-      {fromMs}
-      {atMs}
-      elapsedMs={toMs}
-      {...onseek ? { onpick: onseek } : {}}
-    />
-  </section>
-{/snippet}
-
-{#if times.length > 1}
+{#if times.length > 1 && charts.length > 0}
   <div class="charts" bind:clientWidth={width}>
     {#if atMs !== null && atMs >= fromMs && atMs <= toMs}<i
         class="cursor"
         style:left="{plotMarginLeft +
           ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * (width - plotMarginLeft - plotMarginRight)}px"
       ></i>{/if}
-    {#if hasProducers}
-      {@render chart(
-        'Acknowledged per second',
-        'Acknowledged records per second, by producer',
-        series('producers', (sample, name) => sample.producers[name]?.acknowledgedPerSecond ?? null),
-        rounded,
-      )}
-      {@render chart(
-        'Latency, p99',
-        'Latency of the slowest hundredth, by producer',
-        series('producers', (sample, name) => sample.producers[name]?.latencyP99Ms ?? null),
-        milliseconds,
-      )}
-    {/if}
-    {#if hasGroups}
-      {@render chart(
-        'Lag',
-        'Lag, by group',
-        series('groups', (sample, name) => sample.groups[name]?.lag ?? null),
-        rounded,
-      )}
-    {/if}
-    {#if offsets.length > 0}
-      {@render chart('High watermark', 'High watermark and log end, by topic', offsets, rounded)}
-    {/if}
+    {#each charts as chart (chart.kind)}
+      {@const compared = otherCharts.find(({ kind }) => kind === chart.kind)}
+      <section>
+        <h2 class:main={isMain}>{chart.title}</h2>
+        <!--
+          Samples are up to 100 ms older than the cluster state shown for the same moment. Printing their offsets would
+          put a second, different high watermark on the screen.
+        -->
+        <TimeChart
+          {times}
+          series={seriesOf(chart, compared)}
+          label={chart.title}
+          format={chart.format}
+          ceiling={Math.max(chart.ceiling, compared?.ceiling ?? 0)}
+          note={compared === undefined ? chart.note : null}
+          bands={chart.bands}
+          showsValues={chart.kind !== 'offsets'}
+          height={isMain ? 130 : 80}
+          syncKey="drill"
+          {fromMs}
+          {atMs}
+          elapsedMs={toMs}
+          {...onseek ? { onpick: onseek } : {}}
+        />
+      </section>
+    {/each}
   </div>
 {/if}
 
@@ -147,12 +130,17 @@
     z-index: 2;
     background: var(--surface-1);
     float: left;
-    width: 150px;
+    min-width: 190px;
     margin-left: -48px;
     font-size: var(--size-caption);
     line-height: 16px;
     font-weight: 500;
     color: var(--text-2);
+  }
+  h2.main {
+    font-size: var(--size-table);
+    font-weight: 600;
+    color: var(--text-1);
   }
   .cursor {
     position: absolute;

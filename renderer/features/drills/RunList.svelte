@@ -34,10 +34,11 @@
   ];
 </script>
 
+<!-- A passed run is not green, because a drill that demonstrates data loss passes when records are lost. -->
 {#snippet outcome(run: DrillRunSummary)}
   <StateGlyph
     shape={run.state === 'passed' ? 'disc' : run.state === 'failed' ? 'cross' : 'square'}
-    tone={run.state === 'passed' ? 'ok' : run.state === 'failed' ? 'lost' : 'muted'}
+    tone={run.state === 'failed' ? 'lost' : 'muted'}
   />{runStateLabels[run.state]}
 {/snippet}
 {#snippet empty()}

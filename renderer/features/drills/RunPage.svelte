@@ -1,5 +1,6 @@
 <!--
-  The page of a finished run: a replay with zoom and event stepping, the verdict, a comparison and report downloads.
+  The page of a finished run. It leads with one sentence, the replay and the chart that the drill is about. The details
+  follow, and it ends with the next drill.
 -->
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
@@ -8,10 +9,16 @@
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import { untrack } from 'svelte';
-  import { type DrillRunRecord, type DrillRunSummary, isWaitStep } from '../../../main/contract/drill-views.ts';
+  import {
+    type DrillRunRecord,
+    type DrillRunSummary,
+    type DrillSummary,
+    isWaitStep,
+  } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { laneInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
+  import { buildRunCharts, chooseMainChart } from '../../../main/rehearsal/timeline/run-charts.ts';
   import { RunReplay, narrateRun } from './run-timeline.ts';
   import { outageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
@@ -26,17 +33,20 @@
   import CompareTable from './CompareTable.svelte';
   import Evidence from './Evidence.svelte';
   import Lanes from './Lanes.svelte';
+  import LedgerChart from './LedgerChart.svelte';
+  import NextDrill from './NextDrill.svelte';
   import RunCharts from './RunCharts.svelte';
   import RunMatrix from './RunMatrix.svelte';
   import StepList from './StepList.svelte';
   import RunMoment from './RunMoment.svelte';
   import { panTimeWindow, type TimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
+  import VerdictDetails from './VerdictDetails.svelte';
   import VerdictHead from './VerdictHead.svelte';
   import Waterfall from './Waterfall.svelte';
   import ZoomArea from './ZoomArea.svelte';
 
-  type Props = { runId: string; runs: readonly DrillRunSummary[] };
-  const { runId, runs }: Props = $props();
+  type Props = { runId: string; runs: readonly DrillRunSummary[]; library: readonly DrillSummary[] };
+  const { runId, runs, library }: Props = $props();
   const { cluster, drills, router } = getPage();
 
   /** The probe's id, if this run is part of a probe. Such run ids have the form `probe.ID.INDEX`. */
@@ -66,6 +76,10 @@
   const stops = $derived(replay?.stops() ?? []);
   const lanes = $derived(run === null ? [] : buildRunLanes(laneInputFromRun(run)));
   const otherLanes = $derived(other === null ? [] : buildRunLanes(laneInputFromRun(other)));
+  const gaps = $derived(run?.verdict?.gaps ?? null);
+  const mainChart = $derived(
+    run === null ? null : chooseMainChart(run.verdict, buildRunCharts({ samples: run.samples, gaps })),
+  );
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
     `${title}, ${formatDateTimeSeconds(startedWallMs)}`;
   /** The time axis always spans at least one second. */
@@ -153,11 +167,24 @@
   {/snippet}
 </PageHead>
 
+{#snippet charts(samples: DrillRunRecord['samples'], isMain: boolean)}
+  <RunCharts
+    {samples}
+    {gaps}
+    {isMain}
+    shows={(kind) => (kind === mainChart) === isMain}
+    other={other?.samples ?? null}
+    otherName="the other"
+    {...shown}
+    {atMs}
+    onseek={seek}
+  />
+{/snippet}
+
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
 {#if run && model}
   <!-- Use a single scroll area, because in a small window the verdict alone would fill the screen. -->
-  <div class="run">
-    {#if run.verdict?.incident}<IncidentReport report={run.verdict.incident} onseek={seek} />{/if}
+  <div class="run" data-testid="verdict">
     {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
     <div class="scrub">
       <IconButton label="Previous event" tip="Previous event (←)" onclick={() => previous()}
@@ -197,20 +224,23 @@
     <div>
       <RunMatrix {model} topics={run.topics} />
       <RunMoment {model} topics={run.topics} />
+      <section class="main-chart" aria-label="Main chart">
+        {#if mainChart === 'records' && run.verdict}
+          <LedgerChart verdict={run.verdict} />
+        {:else}
+          <ZoomArea window={shown} {lengthMs} onzoom={look}>{@render charts(run.samples, true)}</ZoomArea>
+        {/if}
+      </section>
+      {#if run.verdict?.incident}<IncidentReport report={run.verdict.incident} onseek={seek} />{/if}
+      {#if run.verdict}<VerdictDetails verdict={run.verdict} />{/if}
+      <h2>Timeline</h2>
       <ZoomArea window={shown} {lengthMs} onzoom={look}>
         <Lanes {lanes} {...shown} {atMs} onseek={seek} />
         {#if other}
-          <h2 class="other">{nameOf(other)}</h2>
+          <h2>{nameOf(other)}</h2>
           <Lanes lanes={otherLanes} {...shown} {atMs} onseek={seek} />
         {/if}
-        <RunCharts
-          samples={run.samples}
-          other={other?.samples ?? null}
-          otherName="the other"
-          {...shown}
-          {atMs}
-          onseek={seek}
-        />
+        {@render charts(run.samples, false)}
       </ZoomArea>
       <Waterfall {outages} lengthMs={run.elapsedMs} onseek={seek} />
       {#if other?.verdict && run.verdict}<CompareTable one={run.verdict} other={other.verdict} />{/if}
@@ -221,6 +251,7 @@
           <StepList steps={run.steps} onseek={seek} />
         </section>
       </div>
+      {#if probeId === undefined}<NextDrill {run} {library} />{/if}
     </div>
   </div>
 {/if}
@@ -264,8 +295,11 @@
     border-top: 1px solid var(--line);
     overflow-x: auto;
   }
-  section h2,
-  .other {
+  .main-chart {
+    padding-top: 4px;
+    border-top: 1px solid var(--line);
+  }
+  h2 {
     padding: 10px 16px 0;
     font-size: var(--size-table);
     line-height: 20px;

@@ -183,7 +183,7 @@
     background: var(--lost-soft);
   }
   .writing {
-    background: var(--ok);
+    background: var(--degraded);
   }
   .link {
     color: var(--accent-text);

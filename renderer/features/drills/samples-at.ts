@@ -6,17 +6,14 @@ import type { DrillSample } from '../../../main/contract/drill-views.ts';
 const ageMsMax = 300;
 
 /**
- * Returns the latest sample at or before each time, or null if there is no recent one. Both inputs must be sorted by
+ * Returns the index of the latest sample at or before each time, or null if there is no recent one. Both inputs must be sorted by
  * time.
  */
-export function alignSamplesToTimes(
-  times: readonly number[],
-  samples: readonly DrillSample[],
-): readonly (DrillSample | null)[] {
+export function sampleIndexesAt(times: readonly number[], samples: readonly DrillSample[]): readonly (number | null)[] {
   let next = 0;
   return times.map((time) => {
     while ((samples[next]?.atMs ?? Infinity) <= time) next += 1;
     const newest = samples[next - 1];
-    return newest !== undefined && time - newest.atMs <= ageMsMax ? newest : null;
+    return newest !== undefined && time - newest.atMs <= ageMsMax ? next - 1 : null;
   });
 }

@@ -1,61 +1,27 @@
-<!--
-  The report after an incident: its cause, the time to notice, diagnose and fix it, and the signs that pointed to it.
--->
+<!-- The details of an incident: the time to notice, diagnose and fix it, its cause, and the signs that pointed to it. -->
 <script lang="ts">
-  import {
-    areClientsHealthy,
-    incidentCauses,
-    formatCauseOrRepair,
-    type IncidentReport,
-    describeIncidentOutcome,
-  } from '../../../main/contract/incident-views.ts';
+  import { incidentCauses, formatCauseOrRepair, type IncidentReport } from '../../../main/contract/incident-views.ts';
   import { incidentLessonText } from '../../../main/rehearsal/timeline/incident-lesson.ts';
-  import { timeSinceFailureText } from './incident-words.ts';
-  import Outcome from '../../ui/Outcome.svelte';
-  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
+  import { buildIncidentFigures, timeSinceFailureText } from '../../../main/rehearsal/timeline/verdict-figures.ts';
+  import Tiles from '../../ui/Tiles.svelte';
 
   type Props = { report: IncidentReport; onseek: (atMs: number) => void };
   const { report, onseek }: Props = $props();
 
   const { onCall } = $derived(report);
   const said = $derived(onCall?.diagnoses.at(-1));
-  const isWell = $derived(areClientsHealthy(report) && (onCall === null || onCall.diagnosedAtMs !== null));
   const lesson = $derived(incidentLessonText(report));
-  const after = (atMs: number | null | undefined): string | null => timeSinceFailureText(report, atMs ?? null);
-  const tiles = $derived<readonly MetricTile[]>([
-    {
-      label: 'First symptom',
-      value: after(report.feltAtMs) ?? 'never',
-      tip: 'Time since the failure, by the clients’ own records',
-    },
-    ...(onCall === null
-      ? []
-      : [
-          { label: 'Noticed', value: after(onCall.noticedAtMs) ?? 'never' },
-          { label: 'Right diagnosis', value: after(onCall.diagnosedAtMs) ?? 'never' },
-        ]),
-    {
-      label: 'Fixed',
-      value: after(report.wellAtMs) ?? (areClientsHealthy(report) ? 'in time' : 'never'),
-      tip: 'When the clients had fully recovered, by their own records',
-    },
-  ]);
 </script>
 
 <section aria-label="The incident">
-  <Outcome
-    {isWell}
-    word={describeIncidentOutcome(report)}
-    text={formatCauseOrRepair(incidentCauses[report.cause], report.at)}
-  />
+  <Tiles label="Time since the failure" tiles={buildIncidentFigures(report)} />
   <div class="told">
     <div>
-      <Tiles label="Time since the failure" {tiles} />
       {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
       {#if said !== undefined && onCall?.diagnosedAtMs === null}
         <p>Your diagnosis: {formatCauseOrRepair(incidentCauses[said.cause], [said.place])}.</p>
       {/if}
-      <p class="why">{report.why}</p>
+      <p class="why"><b>Cause</b> {report.why}</p>
       <p class="why"><b>Fix</b> {report.cure}</p>
     </div>
     <div>
@@ -64,7 +30,7 @@
         {#each report.signals as signal (signal.sees)}
           <li>
             {#if signal.atMs !== null}{@const atMs = signal.atMs}
-              <button type="button" onclick={() => onseek(atMs)}>after {after(atMs)}</button>
+              <button type="button" onclick={() => onseek(atMs)}>after {timeSinceFailureText(report, atMs)}</button>
             {:else}<span class="never">not this time</span>{/if}
             <div>
               <b>{signal.sees}</b>
@@ -81,8 +47,7 @@
 
 <style>
   section {
-    flex: none;
-    background: var(--surface-1);
+    border-top: 1px solid var(--line);
   }
   .told {
     display: grid;

@@ -1,7 +1,7 @@
 // Formats the targets, times and repeated log lines of an incident.
 
 import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
-import type { IncidentReport, IncidentTargetKind } from '../../../main/contract/incident-views.ts';
+import type { IncidentTargetKind } from '../../../main/contract/incident-views.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 
 export const difficultyLabels = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
@@ -9,11 +9,6 @@ export const difficultyLabels = { first: 'Easy', basic: 'Medium', advanced: 'Har
 /** Formats an incident target. Brokers become `broker 2`; topics and clients are shown by name. */
 export function incidentTargetText(kind: IncidentTargetKind, place: string): string {
   return kind === 'broker' ? `broker ${place}` : place;
-}
-
-/** Formats the time from the failure to `atMs`, or returns null if either did not occur. */
-export function timeSinceFailureText(report: IncidentReport, atMs: number | null): string | null {
-  return atMs === null || report.brokeAtMs === null ? null : formatDuration(Math.max(0, atMs - report.brokeAtMs));
 }
 
 /** Formats elapsed time like a stopwatch, as `4:07`. Whole seconds keep it readable while it runs. */

@@ -257,21 +257,21 @@
     background: var(--surface-1);
   }
   .tint0 {
-    color: var(--epoch-0);
+    color: var(--field-0);
   }
   .tint1 {
-    color: var(--epoch-1);
+    color: var(--field-1);
   }
   .tint2 {
-    color: var(--epoch-2);
+    color: var(--field-2);
   }
   .tint3 {
-    color: var(--epoch-3);
+    color: var(--field-3);
   }
   .tint4 {
-    color: var(--epoch-4);
+    color: var(--field-4);
   }
   .tint5 {
-    color: var(--epoch-5);
+    color: var(--field-5);
   }
 </style>

@@ -37,6 +37,7 @@ steps:
   - wait: { newLeader: payments-0 }
   - wait: { writesResume: checkout }
   - wait: { acknowledged: { by: checkout, more: 300 } }
+  - wait: { consumed: { by: billing, more: 100 } }
   - start: victim
   - wait: { inSync: { of: payments, size: 3 } }
 expect:
@@ -46,3 +47,5 @@ expect:
   failed: 0
   elections: { atLeast: 1 }
   writesUnavailableMs: { atMost: 15000 }
+  consumed: { atLeast: 600 }
+  readsUnavailableMs: { atMost: 15000 }

@@ -6,6 +6,7 @@ story: >
   Every fsync on the leader of payments takes 300 ms longer. Records are acknowledged from the page caches of the
   replicas and are hardly affected. The metadata log must be synced before a change counts, so metadata changes become
   slower.
+chart: latency
 level: advanced
 tags: [disk, latency]
 topics:

@@ -1,39 +1,31 @@
 // Draws a report's SVG charts: lanes for brokers, clients and transactions, and curves on the same time axis.
 
-import type { DrillRunRecord, DrillSample } from '../../../contract/drill-views.ts';
-import { formatCount } from '../../timeline/format.ts';
-import type { TimelineLane, LaneMark, LaneTone } from '../../timeline/lane-types.ts';
-import { laneInputFromRun, buildRunLanes } from '../../timeline/run-lanes.ts';
+import type { DrillRunRecord } from '../../../contract/drill-views.ts';
+import { barLabelInset, buildLaneLegend, fitBarLabel, markPaths } from '../../timeline/lane-legend.ts';
+import { epochTones, type TimelineLane, type LaneTone } from '../../timeline/lane-types.ts';
+import type { RunChart, RunChartLine } from '../../timeline/run-charts.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
 const width = 1040;
 const labelWidth = 130;
-const laneHeight = 22;
-const chartHeight = 90;
+const laneHeight = 24;
+/** The approximate width of a letter, for deciding whether a label fits. */
+const letterWidth = 6;
 
-/** Explains the timeline's shapes to readers who have never seen the app. */
-export function legendHtml(): string {
-  const mark = (shape: LaneMark['shape'], tone: LaneTone, words: string) =>
-    `<span><svg width="14" height="14" viewBox="-7 -7 14 14" style="color:${colours[tone]}" aria-hidden="true">${shapes[shape]}</svg>${words}</span>`;
-  const span = (tone: LaneTone, words: string) =>
-    `<span><i style="background:${colours[tone]};opacity:.5"></i>${words}</span>`;
-  return `<p class="legend">${[
-    mark('cross', 'lost', 'fault'),
-    mark('disc', 'ok', 'repair'),
-    span('lost', 'broker down, or client blocked'),
-    span('frozen', 'a frozen broker'),
-    span('degraded', 'a fenced broker'),
-    mark('diamond', 'accent', 'leads a partition'),
-    mark('crown', 'accent', 'leads the quorum'),
-    mark('tick', 'degraded', 'leaves the ISR, retries, rebalances'),
-    mark('tick', 'ok', 'recovers'),
-  ].join('')}</p>`;
+export function legendHtml(lanes: readonly TimelineLane[]): string {
+  const entries = buildLaneLegend(lanes).map(({ shape, tone, text: words }) => {
+    const sample =
+      shape === 'bar'
+        ? '<rect x="-6.5" y="-5" width="13" height="10" rx="2" fill-opacity=".25" stroke="currentColor"/>'
+        : `<path d="${markPaths[shape]}"/>`;
+    return `<span><svg width="14" height="14" viewBox="-7 -7 14 14" fill="currentColor" style="color:${colours[tone]}" aria-hidden="true">${sample}</svg>${words}</span>`;
+  });
+  return `<p class="legend">${entries.join('')}</p>`;
 }
 
 /** The lanes of the Drills screen: steps, brokers, clients, transactions. */
-export function renderTimelineSvg(run: DrillRunRecord): string {
+export function renderTimelineSvg(run: DrillRunRecord, lanes: readonly TimelineLane[]): string {
   const x = scale(run);
-  const lanes = buildRunLanes(laneInputFromRun(run));
   const bottom = lanes.length * laneHeight;
   const faults = run.steps.filter(({ kind }) => kind === 'fault' || kind === 'repair');
   const lines = faults.map(({ startMs, kind, text: what }) => {
@@ -60,79 +52,82 @@ const colours: Readonly<Record<LaneTone, string>> = {
   'epoch-5': 'var(--epoch-5)',
 };
 
-/** Shapes centered on the origin. They let colour-blind readers distinguish the marks. */
-const shapes: Readonly<Record<LaneMark['shape'], string>> = {
-  diamond: '<path d="M0-6 6 0 0 6-6 0z" fill="currentColor"/>',
-  crown: '<path d="M-6 4v-7l3 3 3-5 3 5 3-3v7z" fill="currentColor"/>',
-  disc: '<circle r="5" fill="currentColor"/>',
-  cross: '<path d="m-4-4 8 8m0-8-8 8" stroke="currentColor" stroke-width="2.5"/>',
-  tick: '<rect x="-1.25" y="-6" width="2.5" height="12" fill="currentColor"/>',
-};
-
 function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number, endMs: number): string {
-  const isThin = lane.kind === 'steps';
   const middle = top + laneHeight / 2;
   const spans = lane.spans.map(({ fromMs, toMs, tone, text: what }) => {
     const length = Math.max(2, x(toMs ?? endMs) - x(fromMs));
-    return `<rect x="${x(fromMs)}" y="${middle - (isThin ? 3 : 7)}" width="${length}" height="${isThin ? 6 : 14}" rx="2" fill="${colours[tone]}" fill-opacity="${lane.kind === 'leader' ? 0.12 : 0.35}" stroke="${colours[tone]}"><title>${text(what)}</title></rect>`;
+    return `<rect x="${x(fromMs)}" y="${middle - 8}" width="${length}" height="16" rx="2" fill="${colours[tone]}" fill-opacity=".25" stroke="${colours[tone]}"><title>${text(what)}</title></rect>`;
   });
   const marks = lane.marks.map(
     ({ atMs, shape, tone, text: what }) =>
-      `<g transform="translate(${x(atMs)} ${middle})" style="color:${colours[tone]}"><title>${text(what)}</title>${shapes[shape]}</g>`,
+      `<path transform="translate(${x(atMs)} ${middle})" d="${markPaths[shape]}" fill="${colours[tone]}"><title>${text(what)}</title></path>`,
   );
-  const labels = lane.spans.flatMap(({ fromMs, toMs, label }) =>
-    label === undefined || x(toMs ?? endMs) - x(fromMs) < label.length * 7
-      ? []
-      : [`<text x="${x(fromMs) + 5}" y="${middle + 4}" style="fill:var(--fg)">${text(label)}</text>`],
-  );
-  return `<text x="0" y="${middle + 4}">${text(lane.label)}</text><line x1="${labelWidth}" x2="${width}" y1="${middle}" y2="${middle}" stroke="var(--line)"/>${spans.join('')}${labels.join('')}${marks.join('')}`;
-}
-
-export function renderChartSvg(run: DrillRunRecord): string {
-  const producers = [...new Set(run.samples.flatMap((sample) => Object.keys(sample.producers)))];
-  const groups = [...new Set(run.samples.flatMap((sample) => Object.keys(sample.groups)))];
-  const topics = [...new Set(run.samples.flatMap((sample) => Object.keys(sample.topics ?? {})))];
-  const charts = [
-    chart(run, 'acknowledged/s', producers, (sample, name) => sample.producers[name]?.acknowledgedPerSecond ?? null),
-    chart(run, 'latency p99, ms', producers, (sample, name) => sample.producers[name]?.latencyP99Ms ?? null),
-    ...topics.map((topic) =>
-      chart(run, `records in ${topic}`, ['high watermark', 'log end'], (sample, name) => {
-        const offsets = sample.topics?.[topic];
-        return (name === 'log end' ? offsets?.logEndOffset : offsets?.highWatermark) ?? null;
-      }),
-    ),
-    ...(groups.length === 0 ? [] : [chart(run, 'lag', groups, (sample, name) => sample.groups[name]?.lag ?? null)]),
-  ];
-  return charts.join('');
-}
-
-const strokes = ['var(--accent)', 'var(--warn)', 'var(--ok)', 'var(--bad)'];
-const dashes = ['', '6 3', '2 3', '8 3 2 3'];
-
-function chart(
-  run: DrillRunRecord,
-  title: string,
-  names: readonly string[],
-  value: (sample: DrillSample, name: string) => number | null,
-): string {
-  const x = scale(run);
-  const most = Math.max(1, ...run.samples.flatMap((sample) => names.map((name) => value(sample, name) ?? 0)));
-  const y = (amount: number) => chartHeight - 18 - (amount / most) * (chartHeight - 32);
-  const lines = names.map((name, index) => {
-    // Leave a gap in the curve where a sample has no measurement.
-    let isPenUp = true;
-    const points = run.samples.flatMap((sample) => {
-      const amount = value(sample, name);
-      const wasUp = isPenUp;
-      isPenUp = amount === null;
-      return amount === null ? [] : [`${wasUp ? 'M' : 'L'}${x(sample.atMs).toFixed(1)} ${y(amount).toFixed(1)}`];
-    });
-    const colour = strokes[index % strokes.length] ?? '';
-    const dash = dashes[index % dashes.length] ?? '';
-    return `<path d="${points.join('')}" fill="none" stroke="${colour}" stroke-width="1.5" stroke-linecap="round" stroke-dasharray="${dash}"/><text x="${labelWidth + 8 + index * 120}" y="10" style="fill:${colour}">${text(name)}</text>`;
+  const labels = lane.spans.map(({ fromMs, toMs, label, tone }) => {
+    const fitted = fitBarLabel(label, x(toMs ?? endMs) - x(fromMs));
+    return fitted === ''
+      ? ''
+      : `<text class="bar-label" x="${x(fromMs) + barLabelInset}" y="${middle + 4}" style="--tone:${colours[tone]}">${text(fitted)}</text>`;
   });
-  const scaleText = `<text x="0" y="24">${text(title)}</text><text x="0" y="40">max ${formatCount(Math.round(most))}</text>`;
-  return `<svg viewBox="0 0 ${width} ${chartHeight}" role="img" aria-label="${text(title)}">${scaleText}<line x1="${labelWidth}" x2="${width}" y1="${y(0)}" y2="${y(0)}" stroke="var(--line)"/>${lines.join('')}${axis(run, chartHeight)}</svg>`;
+  return `<text x="0" y="${middle + 4}">${text(lane.label)}</text><line x1="${labelWidth}" x2="${width}" y1="${middle}" y2="${middle}" stroke="var(--line)"/>${spans.join('')}${marks.join('')}${labels.join('')}`;
+}
+
+/** Draws a chart with its title and legend. The chart that the report leads with is taller. */
+export function chartHtml(run: DrillRunRecord, chart: RunChart, isMain: boolean): string {
+  const { title, lines, ceiling, note, format } = chart;
+  const height = isMain ? 160 : 84;
+  const [top, bottom] = [8, height - 18];
+  const y = (value: number): number => bottom - (value / ceiling) * (bottom - top);
+  const owners = [...new Set(lines.map(({ owner }) => owner))];
+  const strokeOf = ({ owner, isDashed }: RunChartLine): string =>
+    `fill="none" stroke="${colours[epochTones[owners.indexOf(owner) % epochTones.length] ?? 'accent']}" stroke-width="1.5" stroke-linecap="round"${isDashed ? ' stroke-dasharray="5 4"' : ''}`;
+  const legend = lines.map(
+    (line) =>
+      `<span><svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><line x2="14" y1="7" y2="7" ${strokeOf(line)}/></svg>${text(line.label)}</span>`,
+  );
+  const grid = [0, roundDown(ceiling)].map(
+    (value) =>
+      `<line x1="${labelWidth}" x2="${width}" y1="${y(value)}" y2="${y(value)}" stroke="var(--line)"/><text x="${labelWidth - 8}" y="${y(value) + 4}" text-anchor="end">${text(format(value))}</text>`,
+  );
+  const curves = lines.map((line) => `<path d="${curvePath(run, line, y)}" ${strokeOf(line)}/>`);
+  // The nested SVG cuts off the values above the ceiling.
+  const plot = `<svg y="${top}" width="${width}" height="${bottom - top + 2}" viewBox="0 ${top} ${width} ${bottom - top + 2}">${curves.join('')}</svg>`;
+  return `<p class="legend"><b>${text(title)}</b>${legend.join('')}${note === null ? '' : `<span>${text(note)}</span>`}</p>
+<div class="wide"><svg viewBox="0 0 ${width} ${height}" role="img" aria-label="${text(title)}">${grid.join('')}${plot}${bandsSvg(run, chart, top, bottom)}${axis(run, height)}</svg></div>`;
+}
+
+/** Rounds down to one significant digit, for an axis label. */
+function roundDown(value: number): number {
+  const unit = 10 ** Math.floor(Math.log10(value));
+  return Math.floor(value / unit) * unit;
+}
+
+function curvePath(run: DrillRunRecord, { values }: RunChartLine, y: (value: number) => number): string {
+  const x = scale(run);
+  const points = run.samples.map(({ atMs }, index) => {
+    const value = values[index] ?? null;
+    if (value === null) return '';
+    // Leave a gap in the curve where a sample has no measurement.
+    return `${(values[index - 1] ?? null) === null ? 'M' : 'L'}${x(atMs).toFixed(1)} ${y(value).toFixed(1)}`;
+  });
+  return points.join('');
+}
+
+/** Shades the outages. Only the widest may have a label that is wider than its band. */
+function bandsSvg(run: DrillRunRecord, { bands }: RunChart, top: number, bottom: number): string {
+  const x = scale(run);
+  const lengths = bands.map(({ fromMs, toMs }) => Math.max(2, x(toMs ?? run.elapsedMs) - x(fromMs)));
+  const widest = lengths.indexOf(Math.max(...lengths));
+  const shapes = bands.map(({ fromMs, label }, index) => {
+    const length = lengths[index] ?? 0;
+    const labelLength = label.length * letterWidth;
+    const left = Math.min(x(fromMs) + 4, width - labelLength);
+    const words =
+      index === widest || length > labelLength
+        ? `<text class="outage" x="${left}" y="${top + 12}">${text(label)}</text>`
+        : '';
+    return `<rect x="${x(fromMs)}" y="${top}" width="${length}" height="${bottom - top}" fill="var(--bad)" fill-opacity=".12"/>${words}`;
+  });
+  return shapes.join('');
 }
 
 function scale(run: DrillRunRecord): (atMs: number) => number {

@@ -20,7 +20,7 @@ i.unnoticed,i.deciding,i.learning,i.unanswered,i.refused,i.writing{box-sizing:bo
 i.unnoticed{border-color:var(--soft);background:var(--panel)}
 i.deciding{border-color:var(--bad);background:repeating-linear-gradient(135deg,var(--bad-soft) 0 4px,transparent 4px 8px)}
 i.learning{border:1px dashed var(--warn)}i.unanswered{border-color:var(--warn);background:var(--panel)}
-i.refused{border-color:var(--bad);background:var(--bad-soft)}i.writing{background:var(--ok)}`;
+i.refused{border-color:var(--bad);background:var(--bad-soft)}i.writing{background:var(--warn)}`;
 
 /** The table is truncated to this many rows, with a note. */
 const rowsMax = 60;

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
+import type { IncidentReport } from '../../../contract/incident-views.ts';
 import type { ClusterView, JournalEntry } from '../../../contract/views.ts';
+import { nextDrillAfter } from '../../timeline/course.ts';
 import { renderHtmlReport } from './html-report.ts';
 import { renderJunitReport } from './junit-report.ts';
 
@@ -58,6 +60,22 @@ function aRun(changes: Partial<DrillRunRecord>): DrillRunRecord {
     ...changes,
   };
 }
+const incident: IncidentReport = {
+  cause: 'broker-hangs',
+  at: ['3'],
+  why: 'It was frozen.',
+  cure: 'Restart the broker.',
+  brokeAtMs: 1000,
+  feltAtMs: 1100,
+  wellAtMs: 3000,
+  signals: [{ atMs: 1500, sees: 'it is fenced', screen: 'Cluster', metric: 'fenced_count', command: null }],
+  onCall: {
+    noticedAtMs: 1200,
+    diagnoses: [{ atMs: 2000, cause: 'broker-hangs', place: '3' }],
+    repairs: [{ atMs: 2100, repair: 'restart-broker', place: '3', refusal: null }],
+    diagnosedAtMs: 2000,
+  },
+};
 const sample = (atMs: number, latencyP99Ms: number | null): DrillRunRecord['samples'][number] => ({
   atMs,
   producers: {
@@ -106,6 +124,11 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
     verdict: {
       ...verdict,
       measures: { isrRecoveryMs: 5, truncatedRecords: 3 },
+      incident,
+      chart: 'records',
+      ledgers: [
+        { client: 'checkout', sent: 2, once: 1, twice: 1, lost: 0, lostAcknowledged: 0, unknown: 0, records: [] },
+      ],
       elections: [{ ...election, ...tookMs, decidedAtMs: 2000 }],
       groups: [{ group, groupId: group } as unknown as DrillVerdict['groups'][number]],
     },
@@ -236,6 +259,29 @@ it('charts a producer that started after the first sample, with gaps for missing
   const report = renderHtmlReport(
     aRun({ samples: [{ atMs: 0, producers: {}, groups: {} }, sample(100, 5), sample(200, null), sample(300, 8)] }),
   );
-  const chart = report.slice(report.indexOf('aria-label="latency p99, ms"'));
+  const chart = report.slice(report.indexOf('aria-label="Latency, p99"'));
   expect(/<path d="(M[^"]*)"/.exec(chart)?.[1]).toMatch(/^M[\d. ]+M[\d. ]+$/);
+});
+
+it('leads with one sentence and the main chart, and ends with the next drill', () => {
+  const report = renderHtmlReport(aRun({ drill: 'leader-crash', samples: [sample(100, 5)] }));
+  const order = [
+    'class="sentence"',
+    'Acknowledged per second',
+    '<h2>Results',
+    '<h2>Timeline',
+    'Latency, p99',
+    '<h2>Next',
+  ];
+  const positions = order.map((part) => report.indexOf(part));
+  expect(positions).toEqual(positions.filter((position) => position >= 0).sort((one, other) => one - other));
+  expect(report).toContain(`highwater drill run ${nextDrillAfter('leader-crash')?.name}`);
+});
+
+it('lays out an incident like a drill, without terminal text', () => {
+  const [page = ''] = renderHtmlReport(aRun({ verdict: { ...verdict, incident } })).split('<details>');
+  expect(page).toContain('<b class="status">Found and fixed</b>');
+  expect(page).toContain('<td>1.1 s</td><td>Repair</td><td>Restart broker 3</td>');
+  expect(page).toContain('<td>500 ms</td><td><b>it is fenced</b></td>');
+  expect(page).not.toContain('<pre>');
 });

@@ -1,33 +1,29 @@
-// Renders a run as a self-contained HTML file for readers without the app: the scenario, the verdict, the sequence of
-// events and the metrics. It loads no external resources and contains no scripts.
+// Renders a run as a self-contained HTML file for readers without the app: the verdict, the main chart, the details and
+// the next drill. It loads no external resources and contains no scripts.
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import { renderReportPage, formatReportTime } from '../../report-page.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
-import {
-  extractCopierMetrics,
-  measureLabel,
-  measureText,
-  shortenedTimeoutsText,
-} from '../../timeline/measure-words.ts';
+import { extractCopierMetrics, measureLabel, measureText } from '../../timeline/measure-words.ts';
+import { buildRunCharts, chooseMainChart } from '../../timeline/run-charts.ts';
+import { buildRunLanes, laneInputFromRun } from '../../timeline/run-lanes.ts';
 import { RunNarrator } from '../../timeline/run-narrator.ts';
 import { planDrill } from '../plan-drill.ts';
-import { renderChartSvg, renderTimelineSvg, legendHtml } from './charts.ts';
+import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
-import { incidentText } from '../../incidents/incident-text.ts';
+import { incidentCss, incidentHtml } from './incident-html.ts';
 import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
+import { detailsHtml, headlineHtml, ledgerChartHtml, nextStepHtml, verdictCss } from './verdict-html.ts';
 import { runLogText } from './verdict-text.ts';
 
 const style = `
-.verdict{border-left:4px solid var(--ok);background:var(--panel);padding:12px 16px;border-radius:4px;margin:16px 0}
-.verdict.failed{border-color:var(--bad)}
 table{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums}th,td{text-align:right;padding:4px 8px;border-bottom:1px solid var(--line)}
 th{color:var(--soft);font-weight:500}th:first-child,td:first-child{text-align:left}td.text,th.text{text-align:left}
-.ok{color:var(--ok)}.bad{color:var(--bad)}svg{display:block;width:100%;height:auto;margin:4px 0}
-svg text{font:11px system-ui,sans-serif;fill:var(--soft)}pre{background:var(--panel);padding:12px;white-space:pre-wrap;overflow-wrap:anywhere;font-size:12px;border-radius:4px}.wide{overflow-x:auto}.wide svg{min-width:760px}.legend svg{display:inline-block;width:14px;margin:0 6px 0 0;vertical-align:-2px}.story{max-width:72ch}summary{font-size:15px;font-weight:700;margin:24px 0 8px;cursor:pointer}
+.ok{color:var(--ok)}.bad{color:var(--bad)}.wide>svg{display:block;width:100%;height:auto;margin:4px 0}
+svg text{font:11px system-ui,sans-serif;fill:var(--soft)}svg .bar-label{fill:var(--fg);stroke:color-mix(in srgb,var(--tone) 25%,var(--bg));stroke-width:3;stroke-linejoin:round;paint-order:stroke}svg .outage{fill:var(--bad)}.legend b{color:var(--fg)}pre{background:var(--panel);padding:12px;white-space:pre-wrap;overflow-wrap:anywhere;font-size:12px;border-radius:4px}.wide{overflow-x:auto}.wide>svg{min-width:760px}.legend svg{display:inline-block;width:14px;margin:0 6px 0 0;vertical-align:-2px}.story{max-width:72ch}summary{font-size:15px;font-weight:700;margin:24px 0 8px;cursor:pointer}
 .course{margin:0;padding:0;list-style:none;font-variant-numeric:tabular-nums}.course li{display:flex;gap:12px;padding:2px 0}.course time{flex:none;width:56px;text-align:right;color:var(--soft)}
-${clientOutagesCss}${rebalancesCss}`;
+${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}`;
 
 /** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
 type Head = string | { readonly words: string };
@@ -38,35 +34,37 @@ const grouped = new Intl.NumberFormat('en-US', { maximumFractionDigits: 1 });
 
 export function renderHtmlReport(run: DrillRunRecord): string {
   const { verdict } = run;
+  const lanes = buildRunLanes(laneInputFromRun(run));
+  const charts = buildRunCharts({ samples: run.samples, gaps: verdict?.gaps ?? null });
+  const mainKind = chooseMainChart(verdict, charts);
+  const chartsHtml = (isMain: boolean): string =>
+    charts.map((chart) => ((chart.kind === mainKind) === isMain ? chartHtml(run, chart, isMain) : '')).join('');
   const body = `<p class="soft">${text(run.drill)} · ${formatReportTime(run.startedWallMs)} · ${text(run.brokers)} brokers · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
+${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
+${mainKind === 'records' && verdict !== null ? ledgerChartHtml(verdict) : chartsHtml(true)}
+${verdict?.incident ? incidentHtml(verdict.incident) : ''}
+${verdict === null ? '' : detailsHtml(verdict)}
 ${aboutHtml(run)}
-${verdict === null ? '<p>No verdict.</p>' : headHtml(verdict)}
 ${courseHtml(run)}
-<h2>Timeline</h2><div class="wide">${renderTimelineSvg(run)}</div>${legendHtml()}
-<h2>Rate, latency, lag and log ends</h2><div class="wide">${renderChartSvg(run)}</div>
+<h2>Timeline</h2><div class="wide">${renderTimelineSvg(run, lanes)}</div>${legendHtml(lanes)}
+<h2>More charts</h2>${chartsHtml(false)}
 ${verdict === null ? '' : verdictHtml(verdict)}
 ${clientOutagesHtml(run)}
 ${rebalancesHtml(run)}
 <h2>Steps</h2>${stepsTable(run)}
 <details><summary>Full log</summary><pre>${text(runLogText(run))}</pre></details>
-<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>`;
+<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
+${nextStepHtml(run)}`;
   return renderReportPage({ title: run.title, kind: 'drill report', style, body });
 }
 
 /** Renders the drill's description, or nothing if this version cannot parse the drill file. */
 function aboutHtml({ source }: DrillRunRecord): string {
   try {
-    const { teaches, story } = planDrill(source, 'the drill');
-    return `<p class="story"><b>${text(teaches)}</b></p><p class="story">${text(story)}</p>`;
+    return `<h2>The scenario</h2><p class="story">${text(planDrill(source, 'the drill').story)}</p>`;
   } catch {
     return '';
   }
-}
-
-function headHtml({ passed, summary, incident, shortTimeouts }: DrillVerdict): string {
-  const timeouts = shortenedTimeoutsText(shortTimeouts);
-  return `<div class="verdict ${passed ? '' : 'failed'}"><b class="${passed ? 'ok' : 'bad'}">${passed ? 'Passed' : 'Failed'}</b> ${text(summary)}</div>${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}
-${incident ? `<h2>The incident</h2><pre>${text(incidentText(incident))}</pre>` : ''}`;
 }
 
 /** Summarizes the run by its most important events. */
@@ -109,7 +107,7 @@ function verdictHtml(verdict: DrillVerdict): string {
   );
   const expectations = verdict.expectations.map(
     ({ measure, expected, actual, passed }) =>
-      `<tr><td>${passed ? '<span class="ok">✓ held</span>' : '<span class="bad">✗ broken</span>'}</td><td class="text">${text(measureLabel(measure))}</td><td>${text(measureText(measure, actual))}</td><td>${text(expected)}</td></tr>`,
+      `<tr><td>${passed ? '✓ held' : '<span class="bad">✗ broken</span>'}</td><td class="text">${text(measureLabel(measure))}</td><td>${text(measureText(measure, actual))}</td><td>${text(expected)}</td></tr>`,
   );
   const questions = verdict.questions.map(
     ({ ask, actual, because, predicted }) =>

@@ -56,6 +56,7 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
     passed: failure === null && expectations.every((each) => each.passed),
     summary,
     teaches: plan.teaches,
+    ...(plan.chart === undefined ? {} : { chart: plan.chart }),
     failure,
     expectations,
     measures,

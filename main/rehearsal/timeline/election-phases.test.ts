@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ElectionRecord, ClientOutage } from '../../../main/contract/drill-views.ts';
+import type { ElectionRecord, ClientOutage } from '../../contract/drill-views.ts';
 import { findLongestElectionOutage } from './election-phases.ts';
 
 const quorum: ElectionRecord = {

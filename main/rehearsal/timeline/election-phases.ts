@@ -1,6 +1,6 @@
 // Breaks the duration of an election down into phases.
 
-import type { DrillVerdict, ElectionRecord } from '../../../main/contract/drill-views.ts';
+import type { DrillVerdict, ElectionRecord } from '../../contract/drill-views.ts';
 
 export type ElectionPhase = {
   readonly name: string;
@@ -8,43 +8,57 @@ export type ElectionPhase = {
   readonly meaning: string;
   /** The config that controls the phase's duration, or null if there is none. */
   readonly setting: string | null;
+  /** `lost` if the partition can’t take writes in this phase, and `degraded` if clients are only delayed. */
+  readonly tone: 'lost' | 'degraded';
 };
 
 type Words = Omit<ElectionPhase, 'ms'>;
 
 const earlier: Words = {
+  tone: 'degraded',
   name: 'earlier',
   meaning: 'records already waited before the fault that led to the election',
   setting: null,
 };
 const missed: Words = {
+  tone: 'lost',
   name: 'noticed',
   meaning: 'until a voter missed the active controller',
   setting: 'controller.quorum.fetch.timeout.ms',
 };
 const voted: Words = {
+  tone: 'lost',
   name: 'vote',
   meaning: 'until a new active controller was elected',
   setting: 'controller.quorum.election.timeout.ms',
 };
 const fenced: Words = {
+  tone: 'lost',
   name: 'noticed',
   meaning: 'until the broker’s session ended',
   setting: 'broker.session.timeout.ms',
 };
-const told: Words = { name: 'metadata', meaning: 'until the new leader acted on the decision', setting: null };
+const told: Words = {
+  tone: 'lost',
+  name: 'metadata',
+  meaning: 'until the new leader acted on the decision',
+  setting: null,
+};
 const found: Words = {
+  tone: 'degraded',
   name: 'clients',
   meaning: 'until a producer had found the new leader',
   setting: 'retry.backoff.ms',
 };
 const refused: Words = {
+  tone: 'lost',
   name: 'refused',
   meaning: 'the new leader refused writes: too few replicas were in sync',
   setting: 'min.insync.replicas',
 };
 
 const caughtUp: Words = {
+  tone: 'degraded',
   name: 'backlog',
   meaning: 'until the records that had waited were acknowledged, too',
   setting: null,
@@ -113,7 +127,8 @@ function longestElection({ elections }: Pick<DrillVerdict, 'elections'>): Electi
 function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'elections'>): readonly ElectionPhase[] {
   const { of, detectionMs, voteMs, metadataMs, discoveryMs, refusedMs = null } = election;
   const phases: (readonly [Words, number | null])[] = [];
-  if (of === 'quorum') phases.push([missed, detectionMs], [voted, voteMs]);
+  if (of === 'quorum')
+    phases.push([{ ...missed, tone: 'degraded' }, detectionMs], [{ ...voted, tone: 'degraded' }, voteMs]);
   else {
     // If the active controller also died, a new one must be elected before the broker's session can be expired.
     const before = elections.find(
@@ -124,6 +139,23 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
     if (before !== undefined) phases.push([missed, before.detectionMs], [voted, before.voteMs]);
     phases.push([before === undefined ? fenced : { ...fenced, name: 'session' }, (detectionMs ?? 0) - beforeMs]);
   }
-  phases.push([told, metadataMs], [found, discoveryMs], [refused, refusedMs]);
+  phases.push(
+    [of === 'quorum' ? { ...told, tone: 'degraded' } : told, metadataMs],
+    [found, discoveryMs],
+    [refused, refusedMs],
+  );
   return phases.flatMap(([words, ms]) => (ms === null || ms < 0.5 ? [] : [{ ...words, ms }]));
+}
+
+/** Returns each phase with its start and its length as percentages of the outage, for drawing it as a bar. */
+export function placePhases({
+  ms,
+  phases,
+}: ElectionOutage): readonly (ElectionPhase & { left: number; width: number })[] {
+  let startMs = 0;
+  return phases.map((phase) => {
+    const left = (startMs / ms) * 100;
+    startMs += phase.ms;
+    return { ...phase, left, width: (phase.ms / ms) * 100 };
+  });
 }

@@ -1,0 +1,68 @@
+// The HTML report's section on an incident: the response times, the cause, the user's actions and the signs.
+
+import {
+  formatCauseOrRepair,
+  incidentCauses,
+  incidentRepairs,
+  type IncidentReport,
+} from '../../../contract/incident-views.ts';
+import { escapeMarkup as text } from '../../escape-markup.ts';
+import { incidentLessonText } from '../../timeline/incident-lesson.ts';
+import { buildIncidentFigures, timeSinceFailureText } from '../../timeline/verdict-figures.ts';
+import { figuresHtml } from './verdict-html.ts';
+
+export const incidentCss = `
+.incident th,.incident td{text-align:left;vertical-align:top}.incident td:first-child{white-space:nowrap}.incident code{font-size:12px;overflow-wrap:anywhere}`;
+
+export function incidentHtml(report: IncidentReport): string {
+  const lesson = incidentLessonText(report);
+  return `<h2>The incident</h2>${figuresHtml(buildIncidentFigures(report))}
+${lesson === null ? '' : `<p class="story"><b>${text(lesson)}</b></p>`}
+<p class="story"><b>Cause</b> ${text(report.why)}</p><p class="story"><b>Fix</b> ${text(report.cure)}</p>
+${actionsHtml(report)}${signsHtml(report)}`;
+}
+
+function actionsHtml(report: IncidentReport): string {
+  if (report.onCall === null) return '';
+  const { diagnoses, repairs } = report.onCall;
+  const actions = [
+    ...diagnoses.map(({ atMs, cause, place }) => ({
+      atMs,
+      kind: 'Diagnosis',
+      what: formatCauseOrRepair(incidentCauses[cause], [place]),
+      result: cause === report.cause && report.at.includes(place) ? 'correct' : 'wrong',
+    })),
+    ...repairs.map(({ atMs, repair, place, refusal }) => ({
+      atMs,
+      kind: 'Repair',
+      what: formatCauseOrRepair(incidentRepairs[repair], [place]),
+      result: refusal === null ? 'done' : `failed: ${refusal}`,
+    })),
+  ].sort((one, other) => one.atMs - other.atMs);
+  const rows = actions.map(({ atMs, kind, what, result }) => [
+    text(timeSinceFailureText(report, atMs) ?? '–'),
+    kind,
+    text(what),
+    text(result),
+  ]);
+  const list = rows.length === 0 ? '<p class="soft">None.</p>' : tableHtml(['after', 'action', 'what', 'result'], rows);
+  return `<h2>Your diagnoses and repair requests</h2>${list}`;
+}
+
+function signsHtml(report: IncidentReport): string {
+  const code = (value: string | null): string => (value === null ? '–' : `<code>${text(value)}</code>`);
+  const rows = report.signals.map(({ atMs, sees, screen, command, metric }) => [
+    text(timeSinceFailureText(report, atMs) ?? 'not this time'),
+    `<b>${text(sees)}</b>`,
+    text(screen),
+    code(command),
+    code(metric),
+  ]);
+  return `<h2>Signs of the cause</h2>${tableHtml(['after', 'sign', 'on the screens', 'Kafka’s tools', 'metric'], rows)}`;
+}
+
+/** The cells must already be escaped. */
+function tableHtml(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+  const body = rows.map((cells) => `<tr>${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`);
+  return `<div class="wide"><table class="incident"><tr>${heads.map((head) => `<th>${head}</th>`).join('')}</tr>${body.join('')}</table></div>`;
+}

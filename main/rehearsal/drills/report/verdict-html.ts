@@ -1,0 +1,78 @@
+// The parts of the HTML report that mirror the verdict on the page: its sentence, ledger chart, figures and next step.
+
+import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
+import { escapeMarkup as text } from '../../escape-markup.ts';
+import { findLongestElectionOutage, placePhases } from '../../timeline/election-phases.ts';
+import { formatDuration } from '../../timeline/format.ts';
+import { buildLedgerBars, ledgerChartTitle } from '../../timeline/ledger-bars.ts';
+import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
+import { chooseNextStep } from '../../timeline/next-step.ts';
+import { buildVerdictFigures, type VerdictFigure } from '../../timeline/verdict-figures.ts';
+import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
+import { isProbeTrialRunId } from '../run-file.ts';
+
+export const verdictCss = `
+.is-ok{color:var(--ok)}.is-degraded{color:var(--warn)}.is-lost{color:var(--bad)}i.is-muted{color:var(--soft)}
+.verdict{display:flex;align-items:flex-start;gap:12px;margin:16px 0 20px}.verdict p{margin:0;overflow-wrap:anywhere}
+.status{flex:none;padding:2px 10px;border:1px solid;border-radius:4px}.sentence{font-size:18px;font-weight:600}
+.tiles{display:flex;flex-wrap:wrap;gap:8px 32px;margin:12px 0;padding:10px 16px;background:var(--panel);border-radius:4px}
+.tiles dt{font-size:12px;color:var(--soft)}.tiles dd{margin:0;font-size:17px;font-weight:600}
+.bars td{border:0;text-align:left;white-space:nowrap}.bars .track{width:60%;min-width:120px}.track span{display:flex;gap:1px;height:14px}
+.track i{min-width:2px;background:currentColor}.track .is-ok{opacity:.45}
+.next{margin:32px 0;padding:12px 16px;background:var(--panel);border-radius:4px}.next h2,.next p{margin:0}`;
+
+export function headlineHtml(verdict: DrillVerdict): string {
+  const { status, parts, unmet } = buildVerdictHeadline(verdict);
+  const { passed, incident, teaches } = verdict;
+  const sentence = parts.map((part) => `<span class="is-${part.tone}">${text(part.text)}</span>`);
+  const remarks = [
+    ...unmet.map((each) => `<p class="is-lost">${text(each)}</p>`),
+    ...(passed && !incident && teaches !== undefined ? [`<p class="soft">${text(teaches)}</p>`] : []),
+  ];
+  return `<div class="verdict"><b class="status${passed ? '' : ' is-lost'}">${text(status)}</b><div><p class="sentence">${sentence.join('')}</p>${remarks.join('')}</div></div>`;
+}
+
+export function ledgerChartHtml(verdict: DrillVerdict): string {
+  const rows = buildLedgerBars(verdict).map(({ label, parts }) => {
+    const bars = parts.map(
+      ({ tone, share }) => `<i class="is-${tone}" style="width:${(share * 100).toFixed(2)}%"></i>`,
+    );
+    const counts = parts.map((part) => `<span class="is-${part.tone}">${text(part.text)}</span>`);
+    return `<tr><td>${text(label)}</td><td class="track"><span>${bars.join('')}</span></td><td>${counts.join(', ') || 'no records'}</td></tr>`;
+  });
+  return `<p class="legend"><b>${ledgerChartTitle}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
+}
+
+export function figuresHtml(figures: readonly VerdictFigure[]): string {
+  const tiles = figures.map(
+    ({ label, value, tip = '', tone = 'muted' }) =>
+      `<div title="${text(tip)}"><dt>${text(label)}</dt><dd class="is-${tone}">${text(value)}</dd></div>`,
+  );
+  return `<dl class="tiles">${tiles.join('')}</dl>`;
+}
+
+export function detailsHtml(verdict: DrillVerdict): string {
+  const timeouts = shortenedTimeoutsText(verdict.shortTimeouts);
+  return `<h2>Results</h2>${figuresHtml(buildVerdictFigures(verdict))}${phasesHtml(verdict)}${timeouts === null ? '' : `<p class="soft">${text(timeouts)}</p>`}`;
+}
+
+function phasesHtml(verdict: DrillVerdict): string {
+  const outage = findLongestElectionOutage(verdict);
+  if (outage === null) return '';
+  const rows = placePhases(outage).map(
+    ({ name, meaning, setting, tone, ms, left, width }) =>
+      `<tr title="${text(meaning)}"><td>${text(name)}</td><td class="track"><span><i class="is-${tone}" style="margin-left:${left.toFixed(2)}%;width:${width.toFixed(2)}%"></i></span></td><td>${text(formatDuration(ms))}</td><td class="soft">${text(setting ?? '')}</td></tr>`,
+  );
+  return `<p class="legend"><b>${text(outage.title)}: ${text(formatDuration(outage.ms))}</b></p><div class="wide"><table class="bars">${rows.join('')}</table></div>`;
+}
+
+/** A probe's trials are not part of the course, so their reports offer no next step. */
+export function nextStepHtml(run: DrillRunRecord): string {
+  if (isProbeTrialRunId(run.runId)) return '';
+  const next = chooseNextStep(run);
+  const [what, command] =
+    next.kind === 'drill'
+      ? [`The drill ${next.name}, on “${next.lesson}”`, `run ${next.name}`]
+      : [next.text, 'incident'];
+  return `<div class="next"><h2>Next</h2><p>${text(what)}: <code>highwater drill ${text(command)}</code></p></div>`;
+}

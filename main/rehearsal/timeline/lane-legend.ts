@@ -1,0 +1,77 @@
+// Explains the bars and marks of a timeline, and fits labels into its bars.
+
+import type { LaneMark, LaneTone, TimelineLane } from './lane-types.ts';
+
+export type LegendEntry = { readonly shape: LaneMark['shape'] | 'bar'; readonly tone: LaneTone; readonly text: string };
+
+/** The meaning of each shape and tone in each kind of lane, in the legend's order. */
+const meanings: readonly (readonly [TimelineLane['kind'], LegendEntry['shape'], LaneTone, string])[] = [
+  ['steps', 'cross', 'lost', 'fault'],
+  ['steps', 'disc', 'ok', 'repair'],
+  ['steps', 'disc', 'accent', 'other step'],
+  ['steps', 'bar', 'muted', 'the drill waits'],
+  ['steps', 'bar', 'lost', 'wait timed out'],
+  ['leader', 'bar', 'epoch-0', 'one leader’s epoch'],
+  ['broker', 'bar', 'lost', 'broker down'],
+  ['broker', 'bar', 'muted', 'broker not running'],
+  ['broker', 'bar', 'frozen', 'broker frozen'],
+  ['broker', 'bar', 'degraded', 'broker fenced'],
+  ['broker', 'diamond', 'accent', 'elected leader'],
+  ['broker', 'diamond', 'lost', 'unclean election'],
+  ['broker', 'crown', 'accent', 'elected controller'],
+  ['broker', 'tick', 'degraded', 'leaves the ISR or requests votes'],
+  ['broker', 'tick', 'ok', 'joins the ISR'],
+  ['broker', 'cross', 'degraded', 'log truncated'],
+  ['client', 'bar', 'lost', 'client blocked'],
+  ['client', 'tick', 'degraded', 'retry or rebalance'],
+  ['client', 'cross', 'lost', 'client gives up or crashes'],
+  ['client', 'tick', 'accent', 'new leader found or group joined'],
+  ['client', 'tick', 'ok', 'client resumes'],
+  ['client', 'tick', 'frozen', 'client frozen or resumed'],
+  ['client', 'tick', 'muted', 'other client event'],
+  ['transaction', 'bar', 'ok', 'transaction committed'],
+  ['transaction', 'bar', 'degraded', 'transaction aborted'],
+  ['transaction', 'bar', 'muted', 'transaction open'],
+  ['transaction', 'tick', 'ok', 'commit decided'],
+  ['transaction', 'tick', 'degraded', 'abort decided'],
+  ['transaction', 'tick', 'muted', 'other transaction event'],
+  ['transaction', 'cross', 'lost', 'producer fenced'],
+];
+
+/** Returns one entry for each combination of shape and tone that the lanes contain. */
+export function buildLaneLegend(lanes: readonly TimelineLane[]): readonly LegendEntry[] {
+  const drawn = new Set(
+    lanes.flatMap(({ kind, spans, marks }) => [
+      ...spans.map(({ tone }) => `${kind} bar ${kind === 'leader' ? 'epoch-0' : tone}`),
+      ...marks.map(({ shape, tone }) => `${kind} ${shape} ${tone}`),
+    ]),
+  );
+  const entries = new Map<string, LegendEntry>();
+  for (const [kind, shape, tone, meaning] of meanings) {
+    if (!drawn.has(`${kind} ${shape} ${tone}`)) continue;
+    const earlier = entries.get(`${shape} ${tone}`);
+    entries.set(`${shape} ${tone}`, { shape, tone, text: earlier ? `${earlier.text}; ${meaning}` : meaning });
+  }
+  return [...entries.values()];
+}
+
+/** The outline of each mark as an SVG path around the origin. Shapes let color-blind readers tell the marks apart. */
+export const markPaths: Readonly<Record<LaneMark['shape'], string>> = {
+  diamond: 'M0-6 6 0 0 6-6 0z',
+  crown: 'M-6 4v-7l3 3 3-5 3 5 3-3v7z',
+  disc: 'M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0z',
+  cross: 'M-5-3-3-5 0-2 3-5 5-3 2 0 5 3 3 5 0 2-3 5-5 3-2 0z',
+  tick: 'M-1.25-6h2.5v12h-2.5z',
+};
+
+/** A label starts this many pixels into its bar, clear of a mark at the bar's start. */
+export const barLabelInset = 9;
+const letterWidth = 5.8;
+const lettersMin = 6;
+
+/** Shortens a label to fit into a bar of `width` pixels. Returns an empty string if too little of it would remain. */
+export function fitBarLabel(label: string, width: number): string {
+  const letters = Math.floor((width - barLabelInset - 2) / letterWidth);
+  if (label.length <= letters) return label;
+  return letters < lettersMin ? '' : `${label.slice(0, letters - 1).trimEnd()}…`;
+}

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import type { DrillSample, DrillVerdict, Ledger } from '../../contract/drill-views.ts';
+import type { IncidentReport } from '../../contract/incident-views.ts';
+import { buildRunCharts, chooseMainChart } from './run-charts.ts';
+
+/** Builds samples 100 ms apart. Each period is a number of samples, their rate, and the oldest pending record's age. */
+function samplesOf(...periods: (readonly [count: number, perSecond: number, pendingMs?: (index: number) => number])[]) {
+  const samples: DrillSample[] = [];
+  let acknowledged = 0;
+  for (const [count, perSecond, pendingMs = () => 0] of periods) {
+    for (let index = 1; index <= count; index++) {
+      acknowledged += perSecond / 10;
+      const latency = { latencyP50Ms: 2, latencyP99Ms: 5 };
+      const checkout = {
+        acknowledged,
+        acknowledgedPerSecond: perSecond,
+        failed: 0,
+        unansweredMs: pendingMs(index),
+        ...latency,
+      };
+      const billing = { consumed: acknowledged, consumedPerSecond: perSecond, lag: 0, members: 1 };
+      const topics = { payments: { logEndOffset: perSecond === 0 ? 0 : acknowledged, highWatermark: 0 } };
+      samples.push({ atMs: (samples.length + 1) * 100, producers: { checkout }, groups: { billing }, topics });
+    }
+  }
+  return samples;
+}
+
+/** One second of traffic, 40 s without any, and a backlog that takes longer to drain than the traffic had lasted. */
+const samples = samplesOf(
+  [10, 300],
+  [400, 0, (index) => index * 100],
+  [20, 6000, (index) => 40_000 - index * 2000],
+  [10, 300],
+);
+const charts = buildRunCharts({ samples, gaps: null });
+
+test.each(['writes', 'reads'])('the %s chart is scaled to the steady rate, not to the catch-up spike', (kind) => {
+  expect(charts.find((chart) => chart.kind === kind)).toMatchObject({
+    ceiling: 450,
+    note: 'peak of 6,000 is off the scale',
+  });
+});
+
+test('a lasting rise of the rate stays on the scale', () => {
+  const [writes] = buildRunCharts({ samples: samplesOf([50, 100], [20, 300]), gaps: null });
+  expect(writes).toMatchObject({ ceiling: 450, note: null, bands: [] });
+});
+
+test('an outage is shaded during a run, and with the verdict’s duration afterwards', () => {
+  expect(charts[0]?.bands).toEqual([{ fromMs: 1000, toMs: 43_000, label: 'writes blocked 42.0 s' }]);
+  const gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 42_500 } as const;
+  const [writes] = buildRunCharts({
+    samples,
+    gaps: [gap, { ...gap, partition: 'payments-1', fromMs: 1200, toMs: 42_600 }],
+  });
+  expect(writes?.bands).toEqual([{ fromMs: 1000, toMs: 42_600, label: 'writes blocked 41.5 s' }]);
+});
+
+test('the zeros that earlier versions saved for a leaderless partition are not drawn as offsets', () => {
+  const logEnd = charts.find(({ kind }) => kind === 'offsets')?.lines[1];
+  expect(logEnd?.values.slice(9, 11)).toEqual([300, null]);
+});
+
+const ledger: Ledger = {
+  client: 'a',
+  sent: 9,
+  once: 9,
+  twice: 0,
+  lost: 0,
+  lostAcknowledged: 0,
+  unknown: 0,
+  records: [],
+};
+const expecting = (measure: string) => ({ expectations: [{ measure, expected: '', actual: 1, passed: true }] });
+
+test.each<[string, Partial<DrillVerdict>]>([
+  ['writes', expecting('writesUnavailableMs')],
+  ['lag', expecting('maxLag.billing')],
+  ['lag', { incident: { cause: 'hot-key' } as IncidentReport }],
+  ['offsets', { measures: { lost: 3 }, ledgers: [{ ...ledger, lostAcknowledged: 3 }] }],
+  ['records', { ledgers: [ledger, { ...ledger, twice: 1 }] }],
+  ['latency', { ...expecting('maxLag'), chart: 'latency' }],
+  // The named chart has no data, because the logs were not read.
+  ['writes', { chart: 'records' }],
+])('the verdict leads with the %s chart for %j', (kind, verdict) => {
+  expect(chooseMainChart({ expectations: [], measures: {}, ...verdict } as DrillVerdict, charts)).toBe(kind);
+});

@@ -1,0 +1,167 @@
+// Defines a run's charts for the page and the HTML report: their lines, their scale and their shaded outages.
+
+import type { ClientOutage, DrillChartKind, DrillSample, DrillVerdict } from '../../contract/drill-views.ts';
+import type { CauseKind } from '../../contract/incident-views.ts';
+import { blockedFromMs, findClientGaps, type GapInput, gapLabel, sampledNames } from './client-gaps.ts';
+import { formatCount } from './format.ts';
+
+export type RunChartLine = {
+  readonly label: string;
+  /** The client or topic that the line belongs to. Lines of the same owner have the same color. */
+  readonly owner: string;
+  readonly isDashed: boolean;
+  /** One value per sample, or null if it was not measured. */
+  readonly values: readonly (number | null)[];
+};
+
+/** A shaded period. `toMs` is null while it lasts. */
+export type RunChartBand = { readonly fromMs: number; readonly toMs: number | null; readonly label: string };
+
+export type RunChart = {
+  readonly kind: Exclude<DrillChartKind, 'records'>;
+  readonly title: string;
+  readonly lines: readonly RunChartLine[];
+  /** The top of the y axis. Higher values are cut off. */
+  readonly ceiling: number;
+  /** Reports the highest value if it is cut off. */
+  readonly note: string | null;
+  readonly bands: readonly RunChartBand[];
+  format(value: number): string;
+};
+
+/** The y axis ends at this multiple of the steady level. */
+const headroom = 1.5;
+/** The steady level is this quantile of the values, so that a few outliers do not set the scale. */
+const steadyQuantile = 0.85;
+/** Consumers read a producer's backlog up to this many samples after it was acknowledged. */
+const catchUpSamples = 3;
+
+const formatRounded = (value: number): string => formatCount(Math.round(value));
+/** Switches to seconds for large values, because an axis label has room for about six characters. */
+const formatLatency = (ms: number): string =>
+  ms < 10_000 ? `${formatRounded(ms)} ms` : `${formatRounded(ms / 1000)} s`;
+
+/** Returns the charts for which the run has data. */
+export function buildRunCharts(input: GapInput): readonly RunChart[] {
+  const { samples } = input;
+  const producers = sampledNames('producers', samples);
+  const groups = sampledNames('groups', samples);
+  const lines = (owners: readonly string[], read: (sample: DrillSample, name: string) => number | null | undefined) =>
+    owners.map((owner): RunChartLine => {
+      return { label: owner, owner, isDashed: false, values: samples.map((sample) => read(sample, owner) ?? null) };
+    });
+  const bands = (kind: ClientOutage['kind'], clients: readonly string[]): readonly RunChartBand[] =>
+    findClientGaps(kind, clients, input).map((gap) => ({
+      fromMs: gap.fromMs,
+      toMs: gap.toMs,
+      label: gapLabel(kind, gap),
+    }));
+  const blocked = bands('writes', producers);
+  const unread = bands('reads', groups);
+  // Reads also stop when nothing is written, so shade the blocked writes unless the groups had outages of their own.
+  const stalled = unread.length > 0 ? unread : blocked;
+  const writes = lines(producers, (sample, name) => sample.producers[name]?.acknowledgedPerSecond);
+  const reads = lines(groups, (sample, name) => sample.groups[name]?.consumedPerSecond);
+  const latency = lines(producers, (sample, name) => sample.producers[name]?.latencyP99Ms);
+  const lag = lines(groups, (sample, name) => sample.groups[name]?.lag);
+  const offsets = sampledNames('topics', samples).flatMap((topic) => offsetLines(topic, samples));
+  const isSteady = (index: number): boolean => !isCatchingUp(samples, index);
+  const charts = [
+    createChart('writes', 'Acknowledged per second', writes, blocked, steadyLevel(writes, isSteady)),
+    createChart('reads', 'Read per second', reads, stalled, steadyLevel(reads, isSteady)),
+    createChart(
+      'latency',
+      'Latency, p99',
+      latency,
+      blocked,
+      steadyLevel(latency, () => true),
+    ),
+    createChart('lag', 'Lag', lag, stalled, null),
+    createChart('offsets', 'Offsets, summed over partitions', offsets, blocked, null),
+  ];
+  return charts.filter((chart) => chart.lines.length > 0);
+}
+
+/** `level` is the steady level to scale to, or null to show every value. */
+function createChart(
+  kind: RunChart['kind'],
+  title: string,
+  lines: readonly RunChartLine[],
+  bands: readonly RunChartBand[],
+  level: number | null,
+): RunChart {
+  const format = kind === 'latency' ? formatLatency : formatRounded;
+  const peak = lines.flatMap(({ values }) => values).reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
+  const ceiling = Math.max(1, level === null ? peak * 1.1 : level * headroom);
+  const note = peak > ceiling ? `peak of ${format(peak)} is off the scale` : null;
+  return { kind, title, lines, ceiling, note, bands, format };
+}
+
+/** Returns the highest steady level among the lines, or null if none has a steady value above zero. */
+function steadyLevel(lines: readonly RunChartLine[], isSteady: (index: number) => boolean): number | null {
+  const levels = lines.flatMap(({ values }) => {
+    const steady = values.flatMap((value, index) => (value !== null && value > 0 && isSteady(index) ? [value] : []));
+    return steady.sort((one, other) => one - other)[Math.floor((steady.length - 1) * steadyQuantile)] ?? [];
+  });
+  return levels.length === 0 ? null : Math.max(...levels);
+}
+
+/** Whether a client was working off a backlog much faster than it had built up. */
+function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
+  const recent = samples.slice(Math.max(0, index - catchUpSamples), index + 1);
+  const fell = (read: (sample: DrillSample) => number | null | undefined, by: number): boolean =>
+    recent.some((sample, at) => at > 0 && (read(recent[at - 1] ?? sample) ?? 0) - (read(sample) ?? 0) >= by);
+  const { producers = {} } = samples[index] ?? {};
+  return Object.keys(producers).some((name) => fell((sample) => sample.producers[name]?.unansweredMs, blockedFromMs));
+}
+
+/** The records between the high watermark and the log end are uncommitted and may be lost. */
+function offsetLines(topic: string, samples: readonly DrillSample[]): readonly RunChartLine[] {
+  const firstWritten = samples.findIndex((sample) => (sample.topics?.[topic]?.logEndOffset ?? 0) > 0);
+  const values = (of: 'highWatermark' | 'logEndOffset') =>
+    samples.map((sample, index) => {
+      const offsets = sample.topics?.[topic];
+      // Earlier Highwater versions saved zeros while the offsets were unknown because there was no leader.
+      const isUnknown =
+        offsets === undefined || (offsets.logEndOffset === 0 && firstWritten >= 0 && index > firstWritten);
+      return isUnknown ? null : offsets[of];
+    });
+  return [
+    { label: `${topic}, high watermark`, owner: topic, isDashed: false, values: values('highWatermark') },
+    { label: `${topic}, log end`, owner: topic, isDashed: true, values: values('logEndOffset') },
+  ];
+}
+
+const incidentCharts: Readonly<Partial<Record<CauseKind, DrillChartKind>>> = {
+  'slow-network': 'latency',
+  'slow-disk': 'latency',
+  'hot-key': 'lag',
+  'more-load': 'lag',
+  'consumer-hangs': 'lag',
+  'slow-consumer': 'lag',
+  'open-transaction': 'lag',
+};
+/** A drill with an expectation for one of these measures is about its consumers. */
+const consumerMeasures = /^(maxLag|drainMs|crashes|rebalances|partitionsMoved|unownedMs|overtaken|skipped)\b/;
+
+/**
+ * Returns the chart that a drill is about: the one that its file names, or else the one that shows its outcome. Returns
+ * null if the run has no data for any chart.
+ */
+export function chooseMainChart(verdict: DrillVerdict | null, charts: readonly RunChart[]): DrillChartKind | null {
+  const available: DrillChartKind[] = charts.map(({ kind }) => kind);
+  if (verdict === null) return available[0] ?? null;
+  const { chart, incident, expectations, measures, ledgers = [] } = verdict;
+  if (ledgers.length > 0) available.push('records');
+  const expects = (pattern: RegExp): boolean => expectations.some(({ measure }) => pattern.test(measure));
+  const wanted: (DrillChartKind | undefined | false)[] = [
+    chart,
+    incident ? (incidentCharts[incident.cause] ?? 'writes') : false,
+    ledgers.length > 1 && ledgers.some(({ twice, lostAcknowledged }) => twice + lostAcknowledged > 0) && 'records',
+    (measures['lost'] ?? 0) > 0 && 'offsets',
+    expects(/^latencyP99Ms\b/) && 'latency',
+    expects(consumerMeasures) && 'lag',
+    ...available,
+  ];
+  return wanted.flatMap((kind) => available.filter((each) => each === kind))[0] ?? null;
+}

@@ -1,0 +1,112 @@
+// The key figures of a verdict and of an incident, for the page and the HTML report.
+
+import type { DrillVerdict } from '../../contract/drill-views.ts';
+import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
+import { formatCount, formatDuration, unknown } from './format.ts';
+
+export type VerdictFigure = {
+  readonly label: string;
+  readonly value: string;
+  readonly tip?: string;
+  readonly tone?: 'degraded' | 'lost' | undefined;
+};
+
+const lossMeasures: ReadonlySet<string> = new Set(['lost', 'recordsLost']);
+
+export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigure[] {
+  const measure = (name: string): number | null => verdict.measures[name] ?? null;
+  const count = (name: string, label: string, tip: string): VerdictFigure => {
+    const value = measure(name);
+    return {
+      label,
+      value: formatCount(value),
+      tip,
+      tone: value !== null && value > 0 ? (lossMeasures.has(name) ? 'lost' : 'degraded') : undefined,
+    };
+  };
+  const duration = (name: string): string => {
+    const value = measure(name);
+    return value === null ? unknown : formatDuration(value);
+  };
+  const ofProducers = (): readonly VerdictFigure[] => [
+    {
+      label: 'Acknowledged',
+      value: formatCount(measure('acknowledged')),
+      tip: 'Records that were acknowledged to producers',
+    },
+    ...((measure('failed') ?? 0) > 0 ? [count('failed', 'Failed', 'Reported as failed to the producer')] : []),
+    count('lost', 'Lost', 'Acknowledged but missing when all logs were read back'),
+    count('duplicated', 'Duplicated', 'In the log more than once'),
+    count('reordered', 'Reordered', 'In a different order than sent'),
+    {
+      label: 'Longest wait',
+      value: duration('writesUnavailableMs'),
+      tip: 'Longest time in which records of a producer were not acknowledged, after the fault',
+    },
+  ];
+  const ofPrograms = (): readonly VerdictFigure[] => [
+    {
+      label: 'Handled',
+      value: formatCount(measure('handled')),
+      tip: 'Records for which the program wrote a result, excluding those from before it was first seen working',
+    },
+    count('recordsLost', 'Lost', 'Records without a result'),
+    count('recordsTwice', 'Handled twice', 'Records with more than one result'),
+    count('standstills', 'Stalled', 'Times that the program stopped processing until it was restarted'),
+  ];
+  const hasPrograms = verdict.measures['handled'] !== undefined;
+  return [
+    ...(hasPrograms ? ofPrograms() : []),
+    ...(hasPrograms && verdict.producers.length === 0 ? [] : ofProducers()),
+    ...(verdict.groups.length === 0
+      ? []
+      : [
+          {
+            label: 'Backlog unread for',
+            value: duration('readsUnavailableMs'),
+            tip: 'Longest time after the fault in which a partition had new records and its group read none',
+          },
+          {
+            label: 'Highest lag',
+            value: formatCount(measure('maxLag')),
+            tip: `Records that a group had not read yet, after the fault${measure('drainMs') === null ? '' : `; drained in ${duration('drainMs')}`}. Kafka’s tools count from the last commit, which comes later`,
+          },
+        ]),
+    ...(measure('isrRecoveryMs') === null
+      ? []
+      : [
+          {
+            label: 'ISR complete after',
+            value: duration('isrRecoveryMs'),
+            tip: 'From the first replica that left an ISR until all had returned',
+          },
+        ]),
+  ];
+}
+
+/** Formats the time from the failure to `atMs`, or returns null if either did not occur. */
+export function timeSinceFailureText(report: IncidentReport, atMs: number | null): string | null {
+  return atMs === null || report.brokeAtMs === null ? null : formatDuration(Math.max(0, atMs - report.brokeAtMs));
+}
+
+/** Returns the times from the failure to each stage of the response. */
+export function buildIncidentFigures(report: IncidentReport): readonly VerdictFigure[] {
+  const { feltAtMs, wellAtMs, onCall } = report;
+  const after = (atMs: number | null, otherwise = 'never'): string => timeSinceFailureText(report, atMs) ?? otherwise;
+  const isFixed = areClientsHealthy(report);
+  return [
+    { label: 'First symptom', value: after(feltAtMs), tip: 'Time since the failure, by the clients’ own records' },
+    ...(onCall === null
+      ? []
+      : [
+          { label: 'Noticed', value: after(onCall.noticedAtMs) },
+          { label: 'Right diagnosis', value: after(onCall.diagnosedAtMs) },
+        ]),
+    {
+      label: 'Fixed',
+      value: after(wellAtMs, isFixed ? 'in time' : 'never'),
+      tip: 'When the clients had recovered, by their own records',
+      tone: isFixed ? undefined : 'lost',
+    },
+  ];
+}

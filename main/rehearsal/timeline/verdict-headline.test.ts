@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import type { DrillVerdict, ElectionRecord, ProducerVerdict } from '../../contract/drill-views.ts';
+import type { IncidentReport } from '../../contract/incident-views.ts';
+import { buildVerdictHeadline } from './verdict-headline.ts';
+
+/** Returns the status and the sentence, with each colored clause written as `[tone: text]`. */
+function headline(changes: Partial<DrillVerdict>): string {
+  const { status, parts, unmet } = buildVerdictHeadline({
+    passed: true,
+    summary: '',
+    failure: null,
+    expectations: [],
+    measures: { lost: 0 },
+    producers: [{ producer: 'quick', acks: '1' } as ProducerVerdict],
+    groups: [],
+    elections: [],
+    gaps: [],
+    lostRecords: [],
+    violations: [],
+    questions: [],
+    ...changes,
+  });
+  const sentence = parts.map(({ text, tone }) => (tone === 'muted' ? text : `[${tone}: ${text}]`)).join('');
+  return [status, sentence, ...unmet].join(' | ');
+}
+
+test('lost records are red although the drill passed', () => {
+  expect(headline({ measures: { lost: 61, 'lost.quick': 61, 'lost.safe': 0 } })).toBe(
+    'Passed | [lost: Producer “quick” (acks=1) lost 61 acknowledged records], and [ok: writes were not blocked].',
+  );
+});
+
+test('an outage is amber and names the new leader', () => {
+  const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
+  const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
+  expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
+    'Passed | [ok: No acknowledged record was lost], and [degraded: writes were blocked for 39.5 s while leadership moved to broker 2].',
+  );
+});
+
+test('losses that were not measured are not reported as none', () => {
+  expect(headline({ measures: { lost: null } })).toContain('| Losses were not measured');
+  expect(headline({ passed: false, failure: 'the run was stopped' })).toBe(
+    'Failed | [lost: The run did not finish: the run was stopped].',
+  );
+});
+
+test('lists the expectations that did not hold', () => {
+  const expectations = [{ measure: 'elections', expected: 'at least 1', actual: 0, passed: false }];
+  expect(headline({ passed: false, expectations })).toMatch(/^Failed .* Partition elections: 0, expected at least 1$/);
+});
+
+test('an incident leads with its cause and its effect on the clients', () => {
+  const times = { brokeAtMs: 0, feltAtMs: 100, wellAtMs: 8100, onCall: { diagnosedAtMs: 5000 } };
+  const incident = { cause: 'broker-hangs', at: ['3'], ...times } as unknown as IncidentReport;
+  expect(headline({ incident })).toBe(
+    'Found and fixed | Broker 3 is hung, and [degraded: the clients were affected for 8.0 s].',
+  );
+});

@@ -1,0 +1,146 @@
+// The sentence that a verdict leads with. Each clause has the color of the state that it reports. Whether the drill
+// passed is a separate matter: a drill that demonstrates data loss passes when records are lost.
+
+import type { DrillVerdict } from '../../contract/drill-views.ts';
+import {
+  areClientsHealthy,
+  describeIncidentOutcome,
+  formatCauseOrRepair,
+  incidentCauses,
+  type IncidentReport,
+} from '../../contract/incident-views.ts';
+import { formatDuration, plural } from './format.ts';
+import type { StateTone } from './lane-types.ts';
+import { measureLabel, measureText } from './measure-words.ts';
+
+type Clause = { readonly text: string; readonly tone: StateTone };
+
+export type VerdictHeadline = {
+  /** `Passed`, `Failed`, or an incident's outcome. */
+  readonly status: string;
+  /** The pieces of the sentence, including its punctuation. */
+  readonly parts: readonly Clause[];
+  /** The expectations that did not hold. */
+  readonly unmet: readonly string[];
+};
+
+export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
+  const { passed, failure, incident, expectations } = verdict;
+  if (failure !== null) {
+    return {
+      status: 'Failed',
+      parts: toSentence([{ text: `the run did not finish: ${failure}`, tone: 'lost' }]),
+      unmet: [],
+    };
+  }
+  const unmet = expectations
+    // An incident's status already reports whether it was diagnosed and fixed.
+    .filter((each) => !each.passed && !(incident && /^(diagnosisMs|repairMs)$/.test(each.measure)))
+    .map(
+      ({ measure, actual, expected }) =>
+        `${measureLabel(measure)}: ${measureText(measure, actual)}, expected ${expected}`,
+    );
+  const harms = describeHarms(verdict);
+  if (incident) {
+    return {
+      status: describeIncidentOutcome(incident),
+      parts: toSentence([...describeIncident(incident), ...harms]),
+      unmet,
+    };
+  }
+  const clauses = [...(harms.some(({ tone }) => tone === 'lost') ? [] : [describeSafety(verdict)]), ...harms];
+  return {
+    status: passed ? 'Passed' : 'Failed',
+    parts: toSentence([...clauses, ...describeAvailability(verdict)]),
+    unmet,
+  };
+}
+
+function toSentence(clauses: readonly Clause[]): readonly Clause[] {
+  const parts = clauses.flatMap((clause, index): Clause[] => {
+    const { text, tone } = clause;
+    if (index === 0) return [{ text: text.charAt(0).toUpperCase() + text.slice(1), tone }];
+    return [{ text: index === clauses.length - 1 ? ', and ' : ', ', tone: 'muted' }, clause];
+  });
+  return [...parts, { text: '.', tone: 'muted' }];
+}
+
+/** Measures of harm to records, worst first. Each text follows the name of the client concerned. */
+const harms: readonly (readonly [measure: string, tone: StateTone, text: (count: number) => string])[] = [
+  ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
+  ['schemasLost', 'lost', (count) => `lost ${plural(count, 'registered schema')}`],
+  ['recordsLost', 'lost', (count) => `left ${plural(count, 'record')} without a result`],
+  ['copiesLost', 'lost', (count) => `never copied ${plural(count, 'record')}`],
+  ['skipped', 'lost', (count) => `never processed ${plural(count, 'record')}`],
+  ['failed', 'degraded', (count) => `gave up on ${plural(count, 'record')}`],
+  ['duplicated', 'degraded', (count) => `wrote ${plural(count, 'duplicate')}`],
+  ['copiesDuplicated', 'degraded', (count) => `wrote ${plural(count, 'duplicate')}`],
+  ['recordsTwice', 'degraded', (count) => `handled ${plural(count, 'record')} twice`],
+  ['reordered', 'degraded', (count) => `wrote ${plural(count, 'record')} out of order`],
+  ['overtaken', 'degraded', (count) => `read ${plural(count, 'record')} out of key order`],
+  ['crashes', 'degraded', (count) => `crashed ${plural(count, 'time')}`],
+  ['standstills', 'degraded', (count) => `stalled ${plural(count, 'time')}`],
+  ['workedAgain', 'degraded', (count) => `repeated its work for ${plural(count, 'record')}`],
+];
+/** The sentence names at most this many harms. The details list all of them. */
+const harmsMax = 3;
+
+function describeHarms({ measures, producers, expectations }: DrillVerdict): readonly Clause[] {
+  const clauses = harms.flatMap(([harm, tone, text]) =>
+    Object.entries(measures).flatMap(([name, count]): Clause[] => {
+      const [measure, client] = name.split('.', 2);
+      if (measure !== harm || client === undefined || count === null || count <= 0) return [];
+      // Every restart repeats some work, so mention it only if the drill is about that.
+      if (harm === 'workedAgain' && !expectations.some((each) => each.measure === name)) return [];
+      const acks = producers.find(({ producer }) => producer === client)?.acks;
+      const subject =
+        acks === undefined ? `“${client}”` : `producer “${client}”${harm === 'lost' ? ` (acks=${acks})` : ''}`;
+      return [{ text: `${subject} ${text(count)}`, tone }];
+    }),
+  );
+  return clauses.slice(0, harmsMax);
+}
+
+function describeSafety({ measures, producers }: DrillVerdict): Clause {
+  const lost = measures[producers.length === 0 && 'handled' in measures ? 'recordsLost' : 'lost'] ?? null;
+  if (lost === null) return { text: 'losses were not measured', tone: 'muted' };
+  if (lost > 0) return { text: `${plural(lost, 'record')} lost`, tone: 'lost' };
+  return { text: `no ${producers.length === 0 ? '' : 'acknowledged '}record was lost`, tone: 'ok' };
+}
+
+/** Describes the main effect on the clients' progress. */
+function describeAvailability({ measures, expectations, gaps, elections, producers, chart }: DrillVerdict): Clause[] {
+  const value = (name: string): number => measures[name] ?? 0;
+  const isExpected = (name: string): boolean => value(name) > 0 && expectations.some(({ measure }) => measure === name);
+  const degraded = (text: string): Clause[] => [{ text, tone: 'degraded' }];
+  if (isExpected('unownedMs'))
+    return degraded(`partitions had no consumer for up to ${formatDuration(value('unownedMs'))}`);
+  if (isExpected('maxLag')) return degraded(`the lag peaked at ${plural(value('maxLag'), 'record')}`);
+  if (chart === 'latency' && value('latencyP99Ms') > 0) {
+    return degraded(`the p99 latency was ${formatDuration(value('latencyP99Ms'))}`);
+  }
+  const blockedMs = value('writesUnavailableMs');
+  if (blockedMs > 0) {
+    const gap = gaps.find(({ kind, fromMs, toMs }) => kind === 'writes' && toMs - fromMs === blockedMs);
+    const leaders = elections
+      .filter(
+        ({ of, leader, decidedAtMs }) =>
+          of === gap?.partition && leader >= 0 && decidedAtMs >= gap.fromMs && decidedAtMs <= gap.toMs,
+      )
+      .map(({ leader }) => `broker ${leader}`);
+    const failover = leaders.length === 0 ? '' : ` while leadership moved to ${leaders.at(-1) ?? ''}`;
+    return degraded(`writes were blocked for ${formatDuration(blockedMs)}${failover}`);
+  }
+  const unreadMs = value('readsUnavailableMs');
+  if (unreadMs > 0) return degraded(`a backlog went unread for ${formatDuration(unreadMs)}`);
+  return producers.length === 0 || value('failed') > 0 ? [] : [{ text: 'writes were not blocked', tone: 'ok' }];
+}
+
+function describeIncident(report: IncidentReport): readonly Clause[] {
+  const { cause, at, brokeAtMs, feltAtMs, wellAtMs } = report;
+  if (brokeAtMs === null) return [{ text: 'the incident was closed before anything broke', tone: 'muted' }];
+  const what: Clause = { text: formatCauseOrRepair(incidentCauses[cause], at), tone: 'muted' };
+  if (!areClientsHealthy(report)) return [what, { text: 'the clients did not recover', tone: 'lost' }];
+  if (feltAtMs === null || wellAtMs === null) return [what, { text: 'the clients were not affected', tone: 'ok' }];
+  return [what, { text: `the clients were affected for ${formatDuration(wellAtMs - feltAtMs)}`, tone: 'degraded' }];
+}

@@ -1,0 +1,57 @@
+<!-- The end of a verdict: a link to the next drill of the course, or to an incident if there is none. -->
+<script lang="ts">
+  import ArrowRight from '@lucide/svelte/icons/arrow-right';
+  import type { DrillRunRecord, DrillSummary } from '../../../main/contract/drill-views.ts';
+  import { chooseNextStep } from '../../../main/rehearsal/timeline/next-step.ts';
+  import { getPage } from '../../state/context.ts';
+  import Button from '../../ui/Button.svelte';
+
+  const { run, library }: { run: DrillRunRecord; library: readonly DrillSummary[] } = $props();
+  const { router } = getPage();
+
+  const next = $derived(chooseNextStep(run));
+</script>
+
+<section aria-label="Next">
+  <h2>Next</h2>
+  {#if next.kind === 'drill'}
+    {@const { name, lesson } = next}
+    <p><b>{library.find((each) => each.name === name)?.title ?? name}</b> <span>{lesson}</span></p>
+    <Button look="primary" onclick={() => router.go('drills', [name])}
+      >Open the next drill <ArrowRight size={14} /></Button
+    >
+  {:else}
+    <p><b>{next.text}</b></p>
+    <Button look="primary" onclick={() => router.go('drills', ['on-call'])}
+      >Choose an incident <ArrowRight size={14} /></Button
+    >
+  {/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    padding: 12px 16px;
+    background: var(--surface-2);
+    border-top: 1px solid var(--line);
+  }
+  h2 {
+    font-size: var(--size-body);
+    font-weight: 400;
+    color: var(--text-2);
+  }
+  p {
+    flex: 1;
+    min-width: 0;
+  }
+  b {
+    font-size: var(--size-headline);
+    font-weight: 600;
+  }
+  span {
+    margin-left: 8px;
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,147 @@
+<!-- The details of a verdict: record counts, the user's predictions and the phases of the longest outage. -->
+<script lang="ts">
+  import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
+  import { findLongestElectionOutage, placePhases } from '../../../main/rehearsal/timeline/election-phases.ts';
+  import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { buildVerdictFigures } from '../../../main/rehearsal/timeline/verdict-figures.ts';
+  import { formatDuration } from '../../text/format.ts';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+  import Tiles from '../../ui/Tiles.svelte';
+
+  const { verdict }: { verdict: DrillVerdict } = $props();
+
+  const outage = $derived(findLongestElectionOutage(verdict));
+  const timeouts = $derived(shortenedTimeoutsText(verdict.shortTimeouts));
+</script>
+
+<section aria-label="Details">
+  <Tiles label="Client results compared with the logs" tiles={buildVerdictFigures(verdict)} />
+  {#if verdict.questions.length > 0 || outage !== null}<div class="why">
+      {#if verdict.questions.length > 0}
+        <dl>
+          {#each verdict.questions as question (question.ask)}
+            {@const isRight = question.predicted === question.actual}
+            <div>
+              <dt>{question.ask}</dt>
+              <dd>
+                {#if question.predicted !== null}
+                  <StateGlyph shape={isRight ? 'disc' : 'half'} tone={isRight ? 'ok' : 'degraded'} size={10} />
+                  {isRight ? 'Correct:' : `You predicted “${question.predicted}”. Actual:`}
+                {/if}
+                <strong>{question.actual}</strong> <span class="because">({question.because})</span>
+              </dd>
+            </div>
+          {/each}
+        </dl>
+      {/if}
+      {#if outage !== null}
+        <figure>
+          <figcaption>
+            {outage.title}: {formatDuration(outage.ms)}
+          </figcaption>
+          <ul>
+            {#each placePhases(outage) as phase (phase.name)}
+              <li data-tip={phase.meaning}>
+                <b>{phase.name}</b>
+                <span class="track" aria-hidden="true"
+                  ><i class={phase.tone} style:left="{phase.left}%" style:width="{phase.width}%"></i></span
+                >
+                <span class="duration">{formatDuration(phase.ms)}</span>
+                <span class="mono because">{phase.setting}</span>
+              </li>
+            {/each}
+          </ul>
+        </figure>
+      {/if}
+    </div>{/if}
+  {#if timeouts !== null}<p class="timeouts because">{timeouts}</p>{/if}
+</section>
+
+<style>
+  section {
+    border-top: 1px solid var(--line);
+  }
+  .timeouts {
+    padding: 8px 16px;
+    font-size: var(--size-table);
+    line-height: 18px;
+    background: var(--surface-1);
+    border-bottom: 1px solid var(--line);
+  }
+  .why {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 12px 32px;
+    padding: 10px 16px;
+    font-size: var(--size-table);
+    line-height: 16px;
+    background: var(--surface-1);
+    border-bottom: 1px solid var(--line);
+  }
+  dl {
+    display: grid;
+    align-content: start;
+    gap: 6px;
+    flex: 1 1 380px;
+    margin: 0;
+  }
+  dt {
+    color: var(--text-2);
+  }
+  dd {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+    margin: 0;
+  }
+  strong,
+  b {
+    font-weight: 600;
+  }
+  .because {
+    color: var(--text-2);
+  }
+  figure {
+    flex: 1 1 380px;
+    min-width: 0;
+    margin: 0;
+  }
+  figcaption {
+    margin-bottom: 4px;
+    color: var(--text-2);
+  }
+  ul {
+    display: grid;
+    grid-template-columns: auto minmax(80px, 1fr) auto auto;
+    align-items: center;
+    gap: 2px 10px;
+  }
+  li {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: subgrid;
+    align-items: center;
+  }
+  .duration {
+    text-align: right;
+    font-variant-numeric: tabular-nums;
+  }
+  .track {
+    position: relative;
+    height: 10px;
+    background: var(--surface-2);
+  }
+  /* Keep the minimum width small, so that short phases are not exaggerated. */
+  i {
+    position: absolute;
+    inset-block: 0;
+    min-width: 1px;
+  }
+  .lost {
+    background: var(--lost);
+  }
+  .degraded {
+    background: var(--degraded);
+  }
+</style>
