@@ -29,6 +29,7 @@ export const targetOptions = {
   data,
   bootstrap: valueOption('HOST:PORT[,…]', 'address of a Kafka cluster'),
   'config-file': valueOption('FILE', 'a client configuration with the address and login, such as client.properties'),
+  profile: valueOption('NAME', 'the profile to read from --config-file, if it has several'),
   ...loginOptions,
 };
 

@@ -22,7 +22,10 @@ export async function run(args: string[]): Promise<number> {
   if (!namesCluster(parsed)) {
     throw new UsageError('doctor needs --bootstrap host:port, --cluster NAME, --config-file FILE or --data DIR');
   }
-  const { settings, secrets } = await connectionOf(selectTarget(parsed));
+  const target = selectTarget(parsed);
+  const { unusedSettings = [] } = target;
+  if (unusedSettings.length > 0) console.error(`highwater: settings that are not used: ${unusedSettings.join(', ')}`);
+  const { settings, secrets } = await connectionOf(target);
   const connection = resolveConnectionSettings(settings, secrets);
   const runtime = nodeRuntime();
   const registrySteps: ConnectionStep[] = [];

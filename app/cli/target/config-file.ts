@@ -8,30 +8,36 @@ import { usesSasl, usesTls, type LoginSource } from '../../../main/contract/conn
 import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import type { SavedConnection } from '../../../main/host/workspaces/connection-secrets.ts';
+import { expandHome } from '../../../main/runtime/node/home-path.ts';
 import { readClientConfig, type ClientConfig } from '../../../main/serde/client-config/client-config.ts';
+import { ClientConfigError } from '../../../main/serde/client-config/config-entry.ts';
 import type { ConfiguredCertificates, StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
 import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
-import { readSettings } from '../../../main/serde/client-config/read-settings.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import { fromEnvironment } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import { plaintextConnection } from './login-options.ts';
 
-export type ConfiguredConnection = SavedConnection & { readonly warnings: readonly string[] };
+export type ConfiguredConnection = SavedConnection & {
+  readonly warnings: readonly string[];
+  /** Names of the file's settings that have no effect. */
+  readonly unusedSettings: readonly string[];
+};
 
 type Certificates = Pick<ConfiguredCertificates, 'authority' | 'certificate' | 'privateKey'>;
 const noCertificates: Certificates = { authority: null, certificate: null, privateKey: null };
 
 /** Reads a connection from a file. `bootstrap` overrides the file's address. Throws UsageError or ClusterError. */
-export function readConfigFile(file: string, bootstrap: string | undefined): ConfiguredConnection {
-  const text = textOfFile(readBytes(file));
-  const config = readClientConfig(text);
-  const address = bootstrap ?? (config === null ? addressIn(text) : config.bootstrap);
-  if (address === null) throw new UsageError(`${file} has no bootstrap.servers; add it, or use --bootstrap HOST:PORT`);
-  const plain = plaintextConnection(address);
-  if (config === null) {
-    return { ...plain, warnings: addressIn(text) === null ? [`${file} has no connection settings`] : [] };
+export function readConfigFile(file: string, bootstrap: string | undefined, profile?: string): ConfiguredConnection {
+  const config = parseConfigFile(file, profile);
+  const address = bootstrap ?? config?.bootstrap ?? null;
+  if (address === null) {
+    const isPlaceholder = config?.placeholders.includes('bootstrap.servers') === true;
+    const problem = isPlaceholder ? 'only a placeholder for bootstrap.servers; replace' : 'no bootstrap.servers; add';
+    throw new UsageError(`${file} has ${problem} it, or use --bootstrap HOST:PORT`);
   }
+  const plain = plaintextConnection(address);
+  if (config === null) return { ...plain, warnings: [`${file} has no connection settings`], unusedSettings: [] };
   const protocol = config.protocol ?? 'PLAINTEXT';
   if (usesSasl(protocol) && config.mechanism === null) {
     throw new UsageError([`${file} has no supported sasl.mechanism`, ...config.unsupported].join('; '));
@@ -62,14 +68,20 @@ export function readConfigFile(file: string, bootstrap: string | undefined): Con
     warnings: [
       ...config.placeholders.map((name) => `${file}: ${name} is a placeholder and is ignored`),
       ...config.unsupported.map((each) => `${file}: not supported: ${each}`),
+      ...config.defaults.map((name) => `${file}: using the default of \${${name}}`),
     ],
+    unusedSettings: config.unused,
   };
 }
 
-/** Returns the address in a file that sets nothing else, which `readClientConfig` does not count as a configuration. */
-function addressIn(text: string): string | null {
-  const settings = readSettings(text);
-  return settings.get('bootstrap.servers') ?? settings.get('metadata.broker.list') ?? null;
+function parseConfigFile(file: string, profile: string | undefined): ClientConfig | null {
+  try {
+    return readClientConfig(textOfFile(readBytes(file)), profile);
+  } catch (error) {
+    if (!(error instanceof ClientConfigError)) throw error;
+    const choices = error.profiles.map(({ name, bootstrap }) => `\n  --profile ${name}  ${bootstrap ?? ''}`.trimEnd());
+    throw new UsageError(`${file} can't be used: ${error.message}${choices.join('')}`);
+  }
 }
 
 function registrySettings(config: RegistryConfig, certificates: Certificates | null): RegistrySettings {
@@ -98,7 +110,8 @@ function awsLoginSource({ mechanism, user, awsProfile }: ClientConfig): LoginSou
 
 function loadCertificates(config: ConfiguredCertificates, file: string): Certificates {
   // Clients resolve a relative path against the working directory. Providers ship the stores next to the file.
-  const read = (path: string): Uint8Array => readBytes(existsSync(path) ? path : resolve(dirname(file), path));
+  const read = (path: string): Uint8Array =>
+    readBytes(existsSync(path) ? path : resolve(dirname(file), expandHome(path)));
   const open = (store: StoreFile | null) =>
     store && openStoreFile(read(store.path), store.keyPath === null ? null : read(store.keyPath), store);
   const own = open(config.keyStore);
@@ -111,7 +124,7 @@ function loadCertificates(config: ConfiguredCertificates, file: string): Certifi
 
 function readBytes(file: string): Uint8Array {
   try {
-    return readFileSync(file);
+    return readFileSync(expandHome(file));
   } catch (error) {
     throw new UsageError(`--config-file: ${errorMessage(error)}`);
   }

@@ -23,6 +23,8 @@ export type Target = {
   readonly selector: string;
   /** The value of `--registry`, which replaces the cluster's own registry. */
   readonly registryUrl?: string | undefined;
+  /** Names of the settings in `--config-file` that have no effect. */
+  readonly unusedSettings?: readonly string[];
 } & (
   | { readonly kind: 'local'; readonly dataDir: string }
   | { readonly kind: 'external'; readonly connection: SavedConnection }
@@ -54,12 +56,14 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): Target {
   const login = Object.keys(loginOptions)
     .map((name) => (name === 'key' ? keyOption : name))
     .find((name) => name in parsed.values);
+  const profile = stringOption(parsed, 'profile');
+  if (file === undefined && profile !== undefined) throw new UsageError('--profile needs --config-file FILE');
   if (file !== undefined) {
     if (login !== undefined) throw new UsageError(`--${login} and --config-file exclude each other`);
-    const { warnings, ...connection } = readConfigFile(file, bootstrap);
+    const { warnings, unusedSettings, ...connection } = readConfigFile(file, bootstrap, profile);
     for (const warning of warnings) console.error(`highwater: ${warning}`);
-    const selector = `--config-file ${file}${bootstrap === undefined ? '' : ` --bootstrap ${bootstrap}`}`;
-    return { kind: 'external', name: connection.settings.bootstrap, selector, connection };
+    const selector = `--config-file ${file}${profile === undefined ? '' : ` --profile ${profile}`}${bootstrap === undefined ? '' : ` --bootstrap ${bootstrap}`}`;
+    return { kind: 'external', name: connection.settings.bootstrap, selector, connection, unusedSettings };
   }
   if (bootstrap !== undefined) {
     const connection = parseLoginOptions(parsed, bootstrap, keyOption);

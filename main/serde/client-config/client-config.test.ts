@@ -208,8 +208,7 @@ sasl.login.callback.handler.class=com.example.MyHandler`;
       'MyHandler: Java classes can’t be loaded here',
     ],
   });
-  for (const plain of ['kafka-1:9092,kafka-2:9092', 'bootstrap.servers=kafka-1:9092', '', 'hello: world'])
-    expect(readClientConfig(plain)).toBeNull();
+  for (const plain of ['kafka-1:9092,kafka-2:9092', '', 'hello: world']) expect(readClientConfig(plain)).toBeNull();
 });
 
 test('keeps TLS on when the protocol has a trailing comment or is unknown', () => {
@@ -234,11 +233,11 @@ test('continues a line after one backslash, but not after two or in a comment', 
     'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\',
     '    username="bob" password="b";',
   ].join('\r\n');
-  const settings = readSettings(text);
-  expect(settings.get('sasl.username')).toBe('ann');
-  expect(settings.get('ssl.truststore.password')).toBe('ends so\\');
-  expect(settings.get('sasl.mechanism')).toBe('PLAIN');
-  expect(settings.get('sasl.jaas.config')).toMatch(/required username="bob" password="b";$/);
+  const value = (name: string) => readSettings(text)?.settings.get(name)?.value;
+  expect(value('sasl.username')).toBe('ann');
+  expect(value('ssl.truststore.password')).toBe('ends so\\');
+  expect(value('sasl.mechanism')).toBe('PLAIN');
+  expect(value('sasl.jaas.config')).toMatch(/required username="bob" password="b";$/);
 });
 
 test('splits several settings on one line without treating a password as part of a name', () => {

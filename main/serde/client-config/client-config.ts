@@ -1,9 +1,12 @@
-// Extracts connection settings from a Kafka client configuration: Java and librdkafka properties, and the snippets that
-// AWS, Azure, Confluent and Aiven provide. Unsupported settings are reported. Pure.
+// Extracts connection settings from a Kafka client's or an application's configuration, including the snippets that AWS,
+// Azure, Confluent and Aiven provide. Every setting that is not used is reported. Pure.
 
+import type { ConfigProfile } from './config-entry.ts';
+import { readLoginModule, type LoginModule } from './login-module.ts';
+import { isPlaceholder } from './placeholders.ts';
 import { readCertificates, type ConfiguredCertificates } from './read-certificates.ts';
 import { readRegistryConfig, type RegistryConfig } from './read-registry.ts';
-import { readLoginModule, readSettings } from './read-settings.ts';
+import { readSettings, type SelectedSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
   /** The bootstrap servers. This field and the following ones are null when the configuration does not set them. */
@@ -25,6 +28,13 @@ export type ClientConfig = ConfiguredCertificates & {
   readonly unsupported: readonly string[];
   /** Names of settings whose value is a placeholder that the user still has to fill in. */
   readonly placeholders: readonly string[];
+  /** Names of the placeholders whose default value was used, such as `KAFKA_SERVERS` in `${KAFKA_SERVERS:a:9092}`. */
+  readonly defaults: readonly string[];
+  /** Names of all other settings that had no effect, as they are written in the file. */
+  readonly unused: readonly string[];
+  /** The profile that was read, or null if the file has none. */
+  readonly profile: string | null;
+  readonly profiles: readonly ConfigProfile[];
 };
 
 const nothing: ClientConfig = {
@@ -47,6 +57,10 @@ const nothing: ClientConfig = {
   registry: null,
   unsupported: [],
   placeholders: [],
+  defaults: [],
+  unused: [],
+  profile: null,
+  profiles: [],
 };
 
 const protocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
@@ -58,19 +72,16 @@ const modules: Readonly<Record<string, ClientConfig['mechanism']>> = {
   OAuthBearerLoginModule: 'OAUTHBEARER',
   IAMLoginModule: 'AWS_MSK_IAM',
 };
-/** Matches placeholders such as `{{ CLUSTER_API_KEY }}`, `<password>`, `${env.PASSWORD}` and `YOUR_API_KEY`. */
-const placeholder = /^(?:\{\{.*\}\}|<[^<>]+>(?::<[^<>]+>)?|\$\{.*\}|(?:YOUR|MY)[_-][A-Z_-]+|x{4,}|\*{3,})$/i;
 
-/** Returns null if the text contains no known client settings other than bootstrap addresses. */
-export function readClientConfig(text: string): ClientConfig | null {
+/**
+ * Returns null if the text contains no connection settings. Throws ClientConfigError if it is malformed, or if it has
+ * several profiles and `profile` does not name one of them.
+ */
+export function readClientConfig(text: string, profile?: string): ClientConfig | null {
   const azure = readEventHubs(text);
   if (azure !== null) return azure;
-  const settings = readSettings(text);
-  const hasClientSettings = [...settings.keys()].some(
-    (name) => !['bootstrap.servers', 'metadata.broker.list'].includes(name),
-  );
-  if (!hasClientSettings) return null;
-  return new ConfigReader(settings).read();
+  const selected = readSettings(text, profile);
+  return selected === null ? null : new ConfigReader(selected).read();
 }
 
 /**
@@ -91,29 +102,44 @@ function readEventHubs(text: string): ClientConfig | null {
   };
 }
 
-class ConfigReader {
-  readonly #settings: ReadonlyMap<string, string>;
-  readonly #unsupported: string[] = [];
-  readonly #placeholders: string[] = [];
+/** Compares names regardless of case and separators, because .NET writes `SaslSsl` and `ScramSha512`. */
+function findName<Name extends string>(names: readonly Name[], given: string | null): Name | undefined {
+  const letters = (name: string): string => name.replaceAll(/[-_]/g, '');
+  return names.find((name) => letters(name) === letters(given ?? ''));
+}
 
-  constructor(settings: ReadonlyMap<string, string>) {
-    this.#settings = settings;
+class ConfigReader {
+  readonly #selected: SelectedSettings;
+  readonly #module: LoginModule | null;
+  /** The settings and JAAS options that were read. All others are reported as unused. */
+  readonly #usedNames = new Set<string>();
+  readonly #usedOptions = new Set<string>();
+  readonly #unsupported: string[] = [];
+  readonly #placeholders = new Set<string>();
+
+  constructor(selected: SelectedSettings) {
+    this.#selected = selected;
+    const jaas = this.#raw('sasl.jaas.config') ?? '';
+    this.#module = readLoginModule(jaas);
+    if (this.#module === null && jaas !== '' && this.#unlessPlaceholder('sasl.jaas.config', jaas) !== null) {
+      this.#unsupported.push('sasl.jaas.config: it is not a JAAS entry, so enter the login yourself');
+    }
   }
 
   read(): ClientConfig {
-    const module = readLoginModule(this.#settings.get('sasl.jaas.config') ?? '');
-    const option = (name: string): string | null => this.#unlessPlaceholder(name, module?.options.get(name) ?? null);
-    const mechanism = this.#mechanism(module?.name ?? null);
+    const option = (...names: readonly string[]): string | null => this.#option(...names);
+    const bootstrap = this.#bootstrap();
+    const mechanism = this.#mechanism(bootstrap);
     const isToken = mechanism === 'OAUTHBEARER';
     const isAws = mechanism === 'AWS_MSK_IAM';
     const login = isToken
       ? {
           user:
             this.#value('sasl.oauthbearer.client.credentials.client.id', 'sasl.oauthbearer.client.id') ??
-            option('clientId'),
+            option('clientId', 'oauth.client.id'),
           password:
             this.#value('sasl.oauthbearer.client.credentials.client.secret', 'sasl.oauthbearer.client.secret') ??
-            option('clientSecret'),
+            option('clientSecret', 'oauth.client.secret'),
         }
       : isAws
         ? { user: this.#value('aws.access.key.id'), password: this.#value('aws.secret.access.key') }
@@ -123,14 +149,15 @@ class ConfigReader {
           };
     this.#noteUnsupported(isAws);
     const token = {
-      tokenUrl: isToken ? this.#value('sasl.oauthbearer.token.endpoint.url') : null,
-      scope: isToken ? (this.#value('sasl.oauthbearer.scope') ?? option('scope')) : null,
-      extensions: isToken ? this.#extensions(module?.options ?? new Map()) : {},
+      tokenUrl: isToken
+        ? (this.#value('sasl.oauthbearer.token.endpoint.url') ?? option('oauth.token.endpoint.uri'))
+        : null,
+      scope: isToken ? (this.#value('sasl.oauthbearer.scope') ?? option('scope', 'oauth.scope')) : null,
+      extensions: isToken ? this.#extensions() : {},
     };
     const value = (...names: readonly string[]): string | null => this.#value(...names);
-    return {
-      ...nothing,
-      bootstrap: this.#value('bootstrap.servers', 'metadata.broker.list'),
+    const connection = {
+      bootstrap,
       protocol: this.#protocol(mechanism),
       mechanism,
       ...login,
@@ -140,9 +167,33 @@ class ConfigReader {
       region: isAws ? this.#value('aws.region') : null,
       ...readCertificates(value),
       registry: readRegistryConfig(value, { ...login, ...token }, (what) => this.#unsupported.push(what)),
-      unsupported: this.#unsupported,
-      placeholders: this.#placeholders,
     };
+    const { profile, profiles } = this.#selected;
+    const placeholders = [...this.#placeholders];
+    return { ...connection, ...this.#usage(), unsupported: this.#unsupported, placeholders, profile, profiles };
+  }
+
+  /** Call this last, when every setting that matters has been read. */
+  #usage(): Pick<ClientConfig, 'defaults' | 'unused'> {
+    const { settings, entries } = this.#selected;
+    // These need no setting: a key store's type is detected, and the client secret is tried in both encodings.
+    const isImplied = (name: string): boolean =>
+      /store\.type$|^sasl\.oauthbearer\.(?:method|header\.urlencode)$/.test(name);
+    const used = [...settings.values()].filter(({ name }) => this.#usedNames.has(name) || isImplied(name));
+    const usedPaths = new Set(used.flatMap(({ entry, references }) => [entry, ...references]).map(({ path }) => path));
+    const options = [...(this.#module?.options.keys() ?? [])].filter((name) => !this.#usedOptions.has(name));
+    return {
+      defaults: [...new Set(used.flatMap(({ defaults }) => defaults))],
+      unused: [
+        ...new Set(entries.map(({ path }) => path).filter((path) => !usedPaths.has(path))),
+        ...options.map((name) => `${name} in sasl.jaas.config`),
+      ],
+    };
+  }
+
+  #raw(name: string): string | undefined {
+    this.#usedNames.add(name);
+    return this.#selected.settings.get(name)?.value;
   }
 
   /**
@@ -150,63 +201,88 @@ class ConfigReader {
    * setting's name and returns null.
    */
   #value(...names: readonly string[]): string | null {
-    const name = names.find((each) => (this.#settings.get(each) ?? '') !== '');
-    return name === undefined ? null : this.#unlessPlaceholder(name, this.#settings.get(name) ?? null);
+    const name = names.find((each) => (this.#raw(each) ?? '') !== '');
+    if (name === undefined) return null;
+    const value = this.#raw(name) ?? null;
+    return this.#selected.settings.get(name)?.entry.isLiteral === true ? value : this.#unlessPlaceholder(name, value);
   }
 
-  /** Reads a single-word setting in upper case, dropping any trailing YAML or source code comment. */
-  #word(...names: readonly string[]): string | null {
-    return (
-      this.#value(...names)
-        ?.trim()
-        .split(/\s/, 1)[0]
-        ?.toUpperCase() ?? null
-    );
+  /** Like {@link #value}, but for the options of the JAAS entry. */
+  #option(...names: readonly string[]): string | null {
+    const name = names.find((each) => this.#module?.options.has(each));
+    if (name === undefined) return null;
+    this.#usedOptions.add(name);
+    return this.#unlessPlaceholder(name, this.#module?.options.get(name) ?? null);
+  }
+
+  /** Reads a single-word setting in upper case, dropping any trailing comment. */
+  #word(name: string): string | null {
+    return this.#value(name)?.trim().split(/\s/, 1)[0]?.toUpperCase() ?? null;
   }
 
   #unlessPlaceholder(name: string, value: string | null): string | null {
-    if (value === null || !placeholder.test(value.trim())) return value;
-    this.#placeholders.push(name);
+    if (value === null || !isPlaceholder(value)) return value;
+    this.#placeholders.add(name);
     return null;
+  }
+
+  /** Returns a comma-separated list, without a trailing comment or the brackets and quotes of a list in source code. */
+  #bootstrap(): string | null {
+    const text = this.#value('bootstrap.servers')?.replace(/\s(?:#|\/\/).*$/, '') ?? '';
+    const addresses = text.replace(/^\[(?=\s*["'])|(?<=["',]\s*)\][\s,;)]*$/g, '').split(/[\s,"']+/);
+    return addresses.filter((each) => each !== '').join(',') || null;
   }
 
   #protocol(mechanism: ClientConfig['mechanism']): ClientConfig['protocol'] {
     const given = this.#word('security.protocol');
-    const known = protocols.find((each) => each === given);
+    const known = findName(protocols, given);
     if (known !== undefined) return known;
-    if (given !== null) {
-      // Assume TLS for an unknown protocol, so that a typo never sends data in plain text.
-      const safe = mechanism === null ? 'SSL' : 'SASL_SSL';
-      this.#unsupported.push(`security.protocol=${given}: treated as ${safe}`);
-      return safe;
-    }
+    // Assume TLS for an unknown or unresolved protocol, so that a typo never sends data in plain text.
+    const safe = mechanism === null ? 'SSL' : 'SASL_SSL';
+    if (given !== null) this.#unsupported.push(`security.protocol=${given}: treated as ${safe}`);
+    if (given !== null || this.#placeholders.has('security.protocol')) return safe;
     // MSK accepts IAM authentication only over TLS. For other mechanisms, assume no TLS, as Kafka does by default.
-    if (mechanism === 'AWS_MSK_IAM') return 'SASL_SSL';
+    if (mechanism === 'AWS_MSK_IAM' || /^(?:TRUE|YES|1)\b/.test(this.#word('ssl.enabled') ?? '')) return safe;
     return mechanism === null ? null : 'SASL_PLAINTEXT';
   }
 
-  #mechanism(moduleName: string | null): ClientConfig['mechanism'] {
-    const given = this.#word('sasl.mechanism', 'sasl.mechanisms');
-    const known = mechanisms.find((each) => each === given);
+  #mechanism(bootstrap: string | null): ClientConfig['mechanism'] {
+    const given = this.#word('sasl.mechanism');
+    const known = findName(mechanisms, given);
+    // AWS's library also offers IAM as OAUTHBEARER, with a callback handler that signs the token.
+    if (known === 'OAUTHBEARER' && this.#callbackHandler().startsWith('IAM')) return 'AWS_MSK_IAM';
     if (given !== null && known === undefined) this.#unsupported.push(`sasl.mechanism=${given}: choose another login`);
-    if (given === null && moduleName === null && this.#settings.has('aws.access.key.id')) return 'AWS_MSK_IAM';
-    return known ?? (given === null ? (modules[moduleName?.split('.').at(-1) ?? ''] ?? null) : null);
+    if (given !== null) return known ?? null;
+    if (this.#module !== null) return modules[this.#module.name.split('.').at(-1) ?? ''] ?? null;
+    // Next to any other address, AWS keys are meant for another service. 9098 and 9198 are MSK's ports for IAM.
+    const mayBeMsk = !this.#selected.settings.has('bootstrap.servers') || /:9[01]98\b/.test(bootstrap ?? '');
+    return mayBeMsk && this.#selected.settings.has('aws.access.key.id') ? 'AWS_MSK_IAM' : null;
+  }
+
+  /** Returns the class name without its package, or an empty string. */
+  #callbackHandler(): string {
+    const [login, client] = [
+      this.#raw('sasl.login.callback.handler.class'),
+      this.#raw('sasl.client.callback.handler.class'),
+    ];
+    return (login || client || '').split('.').at(-1) ?? '';
   }
 
   /** Extensions appear as `extension_NAME` options in a JAAS module, and as `NAME=value,NAME=value` in librdkafka. */
-  #extensions(options: ReadonlyMap<string, string>): Readonly<Record<string, string>> {
+  #extensions(): Readonly<Record<string, string>> {
     const listed = (this.#value('sasl.oauthbearer.extensions') ?? '').split(',').flatMap((each) => {
       const [name = '', value] = each.split('=').map((part) => part.trim());
       return name === '' || value === undefined ? [] : [[name, value] as const];
     });
-    const named = [...options].flatMap(([name, value]) =>
-      name.startsWith('extension_') ? [[name.slice('extension_'.length), value] as const] : [],
-    );
+    const named = [...(this.#module?.options.keys() ?? [])].flatMap((name) => {
+      const value = name.startsWith('extension_') ? this.#option(name) : null;
+      return value === null ? [] : [[name.slice('extension_'.length), value] as const];
+    });
     return Object.fromEntries([...listed, ...named]);
   }
 
   #noteUnsupported(isAws: boolean): void {
-    const value = (name: string): string | undefined => this.#settings.get(name);
+    const value = (name: string): string | undefined => this.#raw(name);
     if (
       value('ssl.endpoint.identification.algorithm') === '' ||
       value('ssl.endpoint.identification.algorithm') === 'none'
@@ -219,11 +295,15 @@ class ConfigReader {
       this.#unsupported.push('schema.registry.ssl.endpoint.identification.algorithm=: host names are always checked');
     for (const name of ['ssl.cipher.suites', 'ssl.crl.location', 'ssl.engine.factory.class'])
       if ((value(name) ?? '') !== '') this.#unsupported.push(`${name}: not used`);
-    const handler = value('sasl.login.callback.handler.class') ?? value('sasl.client.callback.handler.class') ?? '';
-    const isKnown =
-      /OAuthBearerLoginCallbackHandler$/.test(handler) || (isAws && /IAMClientCallbackHandler$/.test(handler));
-    if (handler !== '' && !isKnown)
-      this.#unsupported.push(`${handler.split('.').at(-1) ?? ''}: Java classes can’t be loaded here`);
+    const handler = this.#callbackHandler();
+    const isKnown = /OAuth(?:Bearer)?LoginCallbackHandler$/i.test(handler) || (isAws && handler.startsWith('IAM'));
+    if (handler !== '' && !isKnown) this.#unsupported.push(`${handler}: Java classes can’t be loaded here`);
+    if (this.#module?.options.has('awsRoleArn') === true) {
+      this.#usedOptions.add('awsRoleArn');
+      this.#unsupported.push(
+        'awsRoleArn: the role is not assumed, so export its keys with aws configure export-credentials',
+      );
+    }
     if (value('sasl.oauthbearer.assertion.private.key.file') !== undefined)
       this.#unsupported.push('sasl.oauthbearer.assertion.*: use a client secret');
   }

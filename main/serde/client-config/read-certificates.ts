@@ -28,8 +28,10 @@ export type ConfiguredCertificates = {
 export function readCertificates(valueOf: SettingLookup, prefix: '' | 'schema.registry.' = ''): ConfiguredCertificates {
   const value: SettingLookup = (...names) => valueOf(...names.map((name) => `${prefix}${name}`));
   const pem: SettingLookup = (...names) => normalizePemText(value(...names) ?? '');
-  const store = (path: string | null, kind: 'truststore' | 'keystore'): StoreFile | null => {
-    if (path === null) return null;
+  const store = (location: string | null, kind: 'truststore' | 'keystore'): StoreFile | null => {
+    if (location === null) return null;
+    // Spring writes locations as resource URLs.
+    const path = location.replace(/^(?:file:(?:\/\/)?(?:\/(?=[A-Za-z]:))?|classpath:\/?)/, '');
     const password = value(`ssl.${kind}.password`);
     return kind === 'truststore'
       ? { path, password, keyPassword: null, keyPath: null }

@@ -12,6 +12,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import Switch from '../../ui/Switch.svelte';
+  import ConfigImport from './ConfigImport.svelte';
   import { ConnectionDraft } from './connection-draft.svelte.ts';
   import ConnectionTest from './ConnectionTest.svelte';
   import LoginFields from './LoginFields.svelte';
@@ -44,11 +45,13 @@
    * joined into a comma-separated address list.
    */
   async function paste(event: ClipboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
-    const pasted = event.clipboardData?.getData('text').trim() ?? '';
-    if (!/[\r\n=]/.test(pasted)) return;
+    // A configuration is read untrimmed, because YAML depends on the indentation of its first line.
+    const text = event.clipboardData?.getData('text') ?? '';
+    const pasted = text.trim();
+    if (!/[\r\n={]|: /.test(pasted)) return;
     const field = event.currentTarget;
     event.preventDefault();
-    if (await draft.takeText(pasted)) return;
+    if (await draft.takeText(text)) return;
     const { selectionStart, selectionEnd } = field;
     field.setRangeText(pasted.replaceAll(/[\r\n]+/g, ', '), selectionStart ?? 0, selectionEnd ?? 0, 'end');
     draft.bootstrap = field.value;
@@ -108,7 +111,7 @@
     />
     <Field
       label="Bootstrap"
-      hint="host:port, several separated by commas; or paste a client.properties"
+      hint="host:port, several separated by commas; or paste a configuration file"
       wide
       error={refusal?.code === 'BAD_ADDRESS' ? refusal.message : null}
     >
@@ -126,10 +129,7 @@
       {/snippet}
     </Field>
     {#if draft.taken !== null}
-      <div class="wide taken" aria-live="polite">
-        {#if draft.taken.filled !== ''}<p>{draft.taken.filled}</p>{/if}
-        {#each draft.taken.left as each (each)}<p class="warning">{each}</p>{/each}
-      </div>
+      <div class="wide"><ConfigImport result={draft.taken} onprofile={(name) => void draft.chooseProfile(name)} /></div>
     {/if}
     <div class="wide">
       <ChoiceField
@@ -204,7 +204,7 @@
         hidden
         onchange={(event) => void draft.takeFiles([...(event.currentTarget.files ?? [])])}
       />
-      <Button tip="A client.properties, with the key stores that it names" onclick={() => picker?.click()}
+      <Button tip="Properties, YAML, JSON or .env, with the key stores that it names" onclick={() => picker?.click()}
         >From a file…</Button
       >
       <Button
@@ -219,20 +219,6 @@
 </Dialog>
 
 <style>
-  .taken {
-    display: grid;
-    gap: 4px;
-    padding: 8px 12px;
-    border-radius: var(--radius-control);
-    background: var(--surface-2);
-    font-size: var(--size-table);
-    line-height: 16px;
-    color: var(--text-2);
-    overflow-wrap: anywhere;
-  }
-  .warning {
-    color: var(--degraded-text);
-  }
   .test {
     padding: 10px 12px;
     border: 1px solid var(--line);

@@ -89,8 +89,8 @@
       />
     {/snippet}
   </Field>
-  {#if isAws}
-    <Field label="Profile" hint="empty: default">
+  {#if !draft.isFixedToken}
+    <Field label="Profile" hint={isAws ? 'empty: default' : 'if the file has several'}>
       {#snippet control(props)}
         <input {...props} type="text" bind:value={draft.profile} spellcheck="false" autocomplete="off" />
       {/snippet}

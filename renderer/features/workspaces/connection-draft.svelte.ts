@@ -13,6 +13,7 @@ import {
 } from '../../../main/contract/connection-views.ts';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import { type ClientConfig, readClientConfig } from '../../../main/serde/client-config/client-config.ts';
+import { ClientConfigError, type ConfigProfile } from '../../../main/serde/client-config/config-entry.ts';
 import type { StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
@@ -25,7 +26,20 @@ import { RegistryDraft } from './registry-draft.svelte.ts';
 const fileBytesMax = 1024 * 1024;
 
 /** The result of importing a client configuration: a summary of what was filled in, and the steps left to the user. */
-export type ConfigImportResult = { readonly filled: string; readonly left: readonly string[] };
+export type ConfigImportResult = {
+  readonly filled: string;
+  readonly left: readonly string[];
+  /** Names of the settings that had no effect. */
+  readonly unused: readonly string[];
+  /** The profiles to choose from. `profile` is null until one is chosen. */
+  readonly profiles: readonly ConfigProfile[];
+  readonly profile: string | null;
+};
+
+/** A configuration, and the files that were chosen along with it, by name. */
+type ConfigSource = { readonly text: string; readonly files: ReadonlyMap<string, Uint8Array> };
+
+const nothingImported: ConfigImportResult = { filled: '', left: [], unused: [], profiles: [], profile: null };
 
 export class ConnectionDraft {
   readonly before: ExternalSettings | null;
@@ -33,6 +47,10 @@ export class ConnectionDraft {
   readonly registry: RegistryDraft;
   readonly #isNew: boolean;
   readonly #request: WorkspaceActions['request'];
+  #configSource: ConfigSource | null = null;
+  /** The imported configuration that supplied the current address. */
+  #imported: ClientConfig | null = null;
+  #profileImport: Promise<unknown> = Promise.resolve();
 
   name = $state('');
   bootstrap = $state('');
@@ -157,11 +175,17 @@ export class ConnectionDraft {
   }
 
   /** Fills in the form from a client configuration. Returns false if the text is not one. */
-  async takeText(text: string): Promise<boolean> {
-    const config = readClientConfig(text);
-    if (config === null) return false;
-    await this.#take(config, new Map());
-    return true;
+  takeText(text: string): Promise<boolean> {
+    return this.#import({ text, files: new Map() });
+  }
+
+  /** Fills in the form from one profile of the configuration that was imported last. */
+  async chooseProfile(name: string): Promise<void> {
+    const source = this.#configSource;
+    if (source === null) return;
+    // Wait for the previous choice, whose key stores would otherwise arrive after this one's.
+    this.#profileImport = Promise.allSettled([this.#profileImport]).then(() => this.#import(source, name));
+    await this.#profileImport;
   }
 
   /** Fills in the form from a client configuration file and the key stores and certificates chosen along with it. */
@@ -171,16 +195,49 @@ export class ConnectionDraft {
       read.set(file.name, new Uint8Array(await file.slice(0, fileBytesMax).arrayBuffer()));
     }
     for (const [name, bytes] of read) {
-      const config = readClientConfig(textOfFile(bytes));
-      if (config === null) continue;
-      read.delete(name);
-      return this.#take(config, read);
+      const others = new Map([...read].filter(([other]) => other !== name));
+      if (await this.#import({ text: textOfFile(bytes), files: others })) return;
     }
-    this.taken = { filled: '', left: [`${formatList([...read.keys()])}: not the configuration of a Kafka client.`] };
+    const left = [`${formatList([...read.keys()])}: not the configuration of a Kafka client.`];
+    this.taken = { ...nothingImported, left };
+  }
+
+  async #import(source: ConfigSource, profile?: string): Promise<boolean> {
+    try {
+      const config = readClientConfig(source.text, profile);
+      if (config === null) return false;
+      this.#configSource = source;
+      await this.#take(config, source.files);
+    } catch (error) {
+      if (!(error instanceof ClientConfigError)) throw error;
+      this.#configSource = source;
+      const { profiles, message } = error;
+      const left = profiles.length > 0 ? [] : [`The configuration can’t be used: ${message}.`];
+      this.taken = { ...nothingImported, left, profiles };
+    }
+    return true;
+  }
+
+  /** Clears the previous import, so that its login is not sent to the address of another profile or file. */
+  #clearImported({ registry }: ClientConfig): void {
+    this.protocol = 'PLAINTEXT';
+    this.source = 'form';
+    this.bootstrap = this.user = this.password = this.authority = this.certificate = this.privateKey = '';
+    this.sessionToken = this.tokenUrl = this.scope = this.extensions = this.awsRegion = '';
+    this.storePasswords = new Map();
+    if (registry === null) return;
+    const blank = { url: '', user: '', password: '', tokenUrl: '', scope: '', logicalCluster: '', identityPool: '' };
+    this.registry.take({ ...blank, login: 'none', certificates: null });
   }
 
   async #take(config: ClientConfig, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
-    const left: string[] = [];
+    const { profile, profiles, unused } = config;
+    if (config.bootstrap !== null || config.placeholders.includes('bootstrap.servers') || profile !== null) {
+      if (this.#imported !== null) this.#clearImported(this.#imported);
+      this.#imported = config;
+    }
+    const skipped = [...files.keys()].filter((name) => /\.(?:ya?ml|properties|json|env|conf)$/.test(name));
+    const left = skipped.length === 0 ? [] : [`One configuration is read at a time. Not read: ${formatList(skipped)}.`];
     const what = [config.bootstrap, config.protocol, config.mechanism].filter((each) => each !== null);
     const { registry } = config;
     const isRegistryAlone = registry !== null && what.length === 0 && config.user === null;
@@ -198,7 +255,10 @@ export class ConnectionDraft {
     if (config.placeholders.length > 0)
       left.push(`Fill in what the configuration leaves open: ${formatList(config.placeholders)}.`);
     left.push(...config.unsupported.map((each) => `Not supported: ${each}.`));
-    this.taken = { filled: `Filled in from the configuration: ${formatList(what)}.`, left };
+    const from = profile === null ? 'the configuration' : `profile ${profile}`;
+    const defaults = config.defaults.length === 0 ? '' : ` Defaults were used for ${formatList(config.defaults)}.`;
+    const filled = what.length === 0 ? '' : `Filled in from ${from}: ${formatList(what)}.${defaults}`;
+    this.taken = { filled, left, unused, profiles, profile };
   }
 
   async #takeCluster(config: ClientConfig, files: ReadonlyMap<string, Uint8Array>, left: string[]): Promise<void> {
@@ -208,11 +268,13 @@ export class ConnectionDraft {
     if (config.user !== null) this.user = config.user;
     if (config.password !== null) this.password = config.password;
     if (config.user !== null || config.password !== null) this.source = 'form';
-    this.sessionToken = config.sessionToken ?? '';
-    this.tokenUrl = config.tokenUrl ?? '';
-    this.scope = config.scope ?? '';
-    this.extensions = formatSaslExtensions(config.extensions);
-    this.awsRegion = config.region ?? '';
+    if (config.mechanism !== null) {
+      this.sessionToken = config.sessionToken ?? '';
+      this.tokenUrl = config.tokenUrl ?? '';
+      this.scope = config.scope ?? '';
+      this.extensions = formatSaslExtensions(config.extensions);
+      this.awsRegion = config.region ?? '';
+    }
     if (config.mechanism === 'AWS_MSK_IAM' && config.user === null) {
       this.source = 'file';
       this.profile = config.awsProfile ?? '';

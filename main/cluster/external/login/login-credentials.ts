@@ -2,7 +2,8 @@
 // source is consulted, including cloud instance metadata.
 
 import { usesSasl, type ConnectionSecrets, type ExternalSettings } from '../../../contract/connection-views.ts';
-import { readClientConfig } from '../../../serde/client-config/client-config.ts';
+import { readClientConfig, type ClientConfig } from '../../../serde/client-config/client-config.ts';
+import { ClientConfigError } from '../../../serde/client-config/config-entry.ts';
 import { errorMessage } from '../../../core/error-message.ts';
 import { textOfFile } from '../../../serde/file-text.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
@@ -73,10 +74,23 @@ function givenLogin(
   if (loginFrom?.from === 'environment') return { user, password: places.variable(loginFrom.variable) ?? '' };
   if (loginFrom?.from !== 'file') return { user, password: secrets.password ?? '' };
   const text = textFrom(loginFrom.path, places);
-  const config = readClientConfig(text);
+  const config = readLoginFile(text, loginFrom.path, loginFrom.profile);
   // The file contains either just the secret, as with container secrets, or a whole client configuration.
   if (config === null) return { user, password: text.trim() };
   return { user: config.user ?? user, password: config.password ?? '' };
+}
+
+/** `profile` applies only if the file has several, because a saved connection may still carry an AWS profile's name. */
+function readLoginFile(text: string, path: string, profile: string, isSelected = false): ClientConfig | null {
+  try {
+    return readClientConfig(text, isSelected ? profile : undefined);
+  } catch (error) {
+    if (!(error instanceof ClientConfigError)) throw error;
+    const hasProfiles = error.profiles.length > 0;
+    if (hasProfiles && profile !== '' && !isSelected) return readLoginFile(text, path, profile, true);
+    const advice = hasProfiles ? 'fill in the profile' : 'correct the file, or enter the login';
+    throw new ClusterError('NO_LOGIN', `${path} can't be used: ${error.message}`, advice, error);
+  }
 }
 
 function awsLogin(

@@ -1,0 +1,197 @@
+// Tests the configuration files of applications. All names and secrets are made up, and no address is contacted.
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { textOfFile } from '../file-text.ts';
+import { readClientConfig } from './client-config.ts';
+import { ClientConfigError } from './config-entry.ts';
+
+const fixture = (name: string): string => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
+
+/** Returns the profiles that the reader asks about, as `name address`. */
+function questionOf(text: string): readonly string[] {
+  try {
+    readClientConfig(text);
+    return [];
+  } catch (error) {
+    if (!(error instanceof ClientConfigError)) throw error;
+    return error.profiles.map(({ name, bootstrap }) => `${name} ${bootstrap}`);
+  }
+}
+
+const addressOnly = { bootstrap: 'broker.example:9092', protocol: null, user: null, password: null };
+const alice = {
+  bootstrap: 'broker.example:9093',
+  protocol: 'SASL_SSL',
+  mechanism: 'PLAIN',
+  user: 'alice',
+  password: 'made-up',
+};
+
+const savedForms: Readonly<Record<string, (text: string) => Uint8Array>> = {
+  'UTF-8': (text) => Buffer.from(text),
+  'UTF-16 with CRLF': (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'),
+  'an indented copy from a wiki': (text) =>
+    Buffer.from(text.replaceAll(/^ */gm, (indent) => '\u00a0'.repeat(indent.length + 2))),
+};
+
+describe.each(Object.entries(savedForms))('saved as %s', (_, save) => {
+  test.each([
+    ['spring-plain.yml', { ...addressOnly, unused: ['spring.kafka.consumer.group-id'] }],
+    ['comment.properties', { ...addressOnly, unused: ['group.id'] }],
+    ['plain.env', { ...addressOnly, unused: ['DB_HOST', 'DB_PASSWORD'] }],
+    ['commented-out.properties', { bootstrap: 'new.example:9092' }],
+    [
+      'spring-stores.yml',
+      {
+        trustStore: { path: '/etc/shop/trust.jks', password: 'made-up' },
+        keyStore: { path: '/etc/shop/key.p12', password: 'made-up' },
+      },
+    ],
+    ['spring-list.yml', { bootstrap: 'a.example:9093,b.example:9093', protocol: 'SSL' }],
+    ['spring-folded-jaas.yml', { ...alice, mechanism: 'SCRAM-SHA-512' }],
+    ['spring-comment.yml', alice],
+    ['spring-default.yml', { ...addressOnly, protocol: 'SASL_SSL', defaults: ['KAFKA_SERVERS', 'KAFKA_PROTOCOL'] }],
+    ['brokers.env', { ...alice, unused: [] }],
+    ['appsettings.json', { ...alice, unused: [] }],
+    ['kcat.conf', { password: 'made\\up', trustStore: { path: 'C:\\temp\\root.pem' } }],
+    ['msk-oauthbearer.properties', { mechanism: 'AWS_MSK_IAM', unsupported: [] }],
+    ['msk-role.properties', { mechanism: 'AWS_MSK_IAM', unsupported: [expect.stringMatching(/^awsRoleArn: /)] }],
+    ['urlencode.properties', { user: 'app', password: 'a+b/c=', unsupported: [], unused: [] }],
+  ])('reads %s', (name, expected) => {
+    expect(readClientConfig(textOfFile(save(fixture(name))))).toMatchObject(expected);
+  });
+});
+
+test('asks which Spring profile, and keeps the production password from the test address', () => {
+  const text = fixture('spring-profiles.yml');
+  expect(questionOf(text)).toEqual(['prod prod.example:9093', 'test test.example:9092']);
+  expect(readClientConfig(text, 'test')).toMatchObject({ ...addressOnly, bootstrap: 'test.example:9092' });
+  expect(readClientConfig(text, 'prod')).toMatchObject({ user: 'prod-user', password: 'made-up-prod', unused: [] });
+  expect(() => readClientConfig(text, 'dev')).toThrow('it has no profile "dev", only prod, test');
+});
+
+test('asks which Quarkus profile', () => {
+  const text = fixture('quarkus.properties');
+  expect(questionOf(text)).toEqual(['default dev.example:9092', 'prod prod.example:9093']);
+  expect(readClientConfig(text, 'default')).toMatchObject({ bootstrap: 'dev.example:9092', protocol: null });
+  expect(readClientConfig(text, 'prod')).toMatchObject({ bootstrap: 'prod.example:9093', protocol: 'SASL_SSL' });
+});
+
+test('evaluates profile expressions, and does not ask about profiles that leave Kafka unchanged', () => {
+  const part = (profile: string, line: string) => `#---\nspring.config.activate.on-profile=${profile}\n${line}\n`;
+  const common = `spring.kafka.bootstrap-servers=a.example:1\n${part('debug', 'logging.level.root=debug')}`;
+  expect(readClientConfig(common)).toMatchObject({ bootstrap: 'a.example:1', profile: null });
+  const text = common + part('prod & eu | stage', 'spring.kafka.bootstrap-servers=b.example:1');
+  expect(questionOf(text)).toEqual(['default a.example:1', 'prod,eu b.example:1', 'stage b.example:1']);
+});
+
+test.each([
+  ['variables', 'KAFKA_BROKERS=a.example:1\nKAFKA_SASL_PASSWORD=p\nKAFKA_TEST_BROKERS=b.example:1', 'default'],
+  ['sections', '[prod]\nbootstrap.servers=a.example:1\nsasl.password=p\n[test]\nbootstrap.servers=b.example:1', 'prod'],
+  [
+    'dictionaries',
+    `prod = {'bootstrap.servers': 'a.example:1', 'sasl.password': 'p'}\ntest = {\n  'bootstrap.servers': 'b.example:1',\n}`,
+    'prod',
+  ],
+  [
+    'JSON with comments',
+    '{ "Prod": { "BootstrapServers": "a.example:1", "SaslPassword": "p", }, // x\n"Test": { "BootstrapServers": "b.example:1" } }',
+    'prod',
+  ],
+  [
+    'a list of clusters',
+    'kafka:\n  clusters:\n    - name: prod\n      bootstrapServers: a.example:1\n      properties: { sasl.password: p }\n    - name: test\n      bootstrapServers: b.example:1',
+    'prod',
+  ],
+])('keeps the clusters in %s apart', (_, text, first) => {
+  expect(questionOf(text)).toEqual([`${first} a.example:1`, 'test b.example:1']);
+  expect(readClientConfig(text, first)?.password).toBe('p');
+  expect(readClientConfig(text, 'test')?.password).toBeNull();
+});
+
+test('offers the listeners and clients of a Compose file, without the broker’s own key store', () => {
+  const text = `x-common: &common
+  KAFKA_SASL_MECHANISM: PLAIN
+services:
+  kafka:
+    environment:
+      KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka.example:29092,HOST://\${HOST-host.example}:9092
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:SASL_PLAINTEXT,HOST:PLAINTEXT
+      KAFKA_SSL_KEYSTORE_LOCATION: /broker.jks
+  shop:
+    environment:
+      <<: *common
+      KAFKA_BOOTSTRAP_SERVERS: \${BROKERS:-kafka.example:29092}
+      KAFKA_SECURITY_PROTOCOL: SASL_PLAINTEXT
+  mail:
+    environment:
+      - KAFKA_BOOTSTRAP_SERVERS=kafka.example:29092`;
+  expect(questionOf(text)).toEqual(['shop kafka.example:29092', 'listener-host host.example:9092']);
+  expect(readClientConfig(text, 'shop')).toMatchObject({ mechanism: 'PLAIN', keyStore: null });
+});
+
+test('reads Kubernetes variables, Secrets and files in a ConfigMap', () => {
+  const resource = (kind: string, rest: string) => `kind: ${kind}\nmetadata:\n  name: shop\n${rest}`;
+  const pod = `spec:
+  containers:
+    - name: app
+      env:
+        - { name: KAFKA_BROKERS, value: 'a.example:1' }
+        - name: KAFKA_PASSWORD
+          valueFrom: { secretKeyRef: { name: shop, key: password } }`;
+  expect(readClientConfig(resource('Pod', pod))).toMatchObject({
+    bootstrap: 'a.example:1',
+    placeholders: ['sasl.password'],
+  });
+  const secret = `data:\n  client.properties: ${btoa(fixture('kcat.conf'))}`;
+  expect(readClientConfig(resource('Secret', secret))).toMatchObject({ user: 'alice' });
+  const embedded = fixture('spring-profiles.yml').replaceAll(/^/gm, '    ');
+  expect(questionOf(resource('ConfigMap', `data:\n  application.yml: |\n${embedded}`))).toHaveLength(2);
+});
+
+test('does not take the settings of other components, and lists them as unused', () => {
+  const text = `version: @project.version@
+server.ssl.key-store-password: web
+aws.access-key-id: for-s3
+spring.kafka:
+  bootstrap-servers: a.example:1
+  ssl.key-store-location: classpath:client.p12
+  consumer.properties.sasl.password: 0123`;
+  expect(readClientConfig(text)).toMatchObject({
+    mechanism: null,
+    password: '0123',
+    keyStore: { path: 'client.p12', password: null },
+    unused: ['version', 'server.ssl.key-store-password', 'aws.access-key-id'],
+  });
+});
+
+test('resolves nested placeholders and references, and reports those without a value', () => {
+  const text = `app.host=a.example
+bootstrap.servers=\${BROKERS:\${app.host}:\${PORT:9093}}
+security.protocol=\${PROTOCOL}
+sasl.jaas.config=x.PlainLoginModule required username="\${USER:ann}" password="\${file:/run/secrets:password}";`;
+  expect(readClientConfig(text)).toMatchObject({
+    bootstrap: 'a.example:9093',
+    protocol: 'SASL_SSL',
+    user: 'ann',
+    password: null,
+    placeholders: ['password', 'security.protocol'],
+    unused: [],
+  });
+  expect(readClientConfig('bootstrap.servers=${bootstrap.servers}:9092')?.bootstrap).toBeNull();
+});
+
+test('follows the shell’s quoting in a .env file', () => {
+  const passwordOf = (value: string) =>
+    readClientConfig(`KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD=${value}`)?.password;
+  const values = ['a\\n#b # comment', "'${a:b} # c'", '"a\\"b\\c"'];
+  expect(values.map(passwordOf)).toEqual(['a\\n#b', '${a:b} # c', 'a"b\\c']);
+});
+
+test('reports malformed YAML and JSON without quoting them', () => {
+  expect(() => readClientConfig('spring:\n  kafka:\n\tpassword: secret')).toThrow(
+    /^line 3 is not valid YAML \([a-z ]+\)$/,
+  );
+  expect(() => readClientConfig('{ "Kafka": { "SaslPassword": secret } }')).toThrow(/^it is not valid JSON$/);
+});

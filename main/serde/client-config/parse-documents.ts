@@ -1,0 +1,158 @@
+// Detects the format of a configuration, and flattens YAML and JSON, including Compose and Kubernetes files. Pure.
+
+import { LineCounter, parseAllDocuments } from 'yaml';
+import { ClientConfigError, type ConfigDocument, type ConfigEntry } from './config-entry.ts';
+import { parseLines } from './parse-lines.ts';
+
+/** Bounds the recursion, because a YAML alias can refer to a mapping that contains it. */
+const depthMax = 32;
+/** Matches the key of a whole file that is embedded in a ConfigMap or a Secret. */
+const embeddedFile = /\.(?:properties|ya?ml|json|conf|config|env)$/;
+const assignment = /^([\w.-]+)=([\s\S]*)$/;
+
+/** Throws ClientConfigError for malformed YAML or JSON. */
+export function parseDocuments(given: string): readonly ConfigDocument[] {
+  const text = normalizeText(given);
+  const content = text.replaceAll(/^[ \t]*(?:#|!|\/\/).*$/gm, '').trim();
+  if (/^(?:\[\s*)?\{\s*(?:"|\/\*)/.test(content)) return parseJson(text);
+  const isYaml =
+    /^(?:---|(?:- +)?["']?[\w.%/[\]-]+["']?[ \t]*:(?:\s|$))/.test(content) && !/^[\w.-]+ *=/m.test(content);
+  if (!isYaml) return parseLines(text);
+  const isNested = /:[ \t]*(?:#.*)?\n\s*[ \t-]\S/.test(content);
+  // Flat `name: value` lines may also be a properties file with continuation lines, or part of a dictionary.
+  if (!isNested && /\\$|["'],$/m.test(content)) return parseLines(text);
+  try {
+    return parseYaml(text).flatMap(flattenDocument);
+  } catch (error) {
+    if (isNested || !(error instanceof ClientConfigError)) throw error;
+    return parseLines(text);
+  }
+}
+
+/** Removes the artifacts of editors, wikis and chats: invisible characters, no-break spaces and code fences. */
+function normalizeText(text: string): string {
+  return text
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/[\u200b\u2060\ufeff]/g, '')
+    .replaceAll(/^[ \u00a0]+|(?<=[:=])\u00a0/gm, (spaces) => ' '.repeat(spaces.length))
+    .replaceAll(/^```\w*$/gm, '');
+}
+
+/** Accepts comments and trailing commas, as .NET does in `appsettings.json`. */
+function parseJson(text: string): readonly ConfigDocument[] {
+  const outsideStrings = (source: string, pattern: RegExp): string =>
+    source.replaceAll(pattern, (found) => (found.startsWith('"') ? found : ''));
+  const uncommented = outsideStrings(text, /"(?:\\.|[^"\\])*"|\/\/.*|\/\*[\s\S]*?\*\//g);
+  let value: unknown;
+  try {
+    value = JSON.parse(outsideStrings(uncommented, /"(?:\\.|[^"\\])*"|,(?=\s*[}\]])/g));
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    // A flat dictionary from a Python or Go program looks like JSON, but may contain expressions.
+    if (!/"\s*:\s*\{/.test(text)) return parseLines(text);
+    throw new ClientConfigError('it is not valid JSON');
+  }
+  return flattenDocument(value);
+}
+
+function parseYaml(text: string): readonly unknown[] {
+  // Maven's `@name@` and a template's `{{ name }}` are replaced before a YAML parser sees them, so quote them here.
+  const quoted = text.replaceAll(
+    /^([ \t-]*[\w.-]+: +)(@[\w.-]+@.*|\{\{.*\}\}.*)$/gm,
+    (_, key: string, value: string) => `${key}${JSON.stringify(value)}`,
+  );
+  const lineCounter = new LineCounter();
+  // The failsafe schema keeps every scalar as text, so that the password 0123 does not become a number.
+  const options = { schema: 'failsafe', merge: true, uniqueKeys: false, logLevel: 'error', lineCounter } as const;
+  return parseAllDocuments(quoted, options).map((document): unknown => {
+    // Report only the error's code, because its message quotes the line, which may contain a password.
+    const [error] = document.errors;
+    if (error !== undefined) {
+      const reason = error.code.toLowerCase().replaceAll('_', ' ');
+      throw new ClientConfigError(`line ${lineCounter.linePos(error.pos[0]).line} is not valid YAML (${reason})`);
+    }
+    try {
+      return document.toJS();
+    } catch {
+      throw new ClientConfigError('a YAML alias cannot be resolved; quote values that start with *');
+    }
+  });
+}
+
+type Mapping = Readonly<Record<string, unknown>>;
+const isMapping = (value: unknown): value is Mapping =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+const join = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
+
+/** Returns the document, followed by the documents of the files that are embedded in it. */
+function flattenDocument(root: unknown): readonly ConfigDocument[] {
+  const entries: ConfigEntry[] = [];
+  const embedded: ConfigDocument[] = [];
+  const visit = (value: unknown, path: string, depth: number): void => {
+    if (depth > depthMax) throw new ClientConfigError(`it is nested more than ${depthMax} levels deep`);
+    if (isMapping(value)) {
+      for (const [key, inner] of Object.entries(value)) visit(inner, join(path, key), depth + 1);
+    } else if (Array.isArray(value)) {
+      for (const [key, inner] of listItems(value)) visit(inner, key === '' ? path : join(path, key), depth + 1);
+    } else if (typeof value === 'string' && embeddedFile.test(path) && isFileContent(value)) {
+      const scope = path.replace(embeddedFile, '');
+      embedded.push(...parseDocuments(value).map((each) => each.map((entry) => withinScope(scope, entry))));
+    } else {
+      entries.push({ path, value: scalarText(value) });
+    }
+  };
+  const { name, content } = kubernetesResource(root) ?? { name: '', content: root };
+  visit(content, name, 0);
+  return [entries, ...embedded];
+}
+
+/** `sasl.jaas.config` ends like a file name too, so its value must be told apart from a file's content. */
+const isFileContent = (text: string): boolean =>
+  text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
+
+/** Prefixes an entry of an embedded file, except for the markers that assign it to a profile. */
+function withinScope(scope: string, entry: ConfigEntry): ConfigEntry {
+  if (/^spring\.(?:profiles$|config\.activate\.)/.test(entry.path)) return entry;
+  return { ...entry, path: entry.path.replace(/^(%[^.]+\.)?/, (profile) => `${profile}${scope}.`) };
+}
+
+function scalarText(value: unknown): string {
+  if (typeof value === 'number' || typeof value === 'boolean') return String(value);
+  return typeof value !== 'string' || value === '~' || value === 'null' ? '' : value.replace(/\n+$/, '');
+}
+
+/** Returns a list's items with a key for each. A list of plain values becomes one comma-separated value. */
+function listItems(items: readonly unknown[]): readonly (readonly [key: string, value: unknown])[] {
+  const isPlain = items.every((item) => typeof item !== 'object' && !assignment.test(scalarText(item)));
+  if (isPlain) return [['', items.map(scalarText).join(',')]];
+  return items.map((item, index) => {
+    // Compose lists environment variables as NAME=value, and Kubernetes as objects with a name and a value.
+    const [, variable, value] = assignment.exec(scalarText(item)) ?? [];
+    if (variable !== undefined) return [variable, value];
+    if (!isMapping(item) || typeof item['name'] !== 'string') return [String(index), item];
+    const { name, ...rest } = item;
+    return [name, 'valueFrom' in rest ? '<valueFrom>' : 'value' in rest ? rest['value'] : rest];
+  });
+}
+
+/** Scopes a Kubernetes resource's settings by its name, so that those of different resources are not mixed. */
+function kubernetesResource(root: unknown): { readonly name: string; readonly content: unknown } | null {
+  if (!isMapping(root) || typeof root['kind'] !== 'string' || !isMapping(root['metadata'])) return null;
+  const { kind, metadata, data, stringData, spec } = root;
+  const decoded = kind === 'Secret' && isMapping(data) ? decodeSecret(data) : data;
+  const content = Object.fromEntries(
+    [decoded, stringData, spec].filter(isMapping).flatMap((each) => Object.entries(each)),
+  );
+  return { name: scalarText(metadata['name']), content };
+}
+
+function decodeSecret(data: Mapping): Mapping {
+  const decode = (base64: string): string => {
+    try {
+      return new TextDecoder().decode(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)));
+    } catch {
+      return '<not Base64>';
+    }
+  };
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decode(scalarText(value))]));
+}

@@ -1,0 +1,101 @@
+// Parses the formats with one setting per line: Java and librdkafka properties, INI files, environment variables, and
+// dictionaries in source code. They differ mainly in what a backslash means. Pure.
+
+import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
+import { recognizeSetting } from './setting-names.ts';
+
+const comment = /^\s*(?:#|!|;|\/\/)/;
+const setting =
+  /^\s*(?<shell>export\s+|set\s+|\$env:|ENV\s+)?(?:-\s+)?["']?(?<name>%?[\w.,[\]-]+)["']?\s*(?:=>|[=:]|(?<=\.\w+)\s)\s*(?<value>[\s\S]*)$/i;
+const librdkafkaSetting =
+  /^\s*(?:sasl\.(?:username|password|mechanisms|oauthbearer\.client\.secret)|ssl\.(?:ca|certificate|key)\.(?:location|pem)|metadata\.broker\.list)\s*=/m;
+const javaSetting = /^\s*(?:sasl\.jaas\.config|ssl\.truststore\.\w+)\s*[=:]/m;
+
+export function parseLines(text: string): readonly ConfigDocument[] {
+  // librdkafka's files look like Java properties, but have neither escapes nor continuation lines.
+  const isLibrdkafka = librdkafkaSetting.test(text) && !javaSetting.test(text);
+  return text.split(/^[#!]---[ \t]*$/m).map((part) => parsePart(part, isLibrdkafka));
+}
+
+function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
+  const entries: ConfigEntry[] = [];
+  /** The INI section, or the names of the enclosing blocks in source code. */
+  let scope: readonly string[] = [];
+  for (const line of logicalLines(onePerLine(text), isLibrdkafka)) {
+    if (comment.test(line)) continue;
+    const section = /^\s*\[(?:profile\s+)?([\w. -]+)\]\s*$/.exec(line)?.[1];
+    const { shell, name, value = '' } = setting.exec(line)?.groups ?? {};
+    if (section !== undefined) scope = [section];
+    else if (/(?:^|[\s(=:.\w])\{\s*$/.test(line) && recognizeSetting(name ?? '', value) === null) {
+      scope = [...scope, /(?!(?:const|let|var|val)\b)\b[\w-]+/.exec(line)?.[0] ?? 'config'];
+    } else {
+      if (name !== undefined) {
+        const isVariable = shell !== undefined || /^[A-Z][A-Z\d_]*$/.test(name);
+        const parsed = isVariable ? variableValue(value) : { value: propertyValue(value, isLibrdkafka) };
+        entries.push({ path: [...scope, name].join('.'), ...parsed });
+      }
+      if (/(?:^|["'\s])\}[\s,;)]*$/.test(line) && !line.includes('{')) scope = scope.slice(0, -1);
+    }
+  }
+  return entries;
+}
+
+/**
+ * Source code can have several settings on one line. Puts each on its own line, so that a password is never read as part
+ * of the preceding setting.
+ */
+function onePerLine(text: string): string {
+  const split = (line: string): string =>
+    line.replaceAll(/[{(,]\s*(?=["'](?<name>[\w.-]+)["']\s*(?:=>|[:=]))/g, (border: string, name: string) =>
+      name.includes('.') || recognizeSetting(name, '') !== null ? `${border}\n` : border,
+    );
+  return text.replaceAll(/^.+$/gm, (line) => (comment.test(line) ? line : split(line)));
+}
+
+/**
+ * Joins a line that ends in a backslash with the next one, and keeps a quoted variable that spans lines together. A
+ * double backslash is a literal one, and comments do not continue.
+ */
+function logicalLines(text: string, isLibrdkafka: boolean): readonly string[] {
+  const physical = /^[ \t]*(?:export +)?[A-Z][A-Z\d_]*=(?:"(?:\\[\s\S]|[^"\\])*"|'[^']*').*$|^.*$/gm;
+  const lines: string[] = [];
+  let begun: string | null = null;
+  for (const [line] of text.matchAll(physical)) {
+    const whole: string = begun === null ? line : begun + line.trimStart();
+    const backslashes = /\\*$/.exec(line)?.[0].length ?? 0;
+    const continues: boolean = !isLibrdkafka && backslashes % 2 === 1 && (begun !== null || !comment.test(line));
+    begun = continues ? whole.slice(0, -1) : null;
+    if (begun === null) lines.push(whole);
+  }
+  return begun === null ? lines : [...lines, begun];
+}
+
+/** Follows the shell and dotenv: single quotes are literal, double quotes have few escapes, and ` #` starts a comment. */
+function variableValue(text: string): Omit<ConfigEntry, 'path'> {
+  const { single, double } =
+    /^(?:'(?<single>[^']*)'|"(?<double>(?:\\[\s\S]|[^"\\])*)")[\s;,]*(?:#.*)?$/.exec(text)?.groups ?? {};
+  if (single !== undefined) return { value: single, isLiteral: true };
+  if (double !== undefined) return { value: double.replaceAll('\\\n', '').replaceAll(/\\(["\\$`])/g, '$1') };
+  // A JAAS entry that was copied from a properties file has the backslash before a quote doubled.
+  if (/LoginModule\s/.test(text)) return { value: text.trim().replaceAll('\\\\"', '\\"') };
+  return { value: text.replace(/\s+#.*$/, '').trim() };
+}
+
+/** Strips the quotes, commas and brackets of source code and resolves backslash escapes. */
+function propertyValue(text: string, isLibrdkafka: boolean): string {
+  const value = text.trim();
+  const quoted = /^(?<quote>["'`])(?<inside>(?:\\.|(?!\k<quote>)[^\\])*)\k<quote>[\s,;)}\]]*(?:(?:#|\/\/).*)?$/.exec(
+    value,
+  );
+  const inside = quoted?.groups?.['inside'] ?? value;
+  const isUnescapedWindowsPath = /^[A-Za-z]:\\[^\\]/.test(inside);
+  return isLibrdkafka || isUnescapedWindowsPath ? inside : unescaped(inside);
+}
+
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', f: '\f' };
+
+function unescaped(text: string): string {
+  return text.replaceAll(/\\(?:u([0-9a-fA-F]{4})|(.))/g, (_, code: string | undefined, letter: string | undefined) =>
+    code === undefined ? (escapes[letter ?? ''] ?? letter ?? '') : String.fromCharCode(Number.parseInt(code, 16)),
+  );
+}

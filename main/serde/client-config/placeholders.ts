@@ -1,0 +1,74 @@
+// Resolves the placeholders of Spring, Quarkus, Compose and the shell from the file itself or from their defaults. The
+// environment of this process is never consulted. Pure.
+
+import type { ConfigEntry } from './config-entry.ts';
+import { wordsOf } from './setting-names.ts';
+
+/** Bounds the work for one value, because references can multiply. */
+const substitutionsMax = 100;
+/** In Kafka's `${provider:path:key}`, the text after the colon is not a default. */
+const configProviders = /^(?:env|file|dir|directory|vault|secrets?|secretsmanager|ssm|securepass|keyvault)$/;
+
+/**
+ * Matches values that the user still has to fill in, such as `{{ CLUSTER_API_KEY }}`, `<password>`, `${env.PASSWORD}`
+ * and `YOUR_API_KEY`, and values that are encrypted.
+ */
+export function isPlaceholder(value: string): boolean {
+  const whole = /^(?:<[^<>]+>(?::<[^<>]+>)?|(?:YOUR|MY)[_-][A-Z_-]+|x{4,}|\*{3,}|@[\w.-]+@|\{cipher\}.*|ENC\(.*\))$/i;
+  return (
+    whole.test(value.trim()) ||
+    /\$\{[A-Za-z_][\w.-]*(?:[:?].*)?\}|\{\{.*\}\}|\$\([A-Z_]+\)|^\$[A-Z]+_[A-Z_]+$/.test(value)
+  );
+}
+
+export type ResolvedValue = {
+  /** Placeholders that have neither a value nor a default remain in the text. */
+  readonly value: string;
+  /** The names of the placeholders whose default was used. */
+  readonly defaults: readonly string[];
+  /** The other entries that supplied a value. */
+  readonly references: readonly ConfigEntry[];
+};
+
+export function createPlaceholderResolver(entries: readonly ConfigEntry[]): (entry: ConfigEntry) => ResolvedValue {
+  const keyOf = (path: string): string => wordsOf(path).join('');
+  const byKey = new Map(entries.map((entry) => [keyOf(entry.path), entry]));
+  return (start) => {
+    const defaults: string[] = [];
+    const references: ConfigEntry[] = [];
+    let substitutions = 0;
+    const expand = (text: string, parents: readonly ConfigEntry[]): string => {
+      const found = firstPlaceholder(text);
+      if (found === null || ++substitutions > substitutionsMax) return text;
+      const { name = '', fallback } =
+        /^(?<name>[\w.-]+?)(?:(?::-|:=|:(?!\?)|(?<=^[A-Z\d_]+)-)(?<fallback>[\s\S]*))?$/.exec(found.body)?.groups ?? {};
+      const entry = byKey.get(keyOf(name));
+      let value = `\${${found.body}}`;
+      if (entry !== undefined && !parents.includes(entry)) {
+        references.push(entry);
+        value = entry.isLiteral === true ? entry.value : expand(entry.value, [...parents, entry]);
+      } else if (fallback !== undefined && !configProviders.test(name)) {
+        defaults.push(name);
+        // Micronaut puts a default that contains a colon in backticks.
+        value = expand(fallback.replace(/^`(.*)`$/, '$1'), parents);
+      }
+      return found.before + value + expand(found.after, parents);
+    };
+    return { value: start.isLiteral === true ? start.value : expand(start.value, [start]), defaults, references };
+  };
+}
+
+/** Finds the first `${…}`, which may contain further placeholders. */
+function firstPlaceholder(
+  text: string,
+): { readonly before: string; readonly body: string; readonly after: string } | null {
+  const start = text.indexOf('${');
+  let depth = 0;
+  for (let at = start + 1; start >= 0 && at < text.length; at++) {
+    if (text[at] === '{') depth += 1;
+    if (text[at] === '}' && --depth === 0) {
+      return { before: text.slice(0, start), body: text.slice(start + 2, at), after: text.slice(at + 1) };
+    }
+  }
+  return null;
+}

@@ -1,0 +1,50 @@
+// Applies Spring's and Quarkus's profiles. A profile's entries come after the common ones, which they override. Pure.
+
+import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
+
+/** The name for the common entries alone, as in Spring. */
+export const defaultProfile = 'default';
+const springMarker = /^spring\.(?:profiles|config\.activate\.on-?profile)$/i;
+
+/** Alternatives, each a list of profile names that must all be active. A leading `!` negates a name. */
+type Condition = readonly (readonly string[])[];
+type ConditionalEntry = { readonly entry: ConfigEntry; readonly condition: Condition | null };
+
+/** Returns the entries that apply under each profile that the documents mention, starting with the default profile. */
+export function entriesByProfile(documents: readonly ConfigDocument[]): ReadonlyMap<string, readonly ConfigEntry[]> {
+  const all = documents.flatMap(conditionalEntries);
+  const common = all.filter(({ condition }) => condition === null);
+  const names = new Set([defaultProfile, ...all.flatMap(({ condition }) => (condition ?? []).map(profileNameOf))]);
+  return new Map(
+    [...names].map((name) => {
+      const active = name.split(',');
+      const holds = (term: string): boolean => active.includes(term.replace('!', '')) !== term.startsWith('!');
+      const own = all.filter(({ condition }) => condition?.some((terms) => terms.every(holds)));
+      return [name, [...common, ...own].map(({ entry }) => entry)];
+    }),
+  );
+}
+
+/** `prod & eu` is offered as `prod,eu`. `!test` is offered as `test`, because the default profile covers the rest. */
+function profileNameOf(terms: readonly string[]): string {
+  const required = terms.filter((term) => !term.startsWith('!'));
+  return required.length > 0 ? required.join(',') : (terms[0]?.slice(1) ?? defaultProfile);
+}
+
+function conditionalEntries(document: ConfigDocument): readonly ConditionalEntry[] {
+  const marker = document.find(({ path, value }) => springMarker.test(path) && value !== '');
+  const ofDocument = marker === undefined ? null : parseCondition(marker.value);
+  return document
+    .filter((entry) => entry !== marker)
+    .map((entry) => {
+      // Quarkus writes `%prod.name`, and `_PROD_NAME` in a .env file.
+      const [, profiles, path] = /^%([^.]+)\.(.+)$/.exec(entry.path) ?? /^_([A-Z]+)_(.+)$/.exec(entry.path) ?? [];
+      if (profiles === undefined || path === undefined) return { entry, condition: ofDocument };
+      const condition = parseCondition(entry.path.startsWith('_') ? profiles.toLowerCase() : profiles);
+      return { entry: { ...entry, path }, condition };
+    });
+}
+
+function parseCondition(text: string): Condition {
+  return text.split(/[,|]/).map((alternative) => alternative.replaceAll(/[\s()]/g, '').split('&'));
+}

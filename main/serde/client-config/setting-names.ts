@@ -1,0 +1,153 @@
+// Recognizes Kafka's connection settings under the names that frameworks give them, whatever the prefix, the case and
+// the separator: `spring.kafka.ssl.trust-store-location`, `KAFKA_SASL_USERNAME` or `Kafka.BootstrapServers`. Pure.
+
+const kafkaNames = [
+  'bootstrap.servers',
+  'security.protocol',
+  'sasl.mechanism',
+  'sasl.jaas.config',
+  'sasl.username',
+  'sasl.password',
+  'sasl.client.callback.handler.class',
+  'sasl.login.callback.handler.class',
+  'sasl.login.class',
+  'sasl.kerberos.service.name',
+  'sasl.oauthbearer.method',
+  'sasl.oauthbearer.client.id',
+  'sasl.oauthbearer.client.secret',
+  'sasl.oauthbearer.client.credentials.client.id',
+  'sasl.oauthbearer.client.credentials.client.secret',
+  'sasl.oauthbearer.scope',
+  'sasl.oauthbearer.header.urlencode',
+  'sasl.oauthbearer.extensions',
+  'sasl.oauthbearer.config',
+  'sasl.oauthbearer.assertion.private.key.file',
+  'sasl.oauthbearer.token.endpoint.url',
+  'ssl.truststore.location',
+  'ssl.truststore.password',
+  'ssl.truststore.certificates',
+  'ssl.truststore.type',
+  'ssl.keystore.location',
+  'ssl.keystore.password',
+  'ssl.keystore.key',
+  'ssl.keystore.certificate.chain',
+  'ssl.keystore.type',
+  'ssl.key.password',
+  'ssl.key.location',
+  'ssl.key.pem',
+  'ssl.certificate.location',
+  'ssl.certificate.pem',
+  'ssl.ca.location',
+  'ssl.ca.pem',
+  'ssl.endpoint.identification.algorithm',
+  'ssl.cipher.suites',
+  'ssl.crl.location',
+  'ssl.engine.factory.class',
+  'enable.ssl.certificate.verification',
+  'schema.registry.url',
+  'basic.auth.credentials.source',
+  'basic.auth.user.info',
+  'bearer.auth.credentials.source',
+  'bearer.auth.token',
+  'bearer.auth.issuer.endpoint.url',
+  'bearer.auth.client.id',
+  'bearer.auth.client.secret',
+  'bearer.auth.scope',
+  'bearer.auth.logical.cluster',
+  'bearer.auth.identity.pool.id',
+  'schema.registry.ssl.truststore.location',
+  'schema.registry.ssl.truststore.password',
+  'schema.registry.ssl.truststore.certificates',
+  'schema.registry.ssl.truststore.type',
+  'schema.registry.ssl.keystore.location',
+  'schema.registry.ssl.keystore.password',
+  'schema.registry.ssl.keystore.key',
+  'schema.registry.ssl.keystore.certificate.chain',
+  'schema.registry.ssl.keystore.type',
+  'schema.registry.ssl.key.password',
+  'schema.registry.ssl.key.location',
+  'schema.registry.ssl.key.pem',
+  'schema.registry.ssl.certificate.location',
+  'schema.registry.ssl.certificate.pem',
+  'schema.registry.ssl.ca.location',
+  'schema.registry.ssl.ca.pem',
+  'schema.registry.ssl.endpoint.identification.algorithm',
+  'aws.access.key.id',
+  'aws.secret.access.key',
+  'aws.session.token',
+  'aws.region',
+];
+
+/** Other names for the same settings. */
+const aliases: Readonly<Record<string, readonly string[]>> = {
+  'bootstrap.servers': ['bootstrap.server', 'bootstrap.address', 'metadata.broker.list', 'broker.list'],
+  'sasl.mechanism': ['sasl.mechanisms'],
+  'sasl.username': ['sasl.user', 'sasl.plain.username', 'jaas.options.username'],
+  'sasl.password': ['sasl.plain.password', 'jaas.options.password'],
+  'schema.registry.url': ['schema.registry.urls'],
+  'basic.auth.user.info': ['schema.registry.basic.auth.user.info'],
+  'basic.auth.credentials.source': ['schema.registry.basic.auth.credentials.source'],
+  'aws.region': ['aws.default.region'],
+};
+
+/** Names that are too general to count unless their path mentions Kafka, as in `KAFKA_BROKERS`. */
+const generalNames: Readonly<Record<string, readonly string[]>> = {
+  'bootstrap.servers': ['brokers', 'broker', 'bootstrap', 'servers', 'server', 'hosts', 'host', 'url', 'broker.url'],
+  'sasl.username': ['username', 'user', 'api.key'],
+  'sasl.password': ['password', 'api.secret'],
+  'ssl.enabled': ['ssl', 'tls', 'ssl.enabled', 'tls.enabled', 'use.ssl', 'use.tls'],
+  'schema.registry.url': ['schema.registry'],
+};
+
+const compact = (name: string): string => name.replaceAll('.', '');
+const bySpelling = (table: Readonly<Record<string, readonly string[]>>): readonly (readonly [string, string])[] =>
+  Object.entries(table).flatMap(([name, others]) => others.map((other) => [compact(other), name] as const));
+const specific = new Map([...kafkaNames.map((name) => [compact(name), name] as const), ...bySpelling(aliases)]);
+const general = new Map(bySpelling(generalNames));
+
+/** Words that group a client's settings without naming another service, cluster or environment. */
+const neutralWords: ReadonlySet<string> = new Set(
+  `kafka spring cloud stream binder quarkus mp messaging connector smallrye camel component properties props additional
+   config configuration conf settings options default common client clients admin consumer producer streams env
+   environment key value converter schema registry`.split(/\s+/),
+);
+
+export const isNeutralWord = (word: string): boolean => neutralWords.has(word);
+
+export type RecognizedSetting = {
+  /** The setting's name in Kafka's or librdkafka's documentation. */
+  readonly name: string;
+  /** The words of the path before the name. */
+  readonly scope: readonly string[];
+};
+
+/** Splits a path into lower-case words, at separators and at the capitals of camel case. */
+export function wordsOf(path: string): readonly string[] {
+  const words = path.replaceAll(/([a-z\d])([A-Z])/g, '$1.$2').toLowerCase();
+  return words.split(/[^\p{L}\d]+/u).filter((word) => word !== '');
+}
+
+/** Returns null if the path does not end in the name of a connection setting. The longest name wins. */
+export function recognizeSetting(path: string, value: string): RecognizedSetting | null {
+  const words = wordsOf(path);
+  const splits = words.map((_, index) => ({ scope: words.slice(0, index), spelling: words.slice(index).join('') }));
+  for (const { scope, spelling } of splits) {
+    const name = specific.get(spelling);
+    // `schema.registry.ssl.protocol` and the like configure the registry, even if the rest is a broker setting's name.
+    if (name !== undefined) return scope.at(-1) === 'registry' && /^s(?:sl|asl)\./.test(name) ? null : { name, scope };
+  }
+  for (const { scope, spelling } of splits) {
+    const name = general.get(spelling);
+    const isKafkas =
+      scope.at(-1) === 'kafka' ||
+      (/^(?:brokers|schemaregistry)$/.test(spelling) && (scope.length === 0 || scope.includes('kafka')));
+    if (name !== undefined && isKafkas && fitsGeneralName(name, value)) return { name, scope };
+  }
+  return null;
+}
+
+/** Rejects values such as the 3 in `KAFKA_BROKERS=3`, or a host whose port is in another variable. */
+function fitsGeneralName(name: string, value: string): boolean {
+  if (name === 'bootstrap.servers') return /:\d|\$\{/.test(value) && !/^https?:/.test(value);
+  return name !== 'schema.registry.url' || /^https?:|\$\{/.test(value);
+}
