@@ -10,6 +10,8 @@ export type DrillSummary = {
   readonly name: string;
   readonly title: string;
   readonly teaches: string;
+  /** Describes the drill without answering its questions. Null if the file has no `situation`. */
+  readonly situation: string | null;
   readonly story: string;
   readonly level: 'first' | 'basic' | 'advanced';
   readonly tags: readonly string[];
@@ -57,6 +59,14 @@ export type DrillSample = {
   readonly groups: Readonly<Record<string, GroupSample>>;
   /** Keyed by the drill's topic names. Absent in runs saved by earlier Highwater versions. */
   readonly topics?: Readonly<Record<string, TopicSample>>;
+  /** The brokers whose link to clients has a bandwidth limit, by id. Absent if there are none. */
+  readonly links?: Readonly<Record<string, BrokerLinkSample>>;
+};
+
+export type BrokerLinkSample = {
+  /** The bytes of record batches that the drill's groups have received from the broker since the start of the run. */
+  readonly fetchedBytes: number;
+  readonly bytesPerSecondMax: number;
 };
 
 /**

@@ -33,6 +33,23 @@ export type KeyLabSetup = {
   readonly workMs: number;
   /** The initial layout. Its partition count determines which keys count as hot. */
   readonly layout: KeyLabLayout;
+  /** If absent, the controller places the replicas and the brokers have no bandwidth limit. */
+  readonly brokers?: KeyLabBrokers | undefined;
+};
+
+export type KeyLabBrokers = {
+  /** The brokers that hold the topic. They lead its partitions in turn. */
+  readonly ids: readonly number[];
+  /** The bandwidth that each broker has for sending to its clients. */
+  readonly bytesPerSecond: number;
+};
+
+export type MeasuredBroker = {
+  readonly id: number;
+  /** Rate of record batch bytes that the consumers received from the broker over the last two seconds. */
+  readonly bytesPerSecond: number;
+  /** The bandwidth limit now in effect towards clients, or null if there is none. */
+  readonly bytesPerSecondMax: number | null;
 };
 
 export type MeasuredPartition = {
@@ -62,6 +79,8 @@ export type KeyLabSample = {
   readonly atMs: number;
   readonly lag: number;
   readonly lagByMember: Readonly<Record<string, number>>;
+  /** `MeasuredBroker.bytesPerSecond` by broker id. */
+  readonly sentByBroker: Readonly<Record<string, number>>;
 };
 
 /** A layout change applied during the run. */
@@ -87,6 +106,7 @@ export type KeyLabRunView = {
   readonly failed: number;
   readonly partitions: readonly MeasuredPartition[];
   readonly members: readonly MeasuredMember[];
+  readonly brokers: readonly MeasuredBroker[];
   readonly maxLag: number;
   readonly changes: readonly KeyLabChange[];
   /** A push contains only the samples since the previous push. A response to `labs.keys` contains all of them. */

@@ -159,6 +159,7 @@ export class Engine implements HostedCluster {
     this.#keyLab = new KeyLab({
       runtime,
       bootstrap: this.#endpoints,
+      control: this.supervisor,
       onView: (view) => this.#pushes.push('labs.keys', view),
     });
   }

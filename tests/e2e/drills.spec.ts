@@ -107,7 +107,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
 
   // Second drill: the verdict's record counts match what kafkajs reads.
   await page.getByRole('link', { name: 'Drills' }).first().click();
-  await run(page, 'acks=1 loses what acks=all keeps');
+  await run(page, 'acks=1 and acks=all, side by side');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
   const quick = evidence.getByRole('row', { name: /^quick/ }).getByRole('cell');
   const [acknowledged, , lost] = (await quick.allTextContents())
@@ -126,12 +126,12 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Report' }).click();
   const report = readFileSync(await (await download).path(), 'utf8');
-  expect(report).toContain('acks=1 loses what acks=all keeps');
+  expect(report).toContain('acks=1 and acks=all, side by side');
   expect(report).not.toMatch(/<script|(src|href)="/);
 
   // Third drill: stopping it manually clears its faults and saves the run.
   await page.getByRole('link', { name: 'Drills' }).first().click();
-  await run(page, 'min.insync.replicas rejects writes');
+  await run(page, 'min.insync.replicas=3, and a follower dies');
   await expect(steps).toContainText('Kill a follower of payments-0');
   await page.getByRole('button', { name: 'Stop and heal' }).click();
   await expect(page.getByText('Stopped', { exact: true })).toBeVisible({ timeout: 60_000 });
@@ -183,7 +183,7 @@ test('the drill timeline has a row for transactions that shows a zombie producer
 }) => {
   await page.goto(app.url);
   await page.getByRole('link', { name: 'Drills' }).click();
-  await run(page, 'A zombie is fenced');
+  await run(page, 'A zombie process resumes');
   await expect(page.getByTestId('verdict')).toContainText('Passed', { timeout: 90_000 });
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('txn exact');

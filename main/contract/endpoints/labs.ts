@@ -47,6 +47,12 @@ const setup = v.object({
   perSecond: whole(1, 2000),
   recordBytes: whole(30, 10_000),
   workMs: v.pipe(v.number(), v.minValue(0), v.maxValue(1000)),
+  brokers: v.optional(
+    v.object({
+      ids: v.pipe(v.array(whole(0, 2 ** 31 - 1)), v.minLength(1), v.maxLength(3), v.readonly()),
+      bytesPerSecond: whole(100_000, 100_000_000),
+    }),
+  ),
 }) satisfies v.GenericSchema<KeyLabSetup>;
 
 export const labInputs = {

@@ -10,7 +10,7 @@ import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 
 export type GroupLoadOptions = Omit<
   GroupMemberOptions,
-  'name' | 'owns' | 'read' | 'workPerRecordMs' | 'firstUnhandled' | 'deadLetterTopic' | 'died'
+  'name' | 'owns' | 'read' | 'fetched' | 'workPerRecordMs' | 'firstUnhandled' | 'deadLetterTopic' | 'died'
 > & {
   /** The dead letter topic, used once `sendDeadLetters` has been called. Null if there is none. */
   readonly deadLetters: string | null;
@@ -45,6 +45,8 @@ export class GroupLoad {
   readonly #partitions = new Map<number, PartitionProgress>();
   readonly #generations = new Set<number>();
   readonly gaps: ClientOutage[] = [];
+  /** The bytes of record batches that the members have received, by broker id. */
+  readonly fetchedBytes = new Map<number, number>();
   #number = 0;
   #workPerRecordMs: number;
   /**
@@ -143,6 +145,7 @@ export class GroupLoad {
       name,
       owns: (partitions, generation) => this.#onOwns(member, partitions, generation),
       read: (partition, offsets, position, highWatermark) => this.#onRead(partition, offsets, position, highWatermark),
+      fetched: (brokerId, bytes) => this.fetchedBytes.set(brokerId, (this.fetchedBytes.get(brokerId) ?? 0) + bytes),
       workPerRecordMs: () => this.#workPerRecordMs,
       firstUnhandled: (partition, offsets) => this.#firstUnhandled(partition, offsets),
       deadLetterTopic: () => (this.#sendsDeadLetters ? this.#options.deadLetters : null),

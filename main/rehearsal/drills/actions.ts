@@ -201,7 +201,7 @@ export async function createDrillTopics(
   for (const topic of plan.topics) {
     const first = topic.leadBy === null ? null : resolve(topic.leadBy);
     const without = topic.without === null ? null : resolve(topic.without);
-    const isPlaced = first !== null || without !== null;
+    const isPlaced = first !== null || without !== null || topic.rotateLeaders === true;
     const rest = world.own.brokerIds.filter((id) => id !== first && id !== without);
     const replicas = [...(first === null ? [] : [first]), ...rest].slice(0, topic.replicationFactor);
     const name = world.prefix + topic.name;

@@ -25,6 +25,12 @@ export async function removeTopicIfExists(client: ClusterClient, name: string): 
   requireOk(deleted.responses[0]?.errorCode, deleted.responses[0]?.errorMessage ?? null);
 }
 
+/** Returns a partition's replica list for a topic whose brokers lead its partitions in turn. */
+export function rotateReplicas(brokerIds: readonly number[], partition: number): number[] {
+  const first = partition % brokerIds.length;
+  return [...brokerIds.slice(first), ...brokerIds.slice(0, first)];
+}
+
 /**
  * Returns the topic id. With null `replicas`, the controller places them. Throws ClusterError, also if the topic
  * exists.
@@ -37,8 +43,10 @@ export async function createTopic(
 ): Promise<string> {
   const { partitions: numPartitions, replicationFactor } = plan;
   const configs = Object.entries(plan.configs).map(([key, value]) => ({ name: key, value }));
-  const brokerIds = replicas === null ? [] : [...replicas];
-  const placed = Array.from({ length: numPartitions }, (_, partitionIndex) => ({ partitionIndex, brokerIds }));
+  const placed = Array.from({ length: numPartitions }, (_, partitionIndex) => ({
+    partitionIndex,
+    brokerIds: rotateReplicas(replicas ?? [], plan.rotateLeaders === true ? partitionIndex : 0),
+  }));
   const topics =
     replicas === null
       ? [{ name, numPartitions, replicationFactor, configs }]

@@ -2,6 +2,7 @@
 
 import type { ClientTimelineEvent, DrillSample } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
+import { computeLinkCondition } from '../../core/link-conditions.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { HistoryEvent } from '../delivery-checks/history.ts';
 import { CopierLoad } from '../clients/copier-load.ts';
@@ -205,7 +206,19 @@ export class DrillClients {
       topics: Object.fromEntries(
         this.#plan.topics.map(({ name }) => [name, this.#offsets.sample(this.#world.prefix + name, view.partitions)]),
       ),
+      ...this.#sampleLinks(view),
     };
+  }
+
+  #sampleLinks({ brokers, faults }: ClusterView): Pick<DrillSample, 'links'> {
+    const groups = [...this.groups.values()];
+    const links = brokers.flatMap(({ id }) => {
+      const bytesPerSecondMax = computeLinkCondition(faults, id, 'clients').bytesPerSecond;
+      if (bytesPerSecondMax === null || groups.length === 0) return [];
+      const fetchedBytes = groups.reduce((sum, group) => sum + (group.fetchedBytes.get(id) ?? 0), 0);
+      return [[id, { fetchedBytes, bytesPerSecondMax }] as const];
+    });
+    return links.length === 0 ? {} : { links: Object.fromEntries(links) };
   }
 
   stopSending(): void {

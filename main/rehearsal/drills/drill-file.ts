@@ -45,6 +45,8 @@ const topic = v.strictObject({
   leadBy: v.optional(brokerRoleSchema),
   /** A broker that gets no replica of the topic. */
   without: v.optional(brokerRoleSchema),
+  /** Places all partitions on the same brokers, which lead them in turn, instead of letting the controller choose. */
+  rotateLeaders: v.optional(v.boolean(), false),
   configs: v.optional(configsSchema, {}),
 });
 
@@ -250,6 +252,8 @@ export const drillSchema = v.pipe(
     name: nameSchema,
     title: v.string(),
     teaches: v.string(),
+    /** Describes the drill without answering its questions. */
+    situation: v.optional(v.string()),
     story: v.string(),
     /** The chart that the verdict leads with. By default, it is chosen from the expectations and the outcome. */
     chart: v.optional(v.picklist(drillChartKinds)),

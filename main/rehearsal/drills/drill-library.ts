@@ -83,11 +83,12 @@ export class DrillLibrary {
 }
 
 export function summarizeDrillPlan(plan: DrillPlan): DrillSummary {
-  const { name, title, teaches, story, level, tags, brokers, source, steps, questions, programs } = plan;
+  const { name, title, teaches, situation, story, level, tags, brokers, source, steps, questions, programs } = plan;
   return {
     name,
     title,
     teaches,
+    situation,
     story,
     level,
     tags,

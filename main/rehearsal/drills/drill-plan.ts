@@ -92,6 +92,8 @@ export type TopicPlan = {
   readonly replicationFactor: number;
   /** The preferred leader, or null to let the controller place the replicas. */
   readonly leadBy: BrokerRole | null;
+  /** Whether the brokers of the replica list lead the partitions in turn. */
+  readonly rotateLeaders?: boolean;
   /** A broker that gets no replica. */
   readonly without: BrokerRole | null;
   readonly configs: Readonly<Record<string, string>>;
@@ -120,6 +122,7 @@ export type DrillPlan = {
   readonly name: string;
   readonly title: string;
   readonly teaches: string;
+  readonly situation: string | null;
   readonly story: string;
   readonly chart: DrillFile['chart'];
   readonly level: DrillFile['level'];

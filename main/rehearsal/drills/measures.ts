@@ -52,6 +52,8 @@ const perRun = [
   'isrRecoveryMs',
   'truncatedRecords',
   'offlineMs',
+  'busiestLinkShare',
+  'idlestLinkShare',
   'violations',
   'feltMs',
   'noticeMs',

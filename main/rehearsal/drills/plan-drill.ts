@@ -25,6 +25,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     name,
     title,
     teaches,
+    situation: file.situation ?? null,
     story: story.trim(),
     chart: file.chart,
     level,

@@ -1,6 +1,6 @@
-// One run of the key-skew lab on a real cluster, using only the Kafka protocol. It creates a topic and a group, sends a
-// key stream to rate-limited consumers, applies the user's fixes, samples twice per second and finally removes
-// everything.
+// One run of the key-skew lab on a real cluster. It creates a topic and a group, sends a key stream to rate-limited
+// consumers, optionally through bandwidth-limited brokers, applies the user's fixes, samples twice per second and
+// finally removes everything.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
@@ -13,6 +13,7 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { HistoryEvent } from '../delivery-checks/history.ts';
+import { BrokerLinks, type FaultInjector } from './broker-links.ts';
 import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts';
 import { SlidingWindowRates } from './rates.ts';
 import { StreamProducer } from './stream-producer.ts';
@@ -20,6 +21,7 @@ import { StreamProducer } from './stream-producer.ts';
 export type KeyLabRunOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
+  readonly control: FaultInjector;
   readonly setup: KeyLabSetup;
   onView(view: KeyLabRunView): void;
 };
@@ -33,7 +35,8 @@ const readyMs = 20_000;
 const runMsMax = 600_000;
 /** A run of the lab ends this long after the group's lag has drained. */
 const calmMs = 4000;
-const sessionTimeoutMs = 6000;
+/** A member's request timeout is a third of this, and must cover the wait for a saturated link. */
+const sessionTimeoutMs = 15_000;
 
 export class KeyLabRun {
   readonly #options: KeyLabRunOptions;
@@ -48,13 +51,15 @@ export class KeyLabRun {
   readonly #positions = new Map<number, number>();
   readonly #arriving = new SlidingWindowRates(ratesMs);
   readonly #working = new SlidingWindowRates(ratesMs);
+  readonly #fetching = new SlidingWindowRates(ratesMs);
+  readonly #links: BrokerLinks;
   #producer: StreamProducer | null = null;
   #layout: KeyLabLayout;
   #state: KeyLabRunView['state'] = 'preparing';
   #samples: readonly KeyLabSample[] = [];
   #changes: readonly KeyLabChange[] = [];
   /** The last measurement, which stays visible after the clients have stopped. */
-  #measured: Pick<KeyLabRunView, 'partitions' | 'members'> = { partitions: [], members: [] };
+  #measured: Pick<KeyLabRunView, 'partitions' | 'members' | 'brokers'> = { partitions: [], members: [], brokers: [] };
   #failed = 0;
   #maxLag = 0;
   #problem: string | null = null;
@@ -64,6 +69,7 @@ export class KeyLabRun {
     this.#options = options;
     const { runtime, bootstrap, setup } = options;
     this.#layout = setup.layout;
+    this.#links = new BrokerLinks(options.control);
     this.#beganMs = runtime.clock.monotonicMs();
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-lab' });
     this.#group = new GroupLoad({
@@ -144,10 +150,19 @@ export class KeyLabRun {
   async #prepare(): Promise<void> {
     await this.#client.refresh([]);
     const { partitions, members } = this.#layout;
-    const replicationFactor = Math.min(3, this.#client.nodeIds.length);
-    const plan = { name: topic, partitions, replicationFactor, configs: {}, leadBy: null, without: null };
+    const { brokers } = this.#options.setup;
+    const replicationFactor = brokers?.ids.length ?? Math.min(3, this.#client.nodeIds.length);
+    const plan = {
+      name: topic,
+      partitions,
+      replicationFactor,
+      configs: {},
+      leadBy: null,
+      without: null,
+      rotateLeaders: true,
+    };
     await removeTopicIfExists(this.#client, topic);
-    await createTopic(this.#client, topic, plan, null);
+    await createTopic(this.#client, topic, plan, brokers?.ids ?? null);
     await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(partitions));
     for (let count = 0; count < members; count++) this.#group.addMember();
     const deadlineMs = this.#elapsedMs + readyMs;
@@ -155,6 +170,7 @@ export class KeyLabRun {
       if (this.#elapsedMs > deadlineMs) throw new ClusterError('NO_GROUP', 'the consumer group did not become stable');
       await pause(this.#options.runtime.clock, sampleMs / 10);
     }
+    if (brokers !== undefined) await this.#links.limit(brokers);
     if (this.#state === 'preparing') await this.#startProducer();
   }
 
@@ -187,7 +203,8 @@ export class KeyLabRun {
   async #apply(layout: KeyLabLayout): Promise<void> {
     const before = this.#layout;
     if (layout.partitions > before.partitions) {
-      await increasePartitionCount(this.#client, topic, layout.partitions);
+      const brokerIds = this.#options.setup.brokers?.ids ?? null;
+      await increasePartitionCount(this.#client, topic, before.partitions, layout.partitions, brokerIds);
       await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(layout.partitions));
       this.#group.refreshTopic();
     }
@@ -204,6 +221,7 @@ export class KeyLabRun {
 
   async #cleanUp(): Promise<void> {
     const ends = [
+      () => this.#links.restore(),
       () => this.#producer?.stop() ?? Promise.resolve(),
       () => this.#group.stop(),
       () => removeGroup(this.#client, this.#options.runtime.clock, groupId, sessionTimeoutMs),
@@ -234,18 +252,20 @@ export class KeyLabRun {
     const atMs = this.#elapsedMs;
     this.#arriving.add(atMs, this.#acknowledged);
     this.#working.add(atMs, this.#worked);
+    this.#fetching.add(atMs, this.#group.fetchedBytes);
     const lag = this.#lagOf(() => true);
     this.#maxLag = Math.max(this.#maxLag, lag);
     this.#noteDrained(atMs, lag);
     const lagByMember = Object.fromEntries(
       this.#group.memberNames.map((name) => [name, this.#lagOf((owner) => owner === name)]),
     );
-    const sample: KeyLabSample = { atMs, lag, lagByMember };
-    this.#samples = [...this.#samples, sample];
-    // Refresh the leaders. If that fails, keep the last known ones.
-    await this.#client.refresh([topic]).catch(() => undefined);
     this.#measure();
+    const sentByBroker = Object.fromEntries(this.#measured.brokers.map((each) => [each.id, each.bytesPerSecond]));
+    const sample: KeyLabSample = { atMs, lag, lagByMember, sentByBroker };
+    this.#samples = [...this.#samples, sample];
     this.#publish([sample]);
+    // Refresh the leaders for the next sample. If that fails, keep the last known ones.
+    await this.#client.refresh([topic]).catch(() => undefined);
   }
 
   #lagOf(isWanted: (owner: string | null) => boolean): number {
@@ -317,6 +337,10 @@ export class KeyLabRun {
         lag: mine.reduce((sum, { lag }) => sum + lag, 0),
       };
     });
-    this.#measured = { partitions, members };
+    const brokers = [...new Set(partitions.map(({ leader }) => leader))]
+      .filter((id) => id >= 0)
+      .sort((a, b) => a - b)
+      .map((id) => ({ id, bytesPerSecond: this.#fetching.perSecond(id), bytesPerSecondMax: this.#links.limitOf(id) }));
+    this.#measured = { partitions, members, brokers };
   }
 }

@@ -8,12 +8,23 @@ import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { rotateReplicas } from '../drills/drill-admin.ts';
 
 const timeoutMs = 10_000;
 const retryMs = 250;
 
-export async function increasePartitionCount(client: ClusterClient, name: string, count: number): Promise<void> {
-  const topics = [{ name, count, assignments: null }];
+/** With `brokerIds`, these brokers lead the new partitions in turn. With null, the controller places them. */
+export async function increasePartitionCount(
+  client: ClusterClient,
+  name: string,
+  before: number,
+  count: number,
+  brokerIds: readonly number[] | null,
+): Promise<void> {
+  const assignments =
+    brokerIds &&
+    Array.from({ length: count - before }, (_, index) => ({ brokerIds: rotateReplicas(brokerIds, before + index) }));
+  const topics = [{ name, count, assignments }];
   const answer = await client.sendToAny(createPartitionsApi, { topics, timeoutMs, validateOnly: false });
   requireOk(answer.results[0]?.errorCode, answer.results[0]?.errorMessage ?? null);
 }

@@ -22,6 +22,11 @@ export type StreamProducerOptions = {
 
 const tickMs = 10;
 const closeMs = 10_000;
+/**
+ * Acknowledgements queue behind fetch responses on a saturated link. With the default batch size, five requests in
+ * flight would then carry too little, and the backlog would build up in the producer instead of in the log.
+ */
+const limitedLinkBatchSize = 65_536;
 
 export class StreamProducer {
   readonly #options: StreamProducerOptions;
@@ -35,8 +40,9 @@ export class StreamProducer {
   constructor(options: StreamProducerOptions) {
     this.#options = options;
     const { runtime, bootstrap, setup, layout } = options;
-    const settings = (findProducerPreset('kafka-defaults') ?? presets[0])?.settings;
-    if (settings === undefined) throw new Error('there is no preset');
+    const defaults = (findProducerPreset('kafka-defaults') ?? presets[0])?.settings;
+    if (defaults === undefined) throw new Error('there is no preset');
+    const settings = setup.brokers === undefined ? defaults : { ...defaults, batchSize: limitedLinkBatchSize };
     this.#producer = new ClientProducer({ runtime, bootstrap, clientId: 'lab-shop', settings });
     const pick = createWeightedKeyPicker(expandCompositeKeys(setup, expandKeyStream(setup.stream), layout));
     this.#nextKey = layout.keying.kind === 'none' ? () => null : () => Buffer.from(pick(runtime.random.next()));

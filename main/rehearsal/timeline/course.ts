@@ -203,11 +203,12 @@ export const lessons: readonly Lesson[] = [
       'Hashing spreads keys evenly, but not traffic. All records of a popular key go to one partition, and so to one leader and one consumer per group. On Black Friday, three products get 60 % of the orders.',
     steps: [
       drill('hot-partition'),
+      drill('hot-broker'),
       exercise(
         'fix-skew',
         'Fix the skew while it runs',
-        { screen: 'labs', path: ['keys'] },
-        'Run the lab on this cluster, wait until the lag grows, and apply the fix.',
+        { screen: 'labs', path: ['keys'], query: { case: 'broker' } },
+        'Run the lab on this cluster, wait until one broker saturates and the lag grows, and apply the fix.',
       ),
     ],
     furtherDrills: ['composite-key'],

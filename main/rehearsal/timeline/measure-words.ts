@@ -52,6 +52,8 @@ const labels: Readonly<Record<string, string>> = {
   truncatedRecords: 'Records truncated by replicas',
   offlineMs: 'Longest time without a leader',
   hottestPartitionShare: 'Share of the hottest partition',
+  busiestLinkShare: 'Bandwidth used by the hot broker',
+  idlestLinkShare: 'Bandwidth used by the idlest broker meanwhile',
   violations: 'Violated guarantees',
   feltMs: 'Failure to first symptom',
   noticeMs: 'Failure to first report',

@@ -1,6 +1,6 @@
 <!--
-  The drill library: a list of all drills, and the selected drill's description, steps, prediction questions and Run
-  button.
+  The drill library: a searchable list of all drills, and the selected drill's situation, prediction questions, steps
+  and Run button. The story answers the questions, so it is collapsed.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -9,6 +9,12 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { drillLevelLabels, runStateLabels } from './drill-words.ts';
+  import { matchesDrill } from './drill-search.ts';
+  import { drillPreviewText } from '../../text/drill-preview.ts';
+  import { containsEveryWord } from '../../text/word-search.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import SearchBox from '../../ui/SearchBox.svelte';
+  import Toolbar from '../../ui/Toolbar.svelte';
   import { plural } from '../../text/format.ts';
   import { readText } from '../../text/read-text.ts';
   import Button from '../../ui/Button.svelte';
@@ -36,7 +42,17 @@
 
   const drafts = $derived(feed.drafts.all);
   const own = $derived([...drafts.keys()].filter((name) => !drills.some((each) => each.name === name)));
-  const name = $derived(drafts.has(chosen) || drills.some((each) => each.name === chosen) ? chosen : drills[0]?.name);
+  const search = $derived(router.query('q'));
+  const found = $derived(drills.filter((each) => matchesDrill(each, search)));
+  const foundOwn = $derived(
+    own.filter((file) => {
+      const summary = drafts.get(file)?.summary;
+      return containsEveryWord(file, search) || (summary && matchesDrill(summary, search));
+    }),
+  );
+  const name = $derived(
+    drafts.has(chosen) || drills.some((each) => each.name === chosen) ? chosen : (found[0] ?? drills[0])?.name,
+  );
   const original = $derived(drills.find((each) => each.name === name));
   const draft = $derived(drafts.get(name ?? ''));
   /** Prefer the edited version of the drill, if there is one. */
@@ -58,7 +74,7 @@
 
   function choose(next: string): void {
     refusal = null;
-    router.go('drills', [next]);
+    router.go('drills', [next], search === '' ? {} : { q: search });
   }
 
   async function openFile(): Promise<void> {
@@ -137,7 +153,7 @@
   {/if}
 {/snippet}
 
-{#snippet entry(to: string, title: string, teaches: string)}
+{#snippet entry(to: string, title: string, preview: string)}
   <a
     href={router.href('drills', [to])}
     aria-current={to === name ? 'page' : undefined}
@@ -148,23 +164,37 @@
   >
     {#if drafts.has(to) && !own.includes(to)}<span class="mark">changed</span>{:else}{@render mark(lastRunOf(to))}{/if}
     <strong>{title}</strong>
-    <span>{teaches}</span>
+    <span>{preview}</span>
   </a>
 {/snippet}
 
 {#snippet list()}
+  <Toolbar label="Drill search">
+    <SearchBox label="Search drills" value={search} width={320} oninput={(q) => router.setQuery({ q })} />
+    <span class="caption"
+      >{search === '' ? '' : `${found.length + foundOwn.length} of ${drills.length + own.length}`}</span
+    >
+    <a class="course" href={router.href('learn')}>Follow the course</a>
+  </Toolbar>
   <nav class="list" aria-label="Drills">
-    {#if own.length > 0}
+    {#if found.length + foundOwn.length === 0}
+      <EmptyState title="No drill matches “{search}”" low>
+        Names, titles, descriptions and tags were searched.
+        {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Clear the search</Button>{/snippet}
+      </EmptyState>
+    {/if}
+    {#if foundOwn.length > 0}
       <h2>Your files</h2>
-      {#each own as each (each)}
+      {#each foundOwn as each (each)}
         {@const summary = drafts.get(each)?.summary}
-        {@render entry(each, summary?.title ?? each, summary?.teaches ?? 'Not a drill yet')}
+        {@render entry(each, summary?.title ?? each, summary ? drillPreviewText(summary) : 'Not a drill yet')}
       {/each}
     {/if}
     {#each levels as level (level)}
-      <h2>{drillLevelLabels[level]}</h2>
-      {#each drills.filter((each) => each.level === level) as each (each.name)}
-        {@render entry(each.name, each.title, each.teaches)}
+      {@const ofLevel = found.filter((each) => each.level === level)}
+      {#if ofLevel.length > 0}<h2>{drillLevelLabels[level]}</h2>{/if}
+      {#each ofLevel as each (each.name)}
+        {@render entry(each.name, each.title, drillPreviewText(each))}
       {/each}
     {/each}
     <p class="open">
@@ -232,8 +262,10 @@
           The file format is described in docs/DRILLS.md.
         </p>
       {:else if drill}
-        <p class="story">{drill.story}</p>
-        {#if drill.questions.length > 0}
+        {#if drill.questions.length === 0}
+          <p class="story">{drill.story}</p>
+        {:else}
+          {#if drill.situation !== null}<p class="story">{drill.situation}</p>{/if}
           <h3>What do you expect?</h3>
           {#each drill.questions as question (question.ask)}
             <fieldset>
@@ -251,6 +283,12 @@
               {/each}
             </fieldset>
           {/each}
+          {#key name}
+            <details>
+              <summary>Show the explanation, with the answers</summary>
+              <p class="story">{drill.story}</p>
+            </details>
+          {/key}
         {/if}
         <h3>What will be done</h3>
         <ol>
@@ -313,6 +351,19 @@
     padding-left: 8px;
     font-size: var(--size-caption);
     color: var(--text-3);
+  }
+  .course {
+    margin: 0 8px 0 auto;
+    font-size: var(--size-table);
+    color: var(--accent-text);
+  }
+  details {
+    margin-top: 12px;
+  }
+  summary {
+    width: fit-content;
+    font-size: var(--size-table);
+    color: var(--accent-text);
   }
   .open {
     display: flex;

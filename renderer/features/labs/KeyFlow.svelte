@@ -1,6 +1,6 @@
 <!--
-  A flow diagram from keys to partitions to consumers, which highlights overloaded consumers. All values are shown as
-  text, and the bands only illustrate them.
+  A flow diagram from keys to partitions to consumers or brokers, which highlights the overloaded ones. All values are
+  shown as text, and the bands only illustrate them.
 -->
 <script lang="ts">
   import type { SkewMetrics } from '../../../main/rehearsal/labs/models/key-load.ts';
@@ -8,9 +8,10 @@
   import {
     bandViewBoxWidth,
     type FlowDiagramData,
-    type ConsumerFlowBlock,
+    type FlowBlock,
     type PartitionFlowRow,
     layOutFlowDiagram,
+    saturatedAbove,
   } from './flow-picture.ts';
 
   type Props = {
@@ -28,7 +29,8 @@
   };
   const { label, load, skew, recordBytes, most, room = 0, marked = new Set(), onkey }: Props = $props();
 
-  const picture = $derived(layOutFlowDiagram(load.flows, load.rows.length, most, room));
+  const rowOf = (partition: number): number => load.rows.findIndex((row) => row.partition === partition);
+  const picture = $derived(layOutFlowDiagram(load.flows, load.rows.length, most, room, rowOf));
   const isLive = $derived(load.rows.some(({ lag }) => lag !== null));
   const colours = $derived(
     new Map(load.flows.map(({ key }, index) => [key, key === null ? 'var(--text-3)' : `var(--epoch-${index})`])),
@@ -41,9 +43,19 @@
       .filter(({ share }) => share > 0)
       .map(({ key, share }) => ({ key, percent: ((share / total) * row.share * 100) / Math.max(most, row.share) }));
   };
-  const toneOf = ({ busyShare }: ConsumerFlowBlock): string =>
-    busyShare > (isLive ? 0.97 : 1) ? 'lost' : busyShare > 0.8 ? 'degraded' : 'ok';
-  const behind = ({ perSecond, busyShare }: ConsumerFlowBlock): number => perSecond * (1 - 1 / busyShare);
+  const isOfBrokers = $derived(load.side === 'Brokers');
+  const idleCount = $derived(load.blocks.filter(({ rows }) => rows === 0).length);
+  const overloadedAbove = $derived(isLive ? (isOfBrokers ? saturatedAbove : 0.97) : 1);
+  const toneOf = (busyShare: number): string =>
+    busyShare > overloadedAbove ? 'lost' : busyShare > 0.8 ? 'degraded' : 'ok';
+  function blockTipOf({ name, busyShare, perSecond }: FlowBlock): string {
+    const capacity = isOfBrokers ? 'bandwidth' : 'time';
+    const share =
+      busyShare === null
+        ? 'no bandwidth limit'
+        : `${formatPercent(busyShare)} of its ${capacity} ${isLive ? 'used in the last 2 s' : 'needed'}`;
+    return `${name}: ${share}, ${formatRate(perSecond)} records/s${isOfBrokers ? ' written' : ''}`;
+  }
   function tipOf(row: PartitionFlowRow): string {
     const leader = row.leader === null ? '' : `, led by broker ${row.leader}`;
     return `Partition ${row.partition}${leader}: ${formatRate(row.perSecond)} records/s, ${formatByteRate(row.perSecond * recordBytes)}, ${formatPercent(row.share)} of all\n${isLive ? 'sampled: acknowledged in the last 2 s' : 'exact: computed from the shares of the keys'}`;
@@ -58,7 +70,7 @@
       >{isLive ? 'lag' : 'bytes'}</span
     ></span
   >
-  <span class="head">Consumers</span>
+  <span class="head">{isOfBrokers ? 'Broker bandwidth' : 'Consumers'}</span>
   <ul class="keys" aria-label="Keys">
     {#each picture.keys as node (node.key)}
       <li
@@ -105,32 +117,29 @@
       </li>
     {/each}
   </ol>
-  <ul class="members" aria-label="Consumers">
-    {#each load.members.filter(({ rows }) => rows > 0) as member (`${member.name}/${member.row}`)}
+  <ul class="members" aria-label={load.side}>
+    {#each load.blocks.filter(({ rows }) => rows > 0) as block (`${block.name}/${block.row}`)}
+      {@const busyShare = block.busyShare ?? 0}
       <li
-        class={toneOf(member)}
-        class:low={member.rows * picture.rowHeight < 52}
-        style:top="{member.row * picture.rowHeight + 1}px"
-        style:height="{member.rows * picture.rowHeight - 2}px"
-        data-tip="{member.name}: {formatPercent(member.busyShare)} {isLive
-          ? 'of the last 2 s busy'
-          : 'of its time needed'}, {formatRate(member.perSecond)} records/s"
+        class={toneOf(busyShare)}
+        class:low={block.rows * picture.rowHeight < 52}
+        style:top="{block.row * picture.rowHeight + 1}px"
+        style:height="{block.rows * picture.rowHeight - 2}px"
+        data-tip={blockTipOf(block)}
       >
-        <i class="level" style:height="{Math.min(1, member.busyShare) * 100}%"></i>
-        <span class="name">{member.name}</span>
-        <strong>{formatPercent(member.busyShare)}</strong>
+        <i class="level" style:height="{Math.min(1, busyShare) * 100}%"></i>
+        <span class="name">{block.name}</span>
+        <strong>{block.busyShare === null ? 'no limit' : formatPercent(busyShare)}</strong>
         <span class="note"
-          >{#if member.lag !== null}lag {formatCount(member.lag)}{:else if member.busyShare > 1}{formatRate(
-              behind(member),
+          >{#if block.lag !== null}lag {formatCount(block.lag)}{:else if busyShare > 1}{formatRate(
+              block.perSecond * (1 - 1 / busyShare),
             )}/s too many{:else}keeps up{/if}</span
         >
       </li>
     {/each}
   </ul>
-  {#if load.members.some(({ rows }) => rows === 0)}
-    <p class="idle caption">
-      {plural(load.members.filter(({ rows }) => rows === 0).length, 'consumer')} without a partition
-    </p>
+  {#if idleCount > 0}
+    <p class="idle caption">{plural(idleCount, isOfBrokers ? 'broker' : 'consumer')} without a partition</p>
   {/if}
 </div>
 

@@ -9,11 +9,11 @@
     findRequiredConsumerCount,
   } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
-  import { getPage } from '../../state/context.ts';
+  import { getModel, getPage } from '../../state/context.ts';
   import { suggestMoreConsumers, describeLayoutDrawbacks } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
-  import { parameterRanges, readProposedKeyLabLayout, readKeyLabSetup } from './key-setup.ts';
+  import { parameterRanges, readProposedKeyLabLayout, readKeyLabSetup, usableBrokerIds } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
@@ -23,7 +23,10 @@
 
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
-  const setup = $derived(readKeyLabSetup(query, kept.keyList));
+  const model = getModel();
+  // Depend on the ids as text, so that the loads are not computed again at every update of the cluster.
+  const brokerIdsText = $derived(JSON.stringify(usableBrokerIds(model.current)));
+  const setup = $derived(readKeyLabSetup(query, kept.keyList, JSON.parse(brokerIdsText) as number[]));
   const streamText = $derived(JSON.stringify(setup.stream));
   // Depend on the key distribution's settings as a JSON string, so that the keys are hashed again only when a setting
   // changes.
@@ -34,11 +37,11 @@
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
    * Splitting a hot key across partitions breaks its ordering, so suggest adding consumers if more consumers alone
-   * would remove the overload.
+   * would remove the overload. They do not relieve a broker.
    */
   const cheaper = $derived.by(() => {
     const cure =
-      cured.keying.kind === 'composite'
+      cured.keying.kind === 'composite' && setup.brokers === undefined
         ? findRequiredConsumerCount(setup, keys, cured, parameterRanges.members[1])
         : null;
     if (cure === null) return null;

@@ -10,10 +10,11 @@
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { readKeyLabSetup } from './key-setup.ts';
+  import { isHotBrokerCase, readKeyLabSetup, usableBrokerIds } from './key-setup.ts';
   import KeySkewLab from './KeySkewLab.svelte';
   import KeySkewRun from './KeySkewRun.svelte';
   import LabFrame from './LabFrame.svelte';
+  import NumberField from './NumberField.svelte';
 
   const { cluster, kept, router } = getPage();
   const model = getModel();
@@ -37,7 +38,7 @@
     }
   }
   const watch = (): void => router.go('labs', ['keys', 'run'], router.route.query);
-  const setup = $derived(readKeyLabSetup((name) => router.query(name), kept.keyList));
+  const setup = $derived(readKeyLabSetup((name) => router.query(name), kept.keyList, usableBrokerIds(model.current)));
   const hasKeys = $derived(setup.stream.kind !== 'list' || setup.stream.list.length > 0);
   async function run(): Promise<void> {
     if (await ask(cluster.bridge.request('labs.runKeys', setup))) watch();
@@ -46,11 +47,26 @@
 
 {#snippet actions()}
   {#if !showsRun || feed.run === null}
+    {@const isHotBroker = isHotBrokerCase((name) => router.query(name))}
+    {#if isHotBroker}<NumberField label="Broker bandwidth, kB/s" name="link" />{/if}
+    <Segmented
+      label="Bottleneck"
+      value={isHotBroker ? 'broker' : 'consumer'}
+      choices={[
+        { value: 'consumer', label: 'Hot consumer', tip: 'The hot partitions belong to one consumer' },
+        {
+          value: 'broker',
+          label: 'Hot broker',
+          tip: 'The hot partitions have one leader. A run limits what each broker can send to all of its clients.',
+        },
+      ]}
+      onchange={(next: 'consumer' | 'broker') => router.setQuery({ case: next === 'consumer' ? null : next })}
+    />
     <Segmented
       label="What to show"
       value={router.query('show') === 'curve' ? 'curve' : 'flow'}
       choices={[
-        { value: 'flow', label: 'Flow', tip: 'Keys into partitions, partitions to consumers' },
+        { value: 'flow', label: 'Flow', tip: 'Keys into partitions, partitions to consumers or brokers' },
         { value: 'curve', label: 'Ranking', tip: 'Partitions ranked by load, beside an even share' },
       ]}
       onchange={(next: 'flow' | 'curve') => router.setQuery({ show: next === 'flow' ? null : next })}
@@ -87,7 +103,7 @@
     onchange={async (layout) => void (await ask(cluster.bridge.request('labs.changeKeys', layout)))}
   />
 {:else}
-  <LabFrame current="keys" about="records with one key go to one partition, and a partition to one consumer" {actions}>
+  <LabFrame current="keys" about="one key, one partition, one {setup.brokers ? 'leader' : 'consumer'}" {actions}>
     {#if refusal}<RefusalBox {refusal} />{/if}
     <KeySkewLab />
   </LabFrame>

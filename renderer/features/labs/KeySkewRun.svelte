@@ -4,7 +4,15 @@
   import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatCount, formatDuration, formatPercent, formatRate, plural, unknown } from '../../text/format.ts';
+  import {
+    formatByteRate,
+    formatCount,
+    formatDuration,
+    formatPercent,
+    formatRate,
+    plural,
+    unknown,
+  } from '../../text/format.ts';
   import { describeLayoutDrawbacks, describeKeyLabRun } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
@@ -70,6 +78,7 @@
   });
   const names = $derived([...new Set(run.samples.flatMap(({ lagByMember }) => Object.keys(lagByMember)))]);
   const colours = ['lost', 'accent', 'ok', 'degraded', 'frozen', 'epoch-3', 'epoch-4'];
+  const brokerColours = ['accent', 'epoch-3', 'text-2'];
   const wholeSeconds = $derived(Math.max(30_000, run.samples.at(-1)?.atMs ?? 0));
 
   async function apply(): Promise<void> {
@@ -89,7 +98,7 @@
     />
     {#if run.partitions.length > 0}
       <KeyFlow
-        label="Measured: keys, partitions, consumers"
+        label="Measured: keys, partitions, {measured.side.toLowerCase()}"
         load={measured}
         {skew}
         recordBytes={setup.recordBytes}
@@ -114,7 +123,25 @@
     {#if describeLayoutDrawbacks(setup, keys, wanted)}<p class="price">
         {describeLayoutDrawbacks(setup, keys, wanted)}
       </p>{/if}
+    {#if setup.brokers}
+      <div class="chart">
+        <h3 class="caption">Sent to consumers, of {formatByteRate(setup.brokers.bytesPerSecond)} per broker</h3>
+        <TimeChart
+          label="Bytes per second sent to consumers, by broker"
+          times={run.samples.map(({ atMs }) => atMs)}
+          series={setup.brokers.ids.map((id, index) => ({
+            label: `Broker ${id}`,
+            colour: brokerColours[index] ?? 'accent',
+            values: run.samples.map(({ sentByBroker }) => sentByBroker[id] ?? null),
+          }))}
+          format={(value) => `${formatCount(Math.round(value / 1000))} kB`}
+          height={110}
+          elapsedMs={wholeSeconds}
+        />
+      </div>
+    {/if}
     <div class="chart">
+      <h3 class="caption">Lag by consumer</h3>
       <TimeChart
         label="Lag by consumer"
         times={run.samples.map(({ atMs }) => atMs)}
@@ -125,7 +152,7 @@
           values: run.samples.map(({ lagByMember }) => lagByMember[name] ?? null),
         }))}
         format={(value) => formatCount(Math.round(value))}
-        height={240}
+        height={setup.brokers ? 110 : 240}
         whole
         elapsedMs={wholeSeconds}
       />
@@ -181,6 +208,9 @@
   }
   .chart {
     padding: 12px 8px 4px;
+  }
+  h3 {
+    padding-left: 8px;
   }
   ul {
     display: flex;

@@ -2,10 +2,11 @@
 <script lang="ts">
   import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import type { Snippet } from 'svelte';
+  import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
   import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
   import { formatPercent, unknown } from '../../text/format.ts';
-  import { describeConsumerLoad } from './lab-sentences.ts';
+  import { describeBrokerLoad, describeConsumerLoad } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
@@ -32,7 +33,21 @@
   const id = $props.id();
 
   const busiest = $derived(Math.max(...load.members.map(({ utilisation }) => utilisation)));
+  const brokers = $derived(computeBrokerLoads(setup, load));
+  const busiestBroker = $derived(Math.max(0, ...brokers.map(({ utilisation }) => utilisation)));
+  const brokerTile = $derived<MetricTile>({
+    label: 'Busiest broker',
+    value: formatPercent(busiestBroker),
+    tone: busiestBroker > 1 ? 'lost' : undefined,
+    tip: 'Bytes that consumers need from it, as a share of its bandwidth; computed without keys and protocol overhead',
+  });
+  const spreadTile = $derived<MetricTile>({
+    label: 'p99 / median',
+    value: load.skew.p99OverMedian === null ? unknown : `${load.skew.p99OverMedian.toFixed(1)}×`,
+    tip: '99th percentile of partition loads over the median; — when half of them get nothing',
+  });
   const tiles = $derived<readonly MetricTile[]>([
+    ...(brokers.length > 0 ? [brokerTile] : []),
     {
       label: 'Busiest consumer',
       value: formatPercent(busiest),
@@ -44,11 +59,7 @@
       value: `${load.skew.hottestOverEven.toFixed(1)}×`,
       tip: `Load of partition ${load.skew.hottestPartition}, divided by an even share; exact`,
     },
-    {
-      label: 'p99 / median',
-      value: load.skew.p99OverMedian === null ? unknown : `${load.skew.p99OverMedian.toFixed(1)}×`,
-      tip: '99th percentile of partition loads over the median; — when half of them get nothing',
-    },
+    ...(brokers.length > 0 ? [] : [spreadTile]),
     {
       label: 'Gini',
       value: load.skew.gini.toFixed(2),
@@ -64,7 +75,7 @@
     <LoadCurve label="{title}: partitions by load" loads={load.partitions} gini={load.skew.gini} {room} />
   {:else}
     <KeyFlow
-      label="{title}: keys, partitions, consumers"
+      label="{title}: keys, partitions, {brokers.length > 0 ? 'brokers' : 'consumers'}"
       load={buildPredictedFlowData(setup, load)}
       skew={load.skew}
       recordBytes={setup.recordBytes}
@@ -74,7 +85,8 @@
       {onkey}
     />
   {/if}
-  <p>{describeConsumerLoad(setup, load)}</p>
+  {#if brokers.length > 0}<p>{describeBrokerLoad(setup, brokers)}</p>{/if}
+  {#if brokers.length === 0 || busiest > 1}<p>{describeConsumerLoad(setup, load)}</p>{/if}
   {#if price}<p class="price">{price}</p>{/if}
   {#if cheaper}<p class="price">
       {cheaper.sentence}

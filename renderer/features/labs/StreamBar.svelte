@@ -8,7 +8,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import { keyListLengthMax, parseHotKeys, parseKeyList } from './key-list.ts';
   import {
-    blackFridayHotKeys,
+    readHotKeysText,
     readKeyDistributionKind,
     readNumericParameter,
     parameterRanges,
@@ -19,7 +19,7 @@
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const kind = $derived(readKeyDistributionKind(query));
-  const hot = $derived(query('hot') || blackFridayHotKeys);
+  const hot = $derived(readHotKeysText(query));
   const exponent = $derived(readNumericParameter(query, 'exponent'));
   const list = $derived(parseKeyList(kept.keyList));
 

@@ -30,7 +30,7 @@ test("stacks the keys vertically, and scales the bands to fill the busiest parti
 
 test('predicted and measured loads produce the same flow diagram structure', () => {
   const computed = buildPredictedFlowData(setup, load);
-  expect(computed.members.map(({ name, row, rows }) => [name, row, rows])).toEqual([
+  expect(computed.blocks.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],
     ['worker-2', 2, 2],
   ]);
@@ -43,6 +43,7 @@ test('predicted and measured loads produce the same flow diagram structure', () 
     acknowledged: 4,
     failed: 0,
     partitions: [0, 1, 2, 3].map((partition) => ({ partition, leader: 1, member: 'a', perSecond: 50, lag: 2 })),
+    brokers: [],
     members: [{ name: 'a', partitions: [0, 1, 3], perSecond: 10, busyShare: 0.05, lag: 6 }],
     maxLag: 8,
     changes: [],
@@ -51,7 +52,7 @@ test('predicted and measured loads produce the same flow diagram structure', () 
   };
   const measured = buildMeasuredFlowData(run, load);
   expect(measured.rows.map(({ share }) => share)).toEqual([0.25, 0.25, 0.25, 0.25]);
-  expect(measured.members.map(({ row, rows }) => [row, rows])).toEqual([
+  expect(measured.blocks.map(({ row, rows }) => [row, rows])).toEqual([
     [0, 2],
     [3, 1],
   ]);

@@ -1,7 +1,8 @@
 // Computes the geometry of the key flow diagram: partition rows of equal height, and bands whose width is proportional
 // to their share of the records. Computed and measured loads use the same layout.
 
-import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
+import type { KeyLabRunView, KeyLabSetup, MeasuredBroker } from '../../../main/contract/lab-views.ts';
+import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
 
 export type PartitionFlowRow = {
@@ -9,15 +10,17 @@ export type PartitionFlowRow = {
   readonly perSecond: number;
   /** Fraction of all records. */
   readonly share: number;
-  /** The leader and the lag are null for a computed load, because only a live run has them. */
+  /** Null for a computed load whose partitions the controller would place. */
   readonly leader: number | null;
+  /** Null for a computed load. */
   readonly lag: number | null;
 };
 
-export type ConsumerFlowBlock = {
+/** A consumer or a broker, drawn beside its partitions. */
+export type FlowBlock = {
   readonly name: string;
-  /** The consumer's load as a fraction of its capacity. A computed load can exceed 1. */
-  readonly busyShare: number;
+  /** The load as a fraction of the capacity, or null without a known capacity. A computed load can exceed 1. */
+  readonly busyShare: number | null;
   readonly perSecond: number;
   readonly lag: number | null;
   /** First row and row count of this block. A consumer with non-adjacent partitions has several blocks. */
@@ -27,16 +30,24 @@ export type ConsumerFlowBlock = {
 
 export type FlowDiagramData = {
   readonly flows: KeyLoad['flows'];
+  /** The partitions in display order. */
   readonly rows: readonly PartitionFlowRow[];
-  readonly members: readonly ConsumerFlowBlock[];
+  /** Whether the blocks are the partitions' consumers or their leaders. */
+  readonly side: 'Consumers' | 'Brokers';
+  readonly blocks: readonly FlowBlock[];
 };
 
 export const memberName = (member: number): string => `worker-${member + 1}`;
 
-export function buildPredictedFlowData({ perSecond }: KeyLabSetup, load: KeyLoad): FlowDiagramData {
+export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoad): FlowDiagramData {
+  const { perSecond } = setup;
+  const brokers = computeBrokerLoads(setup, load);
   const rows = load.partitions.map(({ partition, share }) => {
-    return { partition, share, perSecond: share * perSecond, leader: null, lag: null };
+    const leader = brokers.find(({ partitions }) => partitions.includes(partition))?.id ?? null;
+    return { partition, share, perSecond: share * perSecond, leader, lag: null };
   });
+  if (setup.brokers !== undefined)
+    return groupByLeader(load, rows, new Map(brokers.map(({ id, utilisation }) => [id, utilisation])));
   const members = load.members.map(({ member, partitions, share, utilisation }) => ({
     name: memberName(member),
     busyShare: utilisation,
@@ -45,7 +56,7 @@ export function buildPredictedFlowData({ perSecond }: KeyLabSetup, load: KeyLoad
     row: partitions[0] ?? rows.length,
     rows: partitions.length,
   }));
-  return { flows: load.flows, rows, members };
+  return { flows: load.flows, rows, side: 'Consumers', blocks: members };
 }
 
 /** Combines a run's measured partition and consumer loads with the computed key flows of its current layout. */
@@ -54,10 +65,44 @@ export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoad): FlowDi
   const rows = run.partitions.map(({ partition, perSecond, leader, lag }) => {
     return { partition, perSecond, leader, lag, share: total === 0 ? 0 : perSecond / total };
   });
+  if (run.setup.brokers !== undefined)
+    return groupByLeader(load, rows, new Map(run.brokers.map((each) => [each.id, linkLoadOf(each)])));
   const members = run.members.flatMap(({ name, partitions, busyShare, perSecond, lag }) =>
     blocksOf(partitions).map(({ row, rows: count }) => ({ name, busyShare, perSecond, lag, row, rows: count })),
   );
-  return { flows: load.flows, rows, members };
+  return { flows: load.flows, rows, side: 'Consumers', blocks: members };
+}
+
+/** A link counts as saturated above this measured load. Protocol overhead and pauses between fetches take the rest. */
+export const saturatedAbove = 0.85;
+
+/**
+ * Returns the used fraction of a broker's bandwidth, or null if it has no limit. It is capped at 1, because a response
+ * that was partly sent before the measuring window counts in full.
+ */
+export function linkLoadOf({ bytesPerSecond, bytesPerSecondMax }: MeasuredBroker): number | null {
+  return bytesPerSecondMax === null ? null : Math.min(1, bytesPerSecond / bytesPerSecondMax);
+}
+
+/** Orders the partitions by leader, with one block for each broker in `busyShares`. */
+function groupByLeader(
+  { flows }: KeyLoad,
+  partitions: readonly PartitionFlowRow[],
+  busyShares: ReadonlyMap<number, number | null>,
+): FlowDiagramData {
+  const rows = partitions.toSorted((a, b) => (a.leader ?? -1) - (b.leader ?? -1));
+  const blocks = [...busyShares].map(([id, busyShare]): FlowBlock => {
+    const led = rows.filter(({ leader }) => leader === id);
+    return {
+      name: `Broker ${id}`,
+      busyShare,
+      perSecond: led.reduce((sum, { perSecond }) => sum + perSecond, 0),
+      lag: led.some(({ lag }) => lag !== null) ? led.reduce((sum, { lag }) => sum + (lag ?? 0), 0) : null,
+      row: rows.findIndex(({ leader }) => leader === id),
+      rows: led.length,
+    };
+  });
+  return { flows, rows, side: 'Brokers', blocks };
 }
 
 /** Groups consecutive partitions into blocks. */
@@ -96,13 +141,14 @@ export const bandViewBoxWidth = 100;
 
 /**
  * Lays out the key flow diagram. `most` is the fraction of all records at which a partition's bands fill the full
- * height of its row.
+ * height of its row. `rowOf` returns a partition's row.
  */
 export function layOutFlowDiagram(
   flows: KeyLoad['flows'],
   rowCount: number,
   most: number,
   room = 0,
+  rowOf = (partition: number): number => partition,
 ): FlowDiagramLayout {
   const rowHeight = Math.max(rowHeightLeast, Math.min(rowHeightMost, Math.max(heightLeast, room) / rowCount));
   const height = rowHeight * rowCount;
@@ -119,10 +165,10 @@ export function layOutFlowDiagram(
     const node = { key, share, top, height: keyHeightLeast + share * free };
     top += node.height + keyGap;
     let from = node.top;
-    for (const [partition, part] of [...to].sort(([a], [b]) => a - b)) {
+    for (const [partition, part] of [...to].sort(([a], [b]) => rowOf(a) - rowOf(b))) {
       const fromHeight = share === 0 ? 0 : (part / share) * node.height;
       const before = used.get(partition) ?? 0;
-      const row = (partition + 0.5) * rowHeight - (filled.get(partition) ?? 0) / 2 + before;
+      const row = (rowOf(partition) + 0.5) * rowHeight - (filled.get(partition) ?? 0) / 2 + before;
       used.set(partition, before + widthOf(part));
       bands.push({ key, partition, path: bandPath(from, fromHeight, row, widthOf(part)) });
       from += fromHeight;

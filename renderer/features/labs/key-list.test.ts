@@ -78,7 +78,7 @@ test('keeps keys that contain commas or numbers intact, including on the first l
 });
 
 test('the key-skew lab defaults to the Black Friday scenario, with a composite key as the proposed fix', () => {
-  const setup = readKeyLabSetup(() => '', '');
+  const setup = readKeyLabSetup(() => '', '', [1, 2, 3]);
   expect(setup).toMatchObject({ perSecond: 400, layout: { partitions: 12, members: 4, keying: { kind: 'plain' } } });
   expect(setup.stream).toMatchObject({ kind: 'hot', keys: 2000, hot: [{ key: 'shoes' }, {}, {}] });
   expect(readProposedKeyLabLayout(() => '', setup.layout)).toEqual({
@@ -96,7 +96,7 @@ test('clamps out-of-range URL parameters and ignores invalid ones', () => {
     stream: '?',
     keying: 'plain',
   };
-  const setup = readKeyLabSetup((name) => query[name] ?? '', '');
+  const setup = readKeyLabSetup((name) => query[name] ?? '', '', [1, 2, 3]);
   expect([setup.layout.partitions, setup.workMs, setup.stream.kind]).toEqual([100, 5, 'hot']);
   expect(readProposedKeyLabLayout((name) => query[name] ?? '', setup.layout)).toMatchObject({
     partitions: 24,

@@ -1,13 +1,21 @@
 // Reads the key-skew lab's setup from the URL, so that a scenario can be shared as a link. The default is the Black
-// Friday scenario: twelve partitions, four consumers, and three products with 60 % of the orders.
+// Friday scenario: twelve partitions, four consumers, and three products with 60 % of the orders. With
+// `case=broker`, the hot partitions share a leader instead of a consumer, and the brokers' bandwidth is limited.
 
 import type { KeyLabSetup, KeyDistribution, KeyingStrategy, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+import type { ClusterModel } from '../../state/cluster-model.ts';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
 
 export const keyDistributionKinds = ['hot', 'zipf', 'uniform', 'list'] as const;
 export type KeyDistributionKind = KeyDistribution['kind'];
 
-export const blackFridayHotKeys = 'shoes 20, games 20, phones 20';
+/** These keys hash to partitions 0, 1 and 2 of 12, which the range assignor gives to one consumer. */
+const hotConsumerKeys = 'shoes 20, games 20, phones 20';
+/** These keys hash to partitions 0, 3 and 6 of 12, which have one leader but three consumers. */
+const hotBrokerKeys = 'shoes 20, watches 20, toys 20';
+/** The defaults that make the brokers' bandwidth the bottleneck instead of the consumers' work. */
+const hotBrokerDefaults: Partial<Record<NumericParameterName, number>> = { bytes: 2000, work: 0 };
+const brokersMax = 3;
 
 /** The minimum, maximum and default of each numeric parameter. */
 export const parameterRanges = {
@@ -19,15 +27,30 @@ export const parameterRanges = {
   partitions: [1, 100, 12],
   members: [1, 12, 4],
   suffixes: [2, 100, 12],
+  /** Each broker's bandwidth towards clients, in kB/s. */
+  link: [100, 100_000, 400],
 } as const satisfies Readonly<Record<string, readonly [number, number, number]>>;
 export type NumericParameterName = keyof typeof parameterRanges;
 
 type Query = (name: string) => string;
 const fractions: readonly NumericParameterName[] = ['exponent', 'work'];
 
+export const isHotBrokerCase = (query: Query): boolean => query('case') === 'broker';
+
+export function readHotKeysText(query: Query): string {
+  return query('hot') || (isHotBrokerCase(query) ? hotBrokerKeys : hotConsumerKeys);
+}
+
+/** Returns the brokers on which the lab can place its topic. */
+export function usableBrokerIds({ brokers }: Pick<ClusterModel, 'brokers'>): readonly number[] {
+  const active = brokers.filter(({ registration }) => registration === 'active');
+  return (active.length > 0 ? active : brokers).slice(0, brokersMax).map(({ id }) => id);
+}
+
 /** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
 export function readNumericParameter(query: Query, name: NumericParameterName, as: string = name): number {
-  const [least, most, first] = parameterRanges[name];
+  const [least, most, usual] = parameterRanges[name];
+  const first = (isHotBrokerCase(query) ? hotBrokerDefaults[name] : undefined) ?? usual;
   const text = query(as);
   const value = fractions.includes(name) ? Number(text) : Math.round(Number(text));
   return text === '' || !Number.isFinite(value) ? first : Math.max(least, Math.min(most, value));
@@ -41,8 +64,10 @@ export function readKeyDistributionKind(query: Query): KeyDistributionKind {
  * Reads the lab's setup from the URL parameters. `list` holds the user's own keys, which are too long to store in the
  * URL.
  */
-export function readKeyLabSetup(query: Query, list: string): KeyLabSetup {
+export function readKeyLabSetup(query: Query, list: string, brokerIds: readonly number[]): KeyLabSetup {
+  const brokers = { ids: brokerIds, bytesPerSecond: readNumericParameter(query, 'link') * 1000 };
   return {
+    ...(isHotBrokerCase(query) ? { brokers } : {}),
     stream: readStream(query, list),
     perSecond: readNumericParameter(query, 'rate'),
     recordBytes: readNumericParameter(query, 'bytes'),
@@ -64,7 +89,7 @@ function readStream(query: Query, list: string): KeyDistribution {
     case 'zipf':
       return { kind, keys, exponent: readNumericParameter(query, 'exponent') };
     case 'hot':
-      return { kind, keys, hot: parseHotKeys(query('hot') || blackFridayHotKeys).keys };
+      return { kind, keys, hot: parseHotKeys(readHotKeysText(query)).keys };
     case 'list':
       return { kind, list: parseKeyList(list).keys };
   }

@@ -66,6 +66,7 @@ test('describeKeyLabRun reports whether the lag drained after the fix, or that t
     failed: 0,
     partitions: [],
     members: [],
+    brokers: [],
     maxLag: 2100,
     changes: [],
     samples: [],

@@ -1,6 +1,7 @@
 // The key-skew lab's explanations of a load, of the drawbacks of a fix, and of a run.
 
 import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+import type { BrokerLoad } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import {
   type KeyLoad,
   findMovedKeys,
@@ -9,6 +10,7 @@ import {
 } from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { formatCount, formatDuration, formatPercent, formatList, plural } from '../../text/format.ts';
+import { linkLoadOf, saturatedAbove } from './flow-picture.ts';
 
 const namedMax = 3;
 
@@ -26,6 +28,28 @@ export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: Ke
   const falls = `worker-${busiest.member + 1} needs ${formatPercent(busiest.utilisation)} of its time and falls behind by ${plural(behind, 'record')} per second`;
   if (all >= members.length) return `${falls}; all of them together are too slow.`;
   return `${falls}, though all together would need only ${formatPercent(all / members.length)} of theirs.`;
+}
+
+/** Describes whether the busiest broker can send its records, and how fast the lag of its partitions grows. */
+export function describeBrokerLoad({ perSecond }: KeyLabSetup, brokers: readonly BrokerLoad[]): string {
+  const [busiest] = brokers.toSorted((a, b) => b.utilisation - a.utilisation);
+  if (busiest === undefined || busiest.utilisation <= 1)
+    return `No broker needs more than ${formatPercent(busiest?.utilisation ?? 0)} of its bandwidth.`;
+  const average = brokers.reduce((sum, { utilisation }) => sum + utilisation, 0) / brokers.length;
+  const behind = Math.round(busiest.share * perSecond * (1 - 1 / busiest.utilisation));
+  const grows = `Broker ${busiest.id} needs ${formatPercent(busiest.utilisation)} of its bandwidth, so lag grows by ${plural(behind, 'record')} per second`;
+  if (average >= 1) return `${grows}; all brokers together have too little.`;
+  return `${grows}, though an even spread would need only ${formatPercent(average)}.`;
+}
+
+/** Names the saturated broker of a run, or returns null unless exactly one of several is saturated. */
+function describeSaturation({ brokers }: KeyLabRunView): string | null {
+  const [busiest, next] = brokers
+    .map((each) => ({ id: each.id, load: linkLoadOf(each) ?? 0 }))
+    .toSorted((a, b) => b.load - a.load);
+  if (busiest === undefined || next === undefined || busiest.load <= saturatedAbove || next.load > saturatedAbove)
+    return null;
+  return `Broker ${busiest.id} is saturated, while no other uses more than ${formatPercent(next.load)} of its bandwidth.`;
 }
 
 /** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
@@ -70,14 +94,16 @@ function moveSentence(keys: readonly HashedKey[], before: number, after: number)
 }
 
 /** Describes the run's current state or its result. */
-export function describeKeyLabRun({ state, setup, changes, maxLag, problem }: KeyLabRunView): string {
+export function describeKeyLabRun(run: KeyLabRunView): string {
+  const { state, setup, changes, maxLag, problem } = run;
   const last = changes.at(-1);
   const isOver = state === 'ending' || state === 'ended';
   if (problem !== null) return `The run stopped: ${problem}.`;
   if (state === 'preparing') return 'Creating the topic and starting consumers.';
   if (last === undefined) {
     if (isOver) return `Ended without a fix; the lag reached ${plural(maxLag, 'record')}.`;
-    return 'Watch the lag. When you have seen enough, apply the fix.';
+    const saturation = setup.brokers === undefined ? null : describeSaturation(run);
+    return `${saturation ?? 'Watch the lag.'} When you have seen enough, apply the fix.`;
   }
   const reached = `Lag was ${plural(last.lag, 'record')} when the fix was applied`;
   const most = `The lag reached ${plural(maxLag, 'record')} at most.`;

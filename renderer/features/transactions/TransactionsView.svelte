@@ -226,7 +226,7 @@
               >The coordinators report no transactions that this user may describe.</EmptyState
             >{:else}<EmptyState title="No transaction yet">
               They appear with the first producer that has a <span class="mono">transactional.id</span>. The drills
-              “Exactly once” and “A zombie is fenced” show some.
+              “Exactly once” and “A zombie process resumes” show some.
               {#snippet actions()}<Button look="primary" onclick={() => router.go('drills')}>To the drills</Button
                 >{/snippet}
             </EmptyState>{/if}

@@ -21,6 +21,8 @@ export type GroupMemberOptions = {
   owns(partitions: readonly number[], generation: number): void;
   /** Reports processed records. `position` is the next fetch offset, which also skips control records. */
   read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
+  /** Reports the size of the record batches in a fetch response, as soon as it arrives. */
+  fetched(brokerId: number, bytes: number): void;
   /** Returns the current processing time per record. */
   workPerRecordMs(): number;
   /** Returns the first of `offsets` whose record the consumer cannot process, or null if it can process them all. */

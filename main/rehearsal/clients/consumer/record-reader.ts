@@ -114,7 +114,10 @@ export class ConsumerPollLoop {
       const isolationLevel = plan.isolation === 'read_committed' ? 1 : 0;
       const maxBytes = partitionMaxBytes * partitions.length;
       const body = { maxWaitMs: fetchWaitMs, minBytes: 1, maxBytes, isolationLevel, topics };
-      return { leader, asked, answer: await client.send(leader, fetchApi, body) };
+      const answer = await client.send(leader, fetchApi, body);
+      for (const { records } of answer.responses[0]?.partitions ?? [])
+        this.#options.fetched(leader, records?.length ?? 0);
+      return { leader, asked, answer };
     } catch (error) {
       if (this.#state === 'reading') addMark('error', errorReason(error));
       return null;

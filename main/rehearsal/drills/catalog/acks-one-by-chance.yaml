@@ -2,6 +2,7 @@
 name: acks-one-by-chance
 title: acks=1 under a plain crash
 teaches: With acks=1, a plain leader crash can lose records. Run it several times to see it happen.
+situation: The leader is killed under load, while one producer writes with acks=1 and one with acks=all.
 story: >
   The leader is killed under load. Whether its last records had reached a follower is a matter of chance. acks=1 can
   lose some of them. acks=all never does.

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: acks-one-loses
-title: acks=1 loses what acks=all keeps
+title: acks=1 and acks=all, side by side
 teaches: With acks=1, the producer gets its acknowledgement while only the leader has the record.
+situation: Two producers keep writing while both followers are frozen. Then the leader dies.
 story: >
   Both followers freeze for a moment. The leader keeps acknowledging acks=1 records that only it has. acks=all waits.
   Then the leader dies, the followers resume and one of them takes over. Records that only the dead leader had are lost,

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: clean-election-waits
-title: A clean election waits for the right replica
+title: Only a stale replica is left
 teaches: Without unclean elections, a partition stays offline until a replica with all acknowledged records is back.
+situation: A follower misses records while it is down. It returns after the leader has shut down.
 story: >
   One follower is down while the leader continues alone. Then the leader shuts down too, and the follower comes back.
   The follower lacks records, so it can't become the leader. The partition stays offline until the last in-sync replica

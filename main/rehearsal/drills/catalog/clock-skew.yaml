@@ -2,6 +2,7 @@
 name: clock-skew
 title: A clock jumps by an hour
 teaches: Highwater measures timeouts with a monotonic clock, so a jump of the wall clock has no effect. Kafka's controllers use the wall clock, and a jump there triggers an election.
+situation: The wall clock of a partition’s leader jumps forward by an hour.
 story: >
   The wall clock of the leader jumps forward by an hour, as after a bad NTP correction. New records get timestamps in
   the future. No broker is fenced and no partition changes its leader. Kafka behaves the same, because broker sessions

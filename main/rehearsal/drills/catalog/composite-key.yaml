@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: composite-key
-title: A composite key loses the order
+title: A switch to a composite key
 teaches: A composite key spreads one hot key over several consumers. During the switch, new records are processed before the backlog.
+situation: One shop’s orders overload a consumer. The producer adds a small number to the key while a backlog remains.
 story: >
   One shop has more orders than one consumer can process. More consumers do not help, because all its records are in one
   partition. So the producer switches to a composite key: the shop and a small number. The shop's new records spread

@@ -2,6 +2,7 @@
 name: consumer-crash-cooperative
 title: A consumer crashes, cooperative
 teaches: With a cooperative assignor, only the partitions of the crashed member pause.
+situation: One of three members crashes in a group with the cooperative-sticky assignor.
 story: >
   The same crash with the cooperative-sticky assignor. The other members keep their partitions during the rebalance and
   continue reading. Only the partitions of the crashed member are unassigned until its session ends.

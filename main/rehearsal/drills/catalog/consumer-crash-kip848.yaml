@@ -2,6 +2,7 @@
 name: consumer-crash-kip848
 title: A consumer crashes, KIP-848
 teaches: With KIP-848 the coordinator assigns partitions. Only the partitions of the crashed member pause.
+situation: One of three members crashes in a group with the new consumer protocol.
 story: >
   The same crash with the new group protocol. Members only send heartbeats. The coordinator computes the assignment and
   tells each member its next step, so the other members never stop reading. The session timeout is the broker's

@@ -2,6 +2,7 @@
 name: controller-crash
 title: The active controller dies
 teaches: Reads and writes continue without a controller. Only metadata changes wait until the voters have elected a new one.
+situation: The active controller is killed under load. It holds no replica of the topic.
 story: >
   The active controller is killed. It holds no replica of payments, so writes and replication continue. The other two
   voters stop receiving its responses, ask each other for pre-votes and elect a new controller, which then fences the

@@ -2,6 +2,7 @@
 name: delivery-semantics
 title: At most once, at least once, exactly once
 teaches: A program writes a record and commits an offset. Their order decides whether a crash loses or repeats records. Inside Kafka, one transaction for both prevents both.
+situation: Three programs copy payments. One commits first, one writes first, and one uses a transaction. Each crashes halfway.
 story: >
   Three programs copy the same payments. One commits its offset before writing, one after, and one does both in a
   transaction. Each crashes between its two steps and is restarted. Then a leader is killed under all of them. At the

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: exactly-once-edge
-title: Exactly once, but the card is charged twice
+title: Exactly once, with a card payment
 teaches: Exactly once holds inside Kafka. After a crash, everything that the program did elsewhere is repeated.
+situation: A program charges a card, then commits a receipt and its offset in one transaction. It crashes before the commit.
 story: >
   A program reads payments, charges a card for each and writes a receipt. The receipt and the offset are one
   transaction. The program crashes after charging the cards and before the commit. Kafka aborts the transaction, so no

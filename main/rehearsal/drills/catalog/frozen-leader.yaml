@@ -2,12 +2,13 @@
 name: frozen-leader
 title: A frozen leader comes back
 teaches: "A leader that was frozen can't damage the log of its successor: its leader epoch is outdated."
+situation: The leader freezes, as in a long garbage collection, and resumes after it has been replaced.
 story: >
   The leader freezes, as in a very long garbage collection: alive and connected, but not responding. Another replica
   takes over with a higher leader epoch. When the old leader resumes, it still considers itself the leader. The other
   brokers reject its epoch. It becomes a follower and truncates the records that only it had.
 level: basic
-tags: [leader, fencing, availability]
+tags: [leader, fencing, availability, split brain]
 topics:
   payments: { leadBy: other voter, configs: { min.insync.replicas: 2 } }
 producers:

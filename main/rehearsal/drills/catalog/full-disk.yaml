@@ -2,6 +2,7 @@
 name: full-disk
 title: The leader's disk is full
 teaches: A broker that can't write to its only log directory shuts down, and the others take over as after a crash.
+situation: The only log directory of a partition’s leader runs out of space.
 story: >
   The leader's disk is full, so its log directory fails. A broker without a working log directory shuts down. The
   followers have everything that was acknowledged. Once there is space again, the broker starts and catches up.

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: late-request
-title: A timed-out request can still succeed
+title: A request arrives after its timeout
 teaches: A request that arrives after its sender gave up is still carried out. Only an idempotent producer avoids the duplicate of its retry.
+situation: A Produce request is delayed until the producer has retried it, once without idempotence and once with it.
 story: >
   One Produce request is delayed before it reaches the leader. The producer reaches its request timeout, closes the connection
   and sends the records again over a new one. Then the first request is released. No client waits for its response any

@@ -2,6 +2,7 @@
 name: leader-crash
 title: A leader dies
 teaches: With acks=all, no acknowledged record is lost. Writes stop only until a follower takes over.
+situation: The leader of a partition with three replicas is killed while a producer writes with acks=all.
 story: >
   One broker leads payments-0 and two others follow it. The leader's process is killed with SIGKILL, so it can't shut
   down cleanly. The active controller notices when the broker's session ends (after 1 s here, 9 s with Kafka's

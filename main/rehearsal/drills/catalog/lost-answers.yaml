@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: lost-answers
-title: Lost responses cause duplicates
+title: The leader’s responses are lost
 teaches: A retry after a lost response writes the record twice, unless the producer is idempotent.
+situation: The leader writes records, but its responses do not arrive. Two producers retry, and only one is idempotent.
 story: >
   The leader writes and replicates, but its responses do not reach the clients. They reach their request timeout and
   send again. Without idempotence the leader can't tell a retry from a new record and appends it twice.

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: min-isr-refuses
-title: min.insync.replicas rejects writes
+title: min.insync.replicas=3, and a follower dies
 teaches: If min.insync.replicas equals the replication factor, one dead follower stops all writes.
+situation: A topic has three replicas and requires three in sync. One follower is killed under an acks=all producer.
 story: >
   payments needs three in-sync replicas and has three. A follower dies. Once it has left the ISR, the leader rejects
   acks=all writes with NOT_ENOUGH_REPLICAS, because it can't store them on enough replicas.

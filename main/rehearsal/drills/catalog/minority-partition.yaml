@@ -2,12 +2,13 @@
 name: minority-partition
 title: The leader is cut off from the others
 teaches: The majority continues without the isolated leader. Records that it could not replicate were never acknowledged.
+situation: The network separates the leader from the other brokers, but clients still reach it.
 story: >
   The leader is cut off from the other brokers, but clients still reach it. It can't replicate, so it acknowledges no
   acks=all writes. The majority fences it and elects another leader. When the link is restored, the old leader becomes a
   follower.
 level: basic
-tags: [network, leader, fencing]
+tags: [network, leader, fencing, split brain]
 topics:
   payments: { leadBy: other voter, configs: { min.insync.replicas: 2 } }
 producers:

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: offset-reset
-title: A new group skips what came before
+title: Two new groups start reading
 teaches: A group without a committed offset starts where auto.offset.reset says. The default, latest, skips all earlier records.
+situation: Neither group has a committed offset. mailer has auto.offset.reset=latest, and audit has earliest.
 story: >
   Two new services read the same orders. Neither has a committed offset. mailer uses the default, latest: it starts with
   the orders that arrive after its first poll, and sends no mails for earlier ones. audit uses earliest and starts with

@@ -2,6 +2,7 @@
 name: one-way-cut
 title: A leader that can send but not receive
 teaches: Kafka works with requests and responses. A broker that receives nothing soon can't send either, so a one-way cut ends like a full one.
+situation: Everything that the other brokers send to the leader is lost, but what it sends arrives.
 story: >
   Everything that the other brokers send to the leader is lost, but what it sends arrives. Its heartbeats should keep
   its session alive. But each heartbeat waits for the response to the one before, and the followers' fetch requests

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: poison-record
-title: One record crashes every consumer
+title: A record that can’t be parsed
 teaches: A record that a program can't process blocks its whole partition, whichever consumer reads it. A dead letter topic solves this.
+situation: A consumer crashes on one record and is restarted. Later the program gets a dead letter topic.
 story: >
   billing can't parse one of the payments, and the program crashes. It is restarted. Every consumer that gets the
   partition reads the same record and crashes as well. Kafka does not skip the record, because no consumer has committed

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: poll-interval
-title: Slow work and the rebalance loop
+title: Slow work between two polls
 teaches: A consumer leaves its group if it works on one poll for longer than max.poll.interval.ms. The next consumer starts the same work again.
+situation: After a release, each record takes 40 ms instead of 1. max.poll.interval.ms is three seconds.
 story: >
   A release takes 40 ms per record instead of 1. The backlog grows, each poll returns more records, and soon one poll
   takes longer than max.poll.interval.ms (three seconds here, five minutes by default). The client leaves the group, its

@@ -2,6 +2,7 @@
 name: power-loss-replicated
 title: Power loss with replicas
 teaches: Kafka does not flush each record, so a machine that loses power loses records. Its replicas still have them, unless they lose power at the same time.
+situation: The leader’s machine loses power before it has flushed its log. Its followers keep running.
 story: >
   The leader's machine loses power, and with it all records not yet flushed to disk. Its followers have them all. When the
   broker returns, its log is shorter than before. It becomes a follower and fetches the missing records. This works only

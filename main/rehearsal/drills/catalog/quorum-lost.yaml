@@ -2,6 +2,7 @@
 name: quorum-lost
 title: The quorum is lost
 teaches: 'Without a majority of the voters there are no metadata changes: no new leader and no smaller ISR. acks=all waits.'
+situation: Two of the three voters die. The remaining broker leads the partition.
 story: >
   Both followers of payments die, and with them two of the three voters. The leader is alive, but the dead replicas are
   still in the ISR, and no controller can remove them. No record is acknowledged until one of them returns. None is lost.

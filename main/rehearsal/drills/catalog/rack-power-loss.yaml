@@ -2,6 +2,7 @@
 name: rack-power-loss
 title: All replicas lose power together
 teaches: Replicas protect unflushed records only while one of them has power. Replicas in the same rack lose power together.
+situation: Both replicas of a partition are in the same rack, and the rack loses power.
 story: >
   Both replicas of payments are in the same rack, and the rack loses power. Kafka acknowledges a record when all in-sync
   replicas have it in memory. Neither had flushed the last records to disk, so they are lost, despite acks=all and

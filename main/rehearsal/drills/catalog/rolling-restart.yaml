@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: rolling-restart
-title: A rolling restart without loss
+title: A rolling restart
 teaches: A controlled shutdown moves leadership first, so restarting every broker costs little time and no records.
+situation: Each broker in turn is shut down cleanly and started again, under load.
 story: >
   One broker after another is shut down and started again. Before the next one, the drill waits until all replicas are
   in sync. The controller moves the leaders of a broker before it stops, and clients follow.

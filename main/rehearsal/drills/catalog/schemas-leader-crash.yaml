@@ -2,6 +2,7 @@
 name: schemas-leader-crash
 title: The leader of _schemas dies
 teaches: A schema registry keeps its schemas in a topic. Registrations wait for its new leader, and no acknowledged one is lost.
+situation: The broker that leads the schema registry’s topic is killed while a program registers schemas.
 story: >
   A schema registry has no disk of its own: each schema is a record of the topic _schemas, written with acks=all. A program
   registers new versions of its schema, while a producer writes with schemas that it already knows. The broker that leads

@@ -2,6 +2,7 @@
 name: slow-follower
 title: A slow follower drops out of the ISR
 teaches: acks=all waits for the whole ISR. A follower that lags for replica.lag.time.max.ms leaves the ISR.
+situation: A follower can’t reach the leader but still reaches the controller, while a producer writes with acks=all.
 story: >
   A follower can't reach the leader, but still reaches the controller, so its session stays alive. Until the leader
   removes it from the ISR, every acks=all write waits for it. Then two in-sync replicas are enough. When the follower

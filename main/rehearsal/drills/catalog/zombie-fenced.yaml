@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: zombie-fenced
-title: A zombie is fenced
+title: A zombie process resumes
 teaches: A process that was replaced can't write into its successor's transactions, because its producer epoch is outdated.
+situation: A program freezes in the middle of its work and is replaced. Then it resumes, once with transactions and once without.
 story: >
   A program copies payments into a ledger. Each batch and its offsets are one transaction. In the middle of a
   transaction it freezes, as in a long garbage collection. Another process is started with the same transactional.id.

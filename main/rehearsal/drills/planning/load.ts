@@ -24,7 +24,7 @@ const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 export function planTopics({ file, names, problem }: PlanningContext): TopicPlan[] {
   const brokers = file.cluster.brokers ?? 3;
   return Object.entries(file.topics).map(([name, topic]) => {
-    const { partitions, replicationFactor, configs } = topic;
+    const { partitions, replicationFactor, rotateLeaders, configs } = topic;
     const path = ['topics', name];
     const room = topic.without === undefined ? brokers : brokers - 1;
     if (replicationFactor > room) {
@@ -35,7 +35,15 @@ export function planTopics({ file, names, problem }: PlanningContext): TopicPlan
     }
     const leadBy = topic.leadBy === undefined ? null : names.role(topic.leadBy, [...path, 'leadBy']);
     const without = topic.without === undefined ? null : names.role(topic.without, [...path, 'without']);
-    return { name, partitions, replicationFactor, leadBy, without, configs: stringifyConfigValues(configs) };
+    return {
+      name,
+      partitions,
+      replicationFactor,
+      leadBy,
+      without,
+      rotateLeaders,
+      configs: stringifyConfigValues(configs),
+    };
   });
 }
 

@@ -6,6 +6,7 @@ import type { IncidentReport } from '../../../contract/incident-views.ts';
 import type { GroupLoad } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
+import { summarizeLinkLoads } from '../../timeline/link-load.ts';
 import { computeIsrMetrics, type ElectionEvidence } from './elections.ts';
 import type { RunEvidence } from './evidence.ts';
 import { countOutOfKeyOrderRecords } from './key-order.ts';
@@ -119,12 +120,13 @@ function ofGroup(
 export function computeClusterMetrics(
   input: ElectionEvidence,
   elections: readonly ElectionRecord[],
-  { plan, prefix, events }: RunEvidence,
+  { plan, prefix, events, samples }: RunEvidence,
 ): DrillMetrics {
   const fullSize = new Map(plan.topics.map((topic) => [prefix + topic.name, topic.replicationFactor]));
   const isr = computeIsrMetrics(input, fullSize);
   return {
     ...electionFigures(elections),
+    ...summarizeLinkLoads(samples),
     isrShrinks: isr.shrinks,
     isrRecoveryMs: isr.recoveryMs,
     offlineMs: isr.offlineMs,

@@ -1,0 +1,26 @@
+// Computes how a key stream loads the brokers that lead its partitions.
+
+import type { KeyLabSetup } from '../../../contract/lab-views.ts';
+import type { KeyLoad } from './key-load.ts';
+
+export type BrokerLoad = {
+  readonly id: number;
+  readonly partitions: readonly number[];
+  readonly share: number;
+  /** The bytes of record values that consumers need from the broker, as a fraction of its bandwidth. */
+  readonly utilisation: number;
+};
+
+/** Returns an empty list if the setup does not place the partitions, because their leaders are then unknown. */
+export function computeBrokerLoads(
+  { brokers, perSecond, recordBytes }: KeyLabSetup,
+  { partitions }: Pick<KeyLoad, 'partitions'>,
+): readonly BrokerLoad[] {
+  if (brokers === undefined) return [];
+  return brokers.ids.map((id, index) => {
+    const led = partitions.filter(({ partition }) => partition % brokers.ids.length === index);
+    const share = led.reduce((sum, each) => sum + each.share, 0);
+    const utilisation = (share * perSecond * recordBytes) / brokers.bytesPerSecond;
+    return { id, partitions: led.map(({ partition }) => partition), share, utilisation };
+  });
+}

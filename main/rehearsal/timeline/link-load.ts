@@ -1,0 +1,43 @@
+// Computes how much of each broker's limited bandwidth a drill's consumers used. Pure.
+
+import type { DrillSample } from '../../contract/drill-views.ts';
+
+/** Long enough to even out single fetch responses, each of which can occupy a slow link for half a second. */
+const windowMs = 2000;
+
+/** The used fraction of each limited link, by broker id. */
+export type LinkLoads = ReadonlyMap<string, number>;
+
+/**
+ * Returns the loads over the two seconds before each sample. A link is missing until it has been limited for that long.
+ * A load is capped at 1, because a response that was partly sent before the window counts in full.
+ */
+export function computeLinkLoads(samples: readonly DrillSample[]): readonly LinkLoads[] {
+  let first = -1;
+  return samples.map(({ atMs, links = {} }) => {
+    while ((samples[first + 1]?.atMs ?? Infinity) <= atMs - windowMs) first += 1;
+    const start = samples[first];
+    const loads = new Map<string, number>();
+    for (const [id, { fetchedBytes, bytesPerSecondMax }] of Object.entries(links)) {
+      const before = start?.links?.[id];
+      if (start === undefined || before === undefined) continue;
+      const bytesPerSecond = ((fetchedBytes - before.fetchedBytes) * 1000) / (atMs - start.atMs);
+      loads.set(id, Math.min(1, bytesPerSecond / bytesPerSecondMax));
+    }
+    return loads;
+  });
+}
+
+/**
+ * Returns the loads of the most and the least used link at the moment when they differed most, or null if no link was
+ * limited.
+ */
+export function summarizeLinkLoads(
+  samples: readonly DrillSample[],
+): { readonly busiestLinkShare: number; readonly idlestLinkShare: number } | null {
+  const moments = computeLinkLoads(samples)
+    .filter(({ size }) => size > 0)
+    .map((loads) => ({ busiestLinkShare: Math.max(...loads.values()), idlestLinkShare: Math.min(...loads.values()) }));
+  const gap = (each: (typeof moments)[number]): number => each.busiestLinkShare - each.idlestLinkShare;
+  return moments.toSorted((a, b) => gap(b) - gap(a) || b.busiestLinkShare - a.busiestLinkShare)[0] ?? null;
+}

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
+import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { buildPredictedFlowData, linkLoadOf } from './flow-picture.ts';
+import { readKeyLabSetup, readProposedKeyLabLayout } from './key-setup.ts';
+import { describeBrokerLoad } from './lab-sentences.ts';
+
+const query = (name: string): string => (name === 'case' ? 'broker' : '');
+const setup = readKeyLabSetup(query, '', [4, 5, 6]);
+const keys = expandKeyStream(setup.stream);
+
+test('in the hot broker case, one broker is overloaded while the others and all consumers are not', () => {
+  const load = computeKeyLoad(setup, keys);
+  const { rows, blocks } = buildPredictedFlowData(setup, load);
+  expect(rows.map(({ partition }) => partition)).toEqual([0, 3, 6, 9, 1, 4, 7, 10, 2, 5, 8, 11]);
+  expect(blocks.map(({ name, row, busyShare }) => [name, row, busyShare?.toFixed(1)])).toEqual([
+    ['Broker 4', 0, '1.5'],
+    ['Broker 5', 4, '0.3'],
+    ['Broker 6', 8, '0.3'],
+  ]);
+  expect(load.members.filter(({ utilisation }) => utilisation > 1)).toEqual([]);
+  expect(describeBrokerLoad(setup, computeBrokerLoads(setup, load))).toMatch(/^Broker 4 needs 14\d.*even spread/);
+});
+
+test('the proposed composite key leaves every broker room to drain the lag', () => {
+  const fixed = computeKeyLoad(setup, keys, readProposedKeyLabLayout(query, setup.layout));
+  expect(Math.max(...computeBrokerLoads(setup, fixed).map(({ utilisation }) => utilisation))).toBeLessThan(0.85);
+});
+
+test('a broker whose limit was healed has no load figure', () => {
+  expect(linkLoadOf({ id: 1, bytesPerSecond: 500, bytesPerSecondMax: null })).toBeNull();
+});
