@@ -9,6 +9,9 @@
   import GenerateDialog from './features/generate/GenerateDialog.svelte';
   import GenerationBar from './features/generate/GenerationBar.svelte';
   import OnCallBar from './features/incidents/OnCallBar.svelte';
+  import CourseBar from './features/learn/CourseBar.svelte';
+  import { termExplainer } from './features/learn/terms-on-page.ts';
+  import TermsDialog from './features/learn/TermsDialog.svelte';
   import Palette from './features/palette/Palette.svelte';
   import ClusterHeader from './features/shell/ClusterHeader.svelte';
   import KeysDialog from './features/shell/KeysDialog.svelte';
@@ -173,6 +176,7 @@
     {#if ofAll || (cluster.model && !isStopped)}
       {#if !ofAll}
         <ClusterHeader />
+        <CourseBar />
         <OnCallBar />
         <GenerationBar />
       {/if}
@@ -191,6 +195,7 @@
 </div>
 <Palette />
 <KeysDialog />
+<TermsDialog />
 <WorkspaceDialogs />
 {#if cluster.model}
   <CreateTopicDialog />
@@ -207,7 +212,7 @@
 <DrillDrop />
 <!-- Portal target for menus, so that they render on top and inside an ARIA landmark. -->
 <section id="menus" aria-label="Open menu"></section>
-<TooltipLayer />
+<TooltipLayer explainer={termExplainer} />
 
 <style>
   .app {

@@ -62,6 +62,22 @@ export class Preferences {
     this.#store.set('welcomed', value);
   }
 
+  /** The id of the course step that the user is working on, or null while the course is not being followed. */
+  get courseStep(): string | null {
+    return this.#store.get('course.step', v.nullable(v.string()), null);
+  }
+  set courseStep(id: string | null) {
+    this.#store.set('course.step', id);
+  }
+
+  /** Each step has its own entry, so that two open pages do not overwrite each other's progress. */
+  isCourseStepDone(id: string): boolean {
+    return this.#store.get(`course.done.${id}`, v.boolean(), false);
+  }
+  setCourseStepDone(id: string, isDone: boolean): void {
+    this.#store.set(`course.done.${id}`, isDone ? true : null);
+  }
+
   get valueEditor(): ValueEditor {
     return this.#store.get('valueEditor', v.picklist(['json', 'form']), 'json');
   }

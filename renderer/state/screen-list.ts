@@ -114,6 +114,22 @@ const screenList = [
     ],
   },
   {
+    name: 'learn',
+    label: 'Learn',
+    hint: 'A course through the drills and labs',
+    words: 'help tutorial lessons beginner getting started introduction',
+    key: 'n',
+    task: 'rehearse',
+    parts: [
+      {
+        label: 'Glossary',
+        hint: 'Kafka’s terms, and where to see each',
+        words: 'help dictionary definitions explain',
+        path: ['glossary'],
+      },
+    ],
+  },
+  {
     name: 'drills',
     label: 'Drills',
     hint: 'Break something on purpose and read the verdict',

@@ -16,6 +16,8 @@ export class ClusterUiState {
   groupsOpen = $state.raw<ReadonlyMap<string, boolean>>(new Map());
   paletteOpen = $state(false);
   keysOpen = $state(false);
+  /** Whether the dialog that explains the current screen's terms is open. */
+  termsOpen = $state(false);
   createTopicOpen = $state(false);
   /** The topic for which the Generate dialog is open. */
   generateInto = $state<string | null>(null);

@@ -1,8 +1,11 @@
 <!--
-  The page's single tooltip. It shows an element's `data-tip`, or the full text of a truncated element. No accessible
-  name depends on it, so it is hidden from screen readers.
+  The page's single tooltip. It shows an element's `data-tip`, or the full text of a truncated element, and explains
+  the term under the pointer or in the focused control's label. No accessible name depends on it, so it is hidden from screen readers.
 -->
 <script lang="ts">
+  import type { Explainer, Explanation } from './explainer.ts';
+
+  const { explainer }: { explainer: Explainer } = $props();
   const showAfterMs = 350;
   const margin = 8;
   /** Truncate long text, such as a message value. The details panel shows the rest. */
@@ -12,6 +15,10 @@
   /** The element under the pointer whose text may be truncated. */
   let cuttable: Element | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let explanation = $state.raw<Explanation | null>(null);
+  let explanationTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Whether the last input was a key that moves focus. Focus that a dialog or a click sets is not explained. */
+  let isNavigating = false;
   let box = $state<HTMLElement>();
   let left = $state(0);
   let top = $state(0);
@@ -33,6 +40,30 @@
     }, showAfterMs);
   }
 
+  /** Explains the word on which the pointer comes to rest. The page is not searched while the pointer moves. */
+  function onpointermove({ target: element, clientX: x, clientY: y, buttons }: PointerEvent): void {
+    const at = explanation?.box;
+    if (at && x >= at.left && x <= at.right && y >= at.top && y <= at.bottom) return;
+    explainLater(() => (element instanceof Element && buttons === 0 ? explainer.atPoint(element, x, y) : null));
+  }
+
+  function onfocusin(event: FocusEvent): void {
+    aim(event);
+    const control = event.target;
+    if (isNavigating && control instanceof Element) explainLater(() => explainer.forControl(control));
+  }
+
+  function explainLater(find: () => Explanation | null): void {
+    clearTimeout(explanationTimer);
+    explanation = null;
+    explanationTimer = setTimeout(() => (explanation = find()), showAfterMs);
+  }
+
+  function onInput(event: Event): void {
+    isNavigating = event instanceof KeyboardEvent && /^(Tab|Arrow)/.test(event.key);
+    hide();
+  }
+
   const textOf = (element: Element): string => element.textContent.replace(/\s+/g, ' ').trim();
   /** A `.whole-words` element truncates by wrapping onto a hidden second line, so check its height too. */
   const isCut = (element: Element): boolean =>
@@ -52,6 +83,8 @@
 
   function hide(): void {
     clearTimeout(timer);
+    clearTimeout(explanationTimer);
+    explanation = null;
     changes.disconnect();
     target = null;
     cuttable = null;
@@ -59,8 +92,9 @@
   }
 
   $effect(() => {
-    if (text === null || !box || !target) return;
-    const at = target.getBoundingClientRect();
+    const word = explanation?.box;
+    const at = text === null ? word : target?.getBoundingClientRect();
+    if (!at || !box) return;
     const own = box.getBoundingClientRect();
     const below = at.bottom + 6 + own.height + margin < innerHeight;
     left = Math.max(margin, Math.min(at.left + at.width / 2 - own.width / 2, innerWidth - own.width - margin));
@@ -68,12 +102,25 @@
   });
 </script>
 
-<svelte:document onpointerover={aim} onfocusin={aim} onfocusout={hide} onpointerdown={hide} onkeydown={hide} />
+<svelte:document
+  onpointerover={aim}
+  {onpointermove}
+  {onfocusin}
+  onfocusout={hide}
+  onpointerdown={onInput}
+  onkeydowncapture={onInput}
+/>
 <svelte:window onscrollcapture={hide} onblur={hide} />
 
-{#if text}
+{#if text || explanation}
   <div class="tooltip" role="tooltip" aria-hidden="true" bind:this={box} style:left="{left}px" style:top="{top}px">
-    {text}
+    {#if text}<p>{text}</p>{/if}{#if explanation}
+      <!-- Generated content keeps a general explanation out of the text that Find in page searches. -->
+      <div class="explanation">
+        <p class="title" data-text={explanation.title}></p>
+        <p data-text={explanation.text}></p>
+        <p class="hint" data-text={explanation.hint}></p>
+      </div>{/if}
   </div>
 {/if}
 
@@ -90,8 +137,26 @@
     box-shadow: var(--shadow);
     font-size: var(--size-table);
     line-height: 16px;
-    white-space: pre-line;
     overflow-wrap: anywhere;
     pointer-events: none;
+  }
+  p {
+    white-space: pre-line;
+  }
+  p + .explanation {
+    margin-top: 6px;
+    padding-top: 6px;
+    border-top: 1px solid var(--line-strong);
+  }
+  [data-text]::before {
+    content: attr(data-text);
+  }
+  .title {
+    font-weight: 600;
+  }
+  .hint {
+    margin-top: 4px;
+    font-size: var(--size-caption);
+    color: var(--text-2);
   }
 </style>

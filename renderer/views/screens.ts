@@ -22,6 +22,7 @@ const views: Readonly<Record<ScreenName, ScreenView>> = {
   groups: { load: () => view(import('./GroupsScreen.svelte')) },
   brokers: { load: () => view(import('./BrokersScreen.svelte')) },
   access: { load: () => view(import('./AccessScreen.svelte')) },
+  learn: { constants: ['drill.list'], load: () => view(import('./LearnScreen.svelte')) },
   drills: { constants: ['drill.list'], load: () => view(import('./DrillsScreen.svelte')) },
   labs: { load: () => view(import('./LabsScreen.svelte')) },
   requests: { load: () => view(import('./RequestsScreen.svelte')) },

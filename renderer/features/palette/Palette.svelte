@@ -5,6 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import type { PaletteCommand as PageCommand } from './command.ts';
   import { buildPaletteCommands, topicCommandsMax } from './commands.ts';
+  import { buildLearnCommands } from './learn-commands.ts';
   import { filterModelByName } from './narrow-model.ts';
   import { rankCommands } from './rank-commands.ts';
   import { buildMessageSearchCommands } from './search-commands.ts';
@@ -20,7 +21,9 @@
     return page.screen.paletteOpen ? untrack(() => buildPaletteCommands(page, all, some)) : [];
   });
   const searches = $derived(model === null ? [] : buildMessageSearchCommands(page, model, typed));
-  const groups = $derived(rankCommands([...commands, ...searches], typed, computeCommandScore));
+  const groups = $derived(
+    rankCommands([...commands, ...buildLearnCommands(page, typed), ...searches], typed, computeCommandScore),
+  );
   $effect(() => {
     if (!page.screen.paletteOpen) typed = '';
   });

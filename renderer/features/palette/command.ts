@@ -9,6 +9,7 @@ export const commandGroups = [
   'Brokers',
   'Cluster',
   'View',
+  'Learn',
   'Drills',
   'Topics',
   'Groups',

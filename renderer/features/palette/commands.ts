@@ -25,6 +25,7 @@ import { toRefusal } from '../../engine/engine-link.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { Page } from '../../state/context.ts';
 import { preferredLeader } from '../../state/matrix-rows.ts';
+import { drillPreviewText } from '../../text/drill-preview.ts';
 import { plural } from '../../text/format.ts';
 import { screenIcons, screens } from '../shell/screens.ts';
 import { buildBrokerMenu } from '../brokers/broker-menu.ts';
@@ -91,13 +92,14 @@ function partCommands({ router }: Page): PaletteCommand[] {
 }
 
 function drillCommands({ cluster, router }: Page): PaletteCommand[] {
-  return (cluster.responses.last('drill.list', {}) ?? []).map(({ name, title, teaches }) => ({
-    id: `drill-${name}`,
+  return (cluster.responses.last('drill.list', {}) ?? []).map((drill) => ({
+    id: `drill-${drill.name}`,
     group: 'Drills',
-    label: `Drill: ${title}`,
-    hint: teaches,
+    label: `Drill: ${drill.title}`,
+    hint: drillPreviewText(drill),
+    words: drill.tags.join(' '),
     icon: screenIcons.drills,
-    run: () => router.go('drills', [name]),
+    run: () => router.go('drills', [drill.name]),
   }));
 }
 

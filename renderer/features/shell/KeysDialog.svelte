@@ -14,6 +14,7 @@
       lines: [
         { keys: [palette], does: 'every action by its name' },
         { keys: ['/'], does: 'search what is shown' },
+        { keys: ['F1'], does: 'explain the Kafka terms on this screen' },
         { keys: ['Space'], does: 'pause or resume the view' },
         { keys: ['c'], does: 'create a topic' },
         { keys: ['1', '…', '9'], does: 'menu of that broker, on Cluster' },

@@ -8,6 +8,7 @@ import Braces from '@lucide/svelte/icons/braces';
 import Crown from '@lucide/svelte/icons/crown';
 import Flask from '@lucide/svelte/icons/flask-conical';
 import Flame from '@lucide/svelte/icons/flame';
+import GraduationCap from '@lucide/svelte/icons/graduation-cap';
 import Grid from '@lucide/svelte/icons/grid-3x3';
 import KeyRound from '@lucide/svelte/icons/key-round';
 import Layers from '@lucide/svelte/icons/layers';
@@ -29,6 +30,7 @@ export const screenIcons: Readonly<Record<ScreenName, Icon>> = {
   groups: Users,
   brokers: Server,
   access: KeyRound,
+  learn: GraduationCap,
   drills: Flame,
   labs: Flask,
   requests: ArrowLeftRight,

@@ -83,6 +83,39 @@ for (const [kind, prefix] of [
       }
     });
 
+    if (kind === 'local') {
+      test('the course keeps its progress, terms are explained, and drills do not show their answers', async ({
+        page,
+        journey,
+      }) => {
+        await open(page, journey, 'learn');
+        await page.getByRole('button', { name: 'Start the course' }).click();
+        await expect(page.getByRole('button', { name: 'Write 1,000 updates' })).toBeVisible();
+        await page.getByRole('button', { name: 'Mark as done' }).click();
+        await page.getByRole('button', { name: 'Pause the course' }).click();
+        await open(page, journey, 'learn');
+        await page.reload();
+        await expect(page.getByText(/^1 of \d+ steps done/)).toBeVisible();
+
+        const explained = page.locator('[role=tooltip] [data-text]').first();
+        await page.getByRole('link', { name: 'Offset', exact: true }).hover();
+        await expect(explained).toHaveAttribute('data-text', 'Offset');
+        await page.getByRole('link', { name: 'Topic', exact: true }).focus();
+        await page.keyboard.press('Tab');
+        await expect(explained).toHaveAttribute('data-text', 'Partition');
+        await page.keyboard.press('F1');
+        await page.getByRole('dialog').getByRole('link', { name: 'Topics: see Topic' }).click();
+        await expect(page.getByRole('grid', { name: 'Topics' })).toBeVisible();
+
+        await open(page, journey, 'drills');
+        await page.getByLabel('Search drills').fill('split brain');
+        await expect(page.getByRole('navigation', { name: 'Drills' }).getByRole('link')).toHaveCount(2);
+        await page.getByRole('link', { name: /^The leader is cut off/ }).click();
+        await expect(page.getByText('What do you expect?')).toBeVisible();
+        await expect(page.getByText(/never acknowledged|acknowledges no/).filter({ visible: true })).toHaveCount(0);
+      });
+    }
+
     test('live screens update without restarting their queries', async ({ page, journey, watch }) => {
       const screens: Record<string, Locator> = {
         cluster: page.getByRole('main').getByText('orders').first(),

@@ -1,0 +1,93 @@
+<!--
+  Shows the current course step above every screen, with a button to the next one. It also marks a drill as done when
+  the drill passes, however it was started.
+-->
+<script lang="ts">
+  import GraduationCap from '@lucide/svelte/icons/graduation-cap';
+  import X from '@lucide/svelte/icons/x';
+  import { untrack } from 'svelte';
+  import type { DrillSummary } from '../../../main/contract/drill-views.ts';
+  import { getPage } from '../../state/context.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import { beginStep, courseSteps, describeStep, nextOpenStep } from './course-progress.ts';
+
+  const page = getPage();
+  const { cluster, drills, preferences, router } = page;
+  const library = new RequestState<readonly DrillSummary[]>(cluster.responses.last('drill.list', {}));
+  const current = $derived(courseSteps.find(({ step }) => step.id === preferences.courseStep));
+  $effect(() => {
+    if (current?.step.kind === 'drill') untrack(() => void library.load(cluster.responses.request('drill.list', {})));
+  });
+
+  const passedDrill = $derived(drills.run?.state === 'passed' ? drills.run.drill : null);
+  $effect(() => {
+    const passed = courseSteps.find(({ step }) => step.kind === 'drill' && step.id === passedDrill);
+    if (passed) preferences.setCourseStepDone(passed.step.id, true);
+  });
+
+  function advance(): void {
+    if (current === undefined) return;
+    const { id, kind } = current.step;
+    if (kind === 'exercise') preferences.setCourseStepDone(id, true);
+    const next = nextOpenStep((each) => each === id || preferences.isCourseStepDone(each), id);
+    if (next?.lesson === current.lesson) {
+      beginStep(page, next.step);
+      return;
+    }
+    // A new lesson starts with its introduction.
+    preferences.courseStep = null;
+    router.go('learn', [], next === null ? {} : { lesson: next.lesson.id });
+  }
+</script>
+
+{#if current && router.route.screen !== 'learn'}
+  {@const { step, lesson, lessonNumber } = current}
+  {@const { title, task } = describeStep(step, library.value ?? [])}
+  {@const isDone = preferences.isCourseStepDone(step.id)}
+  <section class="course" aria-label="Course">
+    <GraduationCap size={16} />
+    <a href={router.href('learn', [], { lesson: lesson.id })}
+      >Lesson {lessonNumber}, step {lesson.steps.indexOf(step) + 1} of {lesson.steps.length}</a
+    >
+    <p>
+      <b>{title}.</b>
+      {#if step.kind === 'exercise'}{task}{:else if isDone}Done.{:else}Predict the outcome, then run the drill.{/if}
+    </p>
+    <Button size="small" onclick={advance}
+      >{isDone ? 'Next step' : step.kind === 'exercise' ? 'Mark as done' : 'Skip this step'}</Button
+    >
+    <IconButton label="Pause the course" onclick={() => (preferences.courseStep = null)}><X size={14} /></IconButton>
+  </section>
+{/if}
+
+<style>
+  .course {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    flex: none;
+    min-height: 36px;
+    padding: 2px 8px 2px 16px;
+    background: var(--accent-soft);
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-table);
+    line-height: 16px;
+  }
+  .course > :global(svg) {
+    flex: none;
+    color: var(--accent);
+  }
+  a {
+    flex: none;
+    color: var(--accent-text);
+  }
+  p {
+    flex: 1;
+    min-width: 0;
+  }
+  b {
+    font-weight: 600;
+  }
+</style>

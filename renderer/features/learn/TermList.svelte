@@ -1,0 +1,64 @@
+<!-- Glossary terms, each with its explanation and a link to the place where it can be seen. -->
+<script lang="ts">
+  import { getPage } from '../../state/context.ts';
+  import { screenDefinitions } from '../../state/screen-list.ts';
+  import { topicsByTraffic } from '../messages/topics-by-traffic.ts';
+  import type { GlossaryTerm, TermPlace } from './glossary-term.ts';
+
+  const { terms, onleave }: { terms: readonly GlossaryTerm[]; onleave?: () => void } = $props();
+  const { cluster, router } = getPage();
+  // Chosen once, so that the links do not change with the traffic.
+  const exampleTopic = cluster.model === null ? undefined : topicsByTraffic(cluster.model)[0]?.topic;
+
+  function linkTo(place: TermPlace): { href: string; text: string } {
+    if ('partitionTab' in place) {
+      return exampleTopic === undefined
+        ? { href: router.href('topics'), text: 'Topics' }
+        : {
+            href: router.href('topics', [exampleTopic, 0], { tab: place.partitionTab }),
+            text: `Partition ${exampleTopic}-0`,
+          };
+    }
+    const { screen, path = [], query, label } = place;
+    const text = label ?? screenDefinitions.find(({ name }) => name === screen)?.label ?? screen;
+    return { href: router.href(screen, path, query), text };
+  }
+</script>
+
+<dl data-no-terms>
+  {#each terms as { name, explanation, place } (name)}
+    {@const { href, text } = linkTo(place)}
+    <div>
+      <dt>{name}</dt>
+      <dd>{explanation}</dd>
+      <dd class="place"><a {href} aria-label="{text}: see {name}" onclick={onleave}>{text}</a></dd>
+    </div>
+  {/each}
+</dl>
+
+<style>
+  dl {
+    max-width: 1100px;
+  }
+  div {
+    display: grid;
+    grid-template-columns: 196px minmax(0, 1fr) 180px;
+    gap: 16px;
+    padding: 7px 0;
+    border-top: 1px solid var(--line);
+  }
+  dt {
+    font-weight: 550;
+    overflow-wrap: anywhere;
+  }
+  dd {
+    color: var(--text-2);
+  }
+  .place {
+    font-size: var(--size-table);
+    overflow-wrap: anywhere;
+  }
+  a {
+    color: var(--accent-text);
+  }
+</style>

@@ -1,0 +1,302 @@
+// The glossary's terms for logs, replication and KRaft. Defaults are those of Apache Kafka 4.3.1.
+
+import { drill, everydayTerm, places, term } from './glossary-term.ts';
+
+export const logTerms = [
+  everydayTerm(
+    'Cluster',
+    places.cluster,
+    'A set of brokers and controllers that share one metadata log and serve the same topics.',
+  ),
+  everydayTerm(
+    'Broker',
+    places.brokers,
+    'A Kafka server, which stores replicas of partitions and handles the requests of clients.',
+  ),
+  everydayTerm('Topic', places.topics, 'A named stream of records, split into one or more partitions.'),
+  everydayTerm(
+    'Partition',
+    places.cluster,
+    'One ordered, append-only log of a topic, and the unit in which Kafka replicates data and divides it among consumers.',
+  ),
+  everydayTerm(
+    'Record|message',
+    places.messages,
+    'One entry of a partition, with an optional key, a value, headers and a timestamp.',
+  ),
+  everydayTerm(
+    'Key',
+    places.keyLab,
+    'The optional part of a record that by default selects its partition, and that compaction uses to identify it.',
+  ),
+  everydayTerm(
+    'Header',
+    places.messages,
+    'A name and a value attached to a record, for data such as a trace id that does not belong in its value.',
+  ),
+  everydayTerm(
+    'Timestamp',
+    places.messages,
+    'A record’s time, set by the producer (CreateTime, the default) or by the leader when it appends the record (LogAppendTime).',
+  ),
+  term(
+    'Offset',
+    places.messages,
+    'A record’s position in its partition, a number that grows with each appended record.',
+  ),
+  term(
+    'Log start offset|log start',
+    places.retentionLab,
+    'The lowest offset that can still be read, which rises when retention or a delete request removes records.',
+  ),
+  term(
+    'Log end offset|log end|LEO',
+    places.replicas,
+    'The offset that the next record appended to a replica will get.',
+  ),
+  term(
+    'Batch|record batch',
+    places.segments,
+    'Records for one partition that are sent, compressed, checksummed and stored together.',
+  ),
+  term(
+    'Base offset',
+    places.segments,
+    'The offset at which a batch or a segment starts, which for a segment is also its file name.',
+  ),
+  term(
+    'CRC',
+    places.segments,
+    'The CRC-32C checksum in each batch’s header, by which brokers and consumers detect corruption.',
+  ),
+  term(
+    'Segment',
+    places.segments,
+    'A file with a consecutive part of a partition’s log, stored together with its index files.',
+  ),
+  term(
+    'Active segment',
+    places.segments,
+    'The newest segment of a replica, which is the only one that is appended to and is never compacted.',
+  ),
+  term(
+    'Offset index',
+    places.segments,
+    'A sparse file beside each segment that maps some offsets to byte positions, so that a read does not scan the whole segment.',
+  ),
+  term(
+    'Time index',
+    places.segments,
+    'A sparse file beside each segment that maps timestamps to offsets, for finding a record by time.',
+  ),
+  term(
+    'Retention|retention.ms|retention.bytes',
+    places.retentionLab,
+    'The deletion of a partition’s oldest segments by age (seven days by default) or by total size, whether or not they were read.',
+  ),
+  term(
+    'Compaction|compacted|log cleaner|cleaner',
+    places.compactionLab,
+    'The background removal of records for which a newer record with the same key exists, without changing the offsets of the rest.',
+  ),
+  term(
+    'Cleanup policy|cleanup.policy',
+    places.compactionLab,
+    'The topic config that selects retention (delete, the default), compaction (compact) or both.',
+  ),
+  term(
+    'Tombstone|delete.retention.ms',
+    places.compactionLab,
+    'A record with a key and a null value, which makes compaction remove the key’s older records and, after delete.retention.ms, the tombstone itself.',
+  ),
+  term(
+    'Dirty ratio|min.cleanable.dirty.ratio',
+    places.compactionLab,
+    'The fraction of a log’s cleanable bytes that has not been compacted yet, which normally must exceed min.cleanable.dirty.ratio for the cleaner to start.',
+  ),
+  term(
+    'Log directory|log directories|log dir',
+    places.brokers,
+    'A directory in which a broker stores its replicas, usually one per disk.',
+  ),
+  term(
+    'Flush|fsync|flush.messages',
+    drill('power-loss'),
+    'Forcing written data from memory to the disk, which by default Kafka does not wait for before it acknowledges a record.',
+  ),
+  term(
+    'Page cache',
+    drill('power-loss'),
+    'The operating system’s memory for file contents, which survives a crash of the broker’s process but not a power loss.',
+  ),
+  term(
+    'Internal topic|__consumer_offsets|__transaction_state',
+    places.topics,
+    'A topic in which Kafka keeps its own state, such as committed offsets in __consumer_offsets.',
+  ),
+];
+
+export const replicationTerms = [
+  everydayTerm('Replica|replication', places.replicas, 'One broker’s copy of a partition’s log.'),
+  term('Replication factor|RF', places.topics, 'The number of replicas of each partition, each on a different broker.'),
+  everydayTerm(
+    'Leader',
+    places.cluster,
+    'The one replica that accepts writes to a partition or, in the quorum, to the metadata log.',
+  ),
+  term('Follower', places.replicas, 'A replica that copies the log by fetching from the leader.'),
+  term(
+    'ISR|in-sync replica|in-sync|in sync',
+    drill('slow-follower'),
+    'The in-sync replicas: the leader and the followers that have caught up with it within replica.lag.time.max.ms (30 s by default).',
+  ),
+  term(
+    'replica.lag.time.max.ms',
+    drill('slow-follower'),
+    'How long a follower may fail to catch up with the leader’s log end before it is removed from the ISR (30 s by default).',
+  ),
+  term(
+    'min.insync.replicas|min ISR',
+    drill('min-isr-refuses'),
+    'The smallest ISR with which a partition accepts acks=all writes and advances its high watermark.',
+  ),
+  term(
+    'High watermark|HW|HWM',
+    places.replicas,
+    'The offset below which every in-sync replica has the log, and so the limit up to which consumers can read.',
+  ),
+  term(
+    'Committed|uncommitted',
+    places.groups,
+    'A record is committed once it is below the high watermark, a group’s offset once the coordinator has stored it, and a transaction once its outcome is a commit.',
+  ),
+  term(
+    'Leader epoch',
+    drill('frozen-leader'),
+    'A number that rises with each change of a partition’s leader, by which brokers reject outdated requests and find where two logs diverge.',
+  ),
+  term(
+    'Epoch',
+    places.quorum,
+    'A number that rises when a role gets a new holder or a new term, so that requests from an earlier one can be rejected.',
+  ),
+  term(
+    'Truncation|truncate|truncated|diverged',
+    drill('acks-one-loses'),
+    'A follower’s removal of the records at the end of its log that the current leader does not have.',
+  ),
+  term(
+    'Under-replicated|URP',
+    places.cluster,
+    'The state of a partition whose ISR is smaller than its set of replicas.',
+  ),
+  term(
+    'Offline partition|offline',
+    drill('clean-election-waits'),
+    'A partition without a leader, which can be neither written nor read (a replica is offline when its broker or log directory is down).',
+  ),
+  term(
+    'Election|failover',
+    drill('leader-crash'),
+    'The choice of a new leader, which the active controller makes for a partition and the voters make for the quorum.',
+  ),
+  term(
+    'Preferred leader|preferred replica',
+    places.cluster,
+    'The first broker in a partition’s replica list, to which Kafka by default returns leadership when it is in sync, to balance the load.',
+  ),
+  term(
+    'Unclean election|unclean leader election|unclean.leader.election.enable|uncleanly',
+    drill('unclean-election-loses'),
+    'The election of a replica that may lack committed records, which restores availability at the risk of losing them.',
+  ),
+  term(
+    'Eligible leader replica|ELR',
+    drill('clean-election-waits'),
+    'A replica that left the ISR while the ISR was below min.insync.replicas, and so still has all committed records and can be elected safely.',
+  ),
+  term(
+    'Reassignment',
+    places.topics,
+    'A change of the brokers that hold a partition, in which the new replicas catch up before the old ones are removed.',
+  ),
+  term(
+    'Rack|broker.rack',
+    drill('rack-power-loss'),
+    'A broker’s failure zone, which Kafka uses to spread each partition’s replicas over as many zones as possible.',
+  ),
+  term(
+    'Controlled shutdown|rolling restart',
+    drill('rolling-restart'),
+    'A clean stop, in which the controller moves leadership away before the broker exits, so that brokers can be restarted one by one.',
+  ),
+  term(
+    'Network partition',
+    drill('minority-partition'),
+    'A network failure that leaves nodes running but unable to reach each other, unrelated to a topic’s partitions.',
+  ),
+  term(
+    'Split brain|split-brain',
+    drill('minority-partition'),
+    'Two nodes acting as leader at once, which Kafka contains with majority votes and epochs, so that the replaced leader can’t commit records (though it may still acknowledge acks=1 writes).',
+  ),
+];
+
+export const kraftTerms = [
+  term(
+    'KRaft|Raft',
+    places.quorum,
+    'Kafka’s variant of the Raft consensus protocol, with which the controllers replicate the cluster’s metadata.',
+  ),
+  term(
+    'Controller|active controller',
+    drill('controller-crash'),
+    'A node of the metadata quorum, of which only the leader, the active controller, registers and fences brokers and elects partition leaders.',
+  ),
+  term(
+    'Quorum|metadata quorum',
+    places.quorum,
+    'The controllers that replicate the metadata log, of which a majority must be reachable for any metadata change.',
+  ),
+  term('Voter', places.quorum, 'A controller that votes in the quorum’s elections and counts towards its majority.'),
+  term(
+    'Observer',
+    places.quorum,
+    'A node that fetches the metadata log without voting, as every broker does that is not also a voter.',
+  ),
+  term(
+    'Candidate',
+    drill('controller-crash'),
+    'A voter that has raised the epoch and is requesting votes to become the quorum’s leader.',
+  ),
+  term(
+    'Pre-vote|prospective',
+    drill('controller-crash'),
+    'A trial vote that a voter must win before it raises the epoch, so that an isolated node can’t depose a healthy leader.',
+  ),
+  term(
+    'Metadata log|__cluster_metadata',
+    places.metadataLog,
+    'The replicated log of all changes to brokers, topics, leaders, ISRs and configs, from which every node builds its view of the cluster.',
+  ),
+  everydayTerm(
+    'Metadata',
+    places.requests,
+    'The description of the cluster’s brokers, topics and partition leaders, which clients cache and request again periodically and after errors.',
+  ),
+  term(
+    'Heartbeat',
+    drill('leader-crash'),
+    'A periodic request that keeps a session alive, sent by a broker to the active controller and by a group member to its coordinator.',
+  ),
+  term(
+    'Session timeout|broker.session.timeout.ms|session.timeout.ms',
+    drill('leader-crash'),
+    'The time without a heartbeat after which a broker is fenced (9 s by default) or a member is removed from its group (45 s by default).',
+  ),
+  term(
+    'Fenced|fence|fencing|unfenced',
+    drill('frozen-leader'),
+    'Shut out: a fenced broker can’t be elected or join an ISR and is hidden from clients, and a fenced producer’s epoch is no longer accepted.',
+  ),
+];

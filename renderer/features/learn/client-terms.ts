@@ -1,0 +1,297 @@
+// The glossary's terms for producers, consumers and connections. Defaults are those of Apache Kafka 4.3.1.
+
+import { drill, everydayTerm, places, term } from './glossary-term.ts';
+
+export const producerTerms = [
+  everydayTerm('Producer', places.presets, 'A client that writes records to the leaders of partitions.'),
+  term(
+    'acks|acknowledgement|acknowledged',
+    drill('acks-one-loses'),
+    'The producer setting that decides when a write counts as successful: once it is sent (0), once the leader has it (1), or once all in-sync replicas have it (all, the default).',
+  ),
+  term(
+    'linger.ms|linger',
+    places.presets,
+    'How long a producer waits for more records before it sends a batch that is not full (5 ms by default in the Java client).',
+  ),
+  term(
+    'batch.size',
+    places.presets,
+    'The size in bytes up to which a producer collects records for one partition in a batch (16,384 by default in the Java client).',
+  ),
+  term(
+    'Compression|compression.type|codec',
+    places.presets,
+    'The encoding of a whole batch with gzip, snappy, lz4 or zstd, which brokers by default store as the producer sent it.',
+  ),
+  term(
+    'Idempotence|idempotent|enable.idempotence',
+    drill('lost-answers'),
+    'The numbering of a producer’s batches, by which the leader recognizes a retry and does not append it twice.',
+  ),
+  term(
+    'Producer id|producer epoch',
+    places.producerState,
+    'The number that identifies an idempotent producer in its batches, together with an epoch that invalidates its earlier sessions.',
+  ),
+  term(
+    'Sequence number|last sequence|base sequence',
+    places.producerState,
+    'An idempotent producer’s count of its records for one partition, by which the leader detects duplicates and gaps.',
+  ),
+  term(
+    'max.in.flight.requests.per.connection',
+    places.presets,
+    'How many unanswered requests a producer may have per broker, at most five with idempotence.',
+  ),
+  term(
+    'request.timeout.ms|request timeout',
+    drill('late-request'),
+    'How long a client waits for a response before it retries or fails, although the broker may still carry out the request.',
+  ),
+  term(
+    'delivery.timeout.ms',
+    places.presets,
+    'The total time that a producer spends on a record, including retries, before it reports a failure (two minutes by default).',
+  ),
+  term(
+    'Partitioner|murmur2',
+    places.keyLab,
+    'The part of a producer that chooses a record’s partition, in the Java client by the murmur2 hash of the key modulo the partition count.',
+  ),
+  term(
+    'Key skew|hot key|hot partition|hottest partition',
+    places.keyLab,
+    'An uneven load that arises because all records of a popular key go to one partition, with one leader and one consumer per group.',
+  ),
+  term(
+    'Composite key',
+    drill('hot-broker'),
+    'A key extended by a suffix, which spreads a hot key over several partitions and gives up the order among its records.',
+  ),
+  term(
+    'At most once|at-most-once',
+    places.deliveryLab,
+    'The guarantee that a record is never processed twice, although a failure may lose it.',
+  ),
+  term(
+    'At least once|at-least-once',
+    places.deliveryLab,
+    'The guarantee that a record is never lost, although a failure may cause it to be processed twice.',
+  ),
+  term(
+    'Exactly once|exactly-once',
+    drill('delivery-semantics'),
+    'The guarantee that each input affects the output in Kafka once, achieved by committing outputs and offsets in one transaction.',
+  ),
+  term(
+    'Transaction',
+    places.transactions,
+    'Writes to several partitions, and optionally a group’s offsets, that are committed or aborted together.',
+  ),
+  term(
+    'Transactional id|transactional.id',
+    places.transactions,
+    'A producer’s stable name, by which a new instance fences the previous one and ends its open transaction.',
+  ),
+  term(
+    'Control record|transaction marker|control batch',
+    places.segments,
+    'A record that Kafka writes itself and applications never receive, such as the marker that commits or aborts a transaction in a partition.',
+  ),
+  term(
+    'Last stable offset|LSO',
+    places.transactions,
+    'The first offset of the oldest open transaction, or else the high watermark, and so the limit for read_committed consumers.',
+  ),
+  term(
+    'Isolation level|isolation.level|read_committed|read_uncommitted',
+    drill('delivery-semantics'),
+    'The consumer setting that either hides records of open and aborted transactions (read_committed) or returns them (read_uncommitted, the Java client’s default).',
+  ),
+  term(
+    'Hanging transaction',
+    places.transactions,
+    'A transaction that is open in a partition but that its coordinator will never end, which blocks read_committed consumers there.',
+  ),
+  term(
+    'Zombie',
+    drill('zombie-fenced'),
+    'A process that was presumed dead and replaced, but resumes and tries to continue its work.',
+  ),
+];
+
+export const consumerTerms = [
+  everydayTerm(
+    'Consumer',
+    places.groups,
+    'A client that fetches records from partitions, starting at an offset that it controls.',
+  ),
+  everydayTerm(
+    'Consumer group|group',
+    places.groups,
+    'Consumers with the same group id, which divide the partitions so that each is read by one member at a time.',
+  ),
+  everydayTerm('Member', places.groups, 'One consumer in a group.'),
+  term(
+    'Share group',
+    places.groups,
+    'A group whose members can read the same partition and acknowledge records individually, as from a queue.',
+  ),
+  term(
+    'Coordinator|group coordinator|transaction coordinator',
+    places.groups,
+    'The broker that manages a group or a transactional id, because it leads the internal partition that stores its state.',
+  ),
+  term(
+    'Committed offset|offset commit',
+    places.groups,
+    'The offset of the next record that a group should read in a partition, stored so that a new owner can continue there.',
+  ),
+  term(
+    'Lag',
+    places.groups,
+    'The number of offsets by which a reader is behind the end of the log, measured from a group’s committed offset or from a follower’s log end.',
+  ),
+  term(
+    'Rebalance|rebalancing|PreparingRebalance|CompletingRebalance',
+    places.rebalanceLab,
+    'The redistribution of partitions in a group after its members, their subscriptions or the partitions have changed.',
+  ),
+  term(
+    'Assignor|assignment',
+    places.rebalanceLab,
+    'The algorithm, such as range or cooperative-sticky, that computes which member of a group reads which partitions.',
+  ),
+  term(
+    'Eager rebalance|eager',
+    drill('consumer-crash-eager'),
+    'A rebalance in which every member gives up all its partitions before any are assigned again.',
+  ),
+  term(
+    'Cooperative rebalance|cooperative|cooperative-sticky',
+    drill('consumer-crash-cooperative'),
+    'A rebalance in which members give up only the partitions that move, and keep reading the others.',
+  ),
+  term(
+    'KIP-848|consumer protocol',
+    drill('consumer-crash-kip848'),
+    'The group protocol in which the coordinator computes the assignment and hands it out through heartbeats, without a group-wide pause.',
+  ),
+  term(
+    'Generation',
+    places.groups,
+    'A number that rises with each rebalance of a classic group, by which the coordinator rejects commits from outdated members.',
+  ),
+  term(
+    'Static membership|static id|group.instance.id',
+    places.groups,
+    'A fixed member identity, which lets a consumer restart within its session timeout and keep its partitions without a rebalance.',
+  ),
+  term(
+    'auto.offset.reset',
+    drill('offset-reset'),
+    'The setting that decides where a consumer starts if it has no valid committed offset, by default at the end of the log (latest).',
+  ),
+  term(
+    'Auto-commit|enable.auto.commit',
+    drill('auto-commit'),
+    'The consumer’s periodic commit of the offsets of records that it has returned to the application, whether or not they were processed.',
+  ),
+  term(
+    'max.poll.interval.ms',
+    drill('poll-interval'),
+    'The longest time between two polls before a consumer counts as failed and loses its partitions (five minutes by default).',
+  ),
+  term(
+    'Poison record',
+    drill('poison-record'),
+    'A record that makes every consumer fail, and so blocks its partition until the application skips it.',
+  ),
+  term(
+    'Dead letter topic|dead letter',
+    drill('poison-record'),
+    'An ordinary topic to which an application writes the records that it can’t process, so that it can continue.',
+  ),
+];
+
+export const accessTerms = [
+  term(
+    'Bootstrap servers|bootstrap|bootstrap.servers',
+    places.connect,
+    'The addresses that a client contacts first, to learn the addresses of all brokers.',
+  ),
+  term(
+    'Listener',
+    places.brokers,
+    'A named address and security protocol on which a broker or controller accepts connections.',
+  ),
+  term(
+    'Client id|client.id',
+    places.requests,
+    'A name that a client sends with each request, used in logs, metrics and quotas but not for authentication.',
+  ),
+  everydayTerm('Produce', places.requests, 'The request with which a producer sends batches to a leader.'),
+  everydayTerm(
+    'Fetch',
+    places.requests,
+    'The request with which consumers and followers read batches from an offset onwards.',
+  ),
+  term(
+    'NOT_LEADER_OR_FOLLOWER',
+    drill('leader-crash'),
+    'The error of a broker that can’t serve a partition in the requested role, after which the client finds the current leader and retries.',
+  ),
+  term(
+    'NOT_ENOUGH_REPLICAS',
+    drill('min-isr-refuses'),
+    'The error with which a leader rejects an acks=all write, without appending it, while the ISR is smaller than min.insync.replicas.',
+  ),
+  term(
+    'Quota',
+    places.quotas,
+    'A limit per broker on the rate of bytes, request time or partition changes of a user or client id.',
+  ),
+  term(
+    'Throttle|throttled|throttling',
+    places.quotas,
+    'The delay that a broker imposes on a client that exceeds its quota, or a limit on the rate of replication during a reassignment.',
+  ),
+  term('Principal', places.acls, 'The identity of a client after authentication, such as User:alice.'),
+  term(
+    'ACL|access control list',
+    places.acls,
+    'A rule that allows or denies a principal an operation on a resource, such as reading a topic.',
+  ),
+  term(
+    'SASL',
+    places.users,
+    'The framework with which clients log in to Kafka, through a mechanism such as PLAIN, SCRAM or OAUTHBEARER.',
+  ),
+  term(
+    'SCRAM|SCRAM-SHA-256|SCRAM-SHA-512',
+    places.users,
+    'A SASL mechanism in which a client proves that it knows a password without sending it.',
+  ),
+  term('PLAINTEXT', places.connect, 'The security protocol without encryption or authentication.'),
+  term(
+    'Schema registry',
+    places.schemas,
+    'A service beside Kafka, not part of it, that stores the schemas of keys and values and gives each an id.',
+  ),
+  everydayTerm(
+    'Schema|schema id',
+    places.schemas,
+    'The definition of a key’s or value’s structure, to which a record usually refers by a registry id in its first bytes.',
+  ),
+  term(
+    'Subject',
+    places.schemas,
+    'The name under which a schema registry keeps the versions of a schema, by default the topic’s name plus -key or -value.',
+  ),
+  everydayTerm(
+    'Compatibility',
+    places.schemas,
+    'A registry’s rule for new schema versions: BACKWARD means that the new one can read old data, FORWARD the reverse, and FULL both.',
+  ),
+];

@@ -1,0 +1,38 @@
+// The user's position in the course.
+
+import type { DrillSummary } from '../../../main/contract/drill-views.ts';
+import { type CourseStep, type Lesson, lessons, type Place } from '../../../main/rehearsal/timeline/course.ts';
+import type { Page } from '../../state/context.ts';
+import { drillPreviewText } from '../../text/drill-preview.ts';
+
+export type PlacedStep = { readonly step: CourseStep; readonly lesson: Lesson; readonly lessonNumber: number };
+
+export const courseSteps: readonly PlacedStep[] = lessons.flatMap((lesson, index) =>
+  lesson.steps.map((step) => ({ step, lesson, lessonNumber: index + 1 })),
+);
+
+/** Returns the first unfinished step after `afterId`, or else the first one that was skipped. Null if all are done. */
+export function nextOpenStep(isDone: (id: string) => boolean, afterId: string | null = null): PlacedStep | null {
+  const from = courseSteps.findIndex(({ step }) => step.id === afterId) + 1;
+  return [...courseSteps.slice(from), ...courseSteps.slice(0, from)].find(({ step }) => !isDone(step.id)) ?? null;
+}
+
+export function placeOfStep(step: CourseStep): Place {
+  return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.place;
+}
+
+/** A drill is shown by its name until the library has loaded. */
+export function describeStep(step: CourseStep, drills: readonly DrillSummary[]): { title: string; task: string } {
+  if (step.kind === 'exercise') return step;
+  const drill = drills.find(({ name }) => name === step.id);
+  return { title: drill?.title ?? step.id, task: drill === undefined ? '' : drillPreviewText(drill) };
+}
+
+/** Opens the step's screen and shows its task above it. */
+export function beginStep({ preferences, router }: Pick<Page, 'preferences' | 'router'>, step: CourseStep): void {
+  const { screen, path, query } = placeOfStep(step);
+  preferences.courseStep = step.id;
+  // The course replaces the invitation to the first drill.
+  preferences.welcomed = true;
+  router.go(screen, path, query);
+}

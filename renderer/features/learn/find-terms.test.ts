@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { lessons } from '../../../main/rehearsal/timeline/course.ts';
+import { distinctTermsIn, searchGlossary } from './find-terms.ts';
+import { glossary } from './glossary.ts';
+
+const namesIn = (text: string): string[] => distinctTermsIn([text]).map(({ name }) => name);
+
+test.each([
+  ['Leader epoch 3', ['Leader epoch']],
+  ['Batches of segment 0', ['Batch', 'Segment']],
+  ['waits for the high\n  watermark.', ['High watermark']],
+  ['acks=all needs min.insync.replicas', ['acks', 'min.insync.replicas']],
+  ['my-transactions, transactions_2 and segment.jitter.ms', []],
+  ['Its private key', []],
+])('the terms in %j are %j', (text, names) => {
+  expect(namesIn(text)).toEqual(names);
+});
+
+test('every spelling finds its own term', () => {
+  for (const { name, aliases } of glossary) {
+    for (const spelling of [name, ...aliases]) expect(namesIn(spelling), spelling).toEqual([name]);
+  }
+});
+
+test('every explanation is one sentence', () => {
+  expect(glossary.filter(({ explanation }) => /\. /.test(explanation) || !explanation.endsWith('.'))).toEqual([]);
+});
+
+test('every linked drill exists', () => {
+  const drills = lessons.flatMap(({ steps, furtherDrills }) => [...steps.map(({ id }) => id), ...furtherDrills]);
+  const linked = glossary.flatMap(({ place }) =>
+    'screen' in place && place.screen === 'drills' ? (place.path ?? []) : [],
+  );
+  expect(linked).not.toEqual([]);
+  expect(drills).toEqual(expect.arrayContaining(linked));
+});
+
+test('a search lists the exact term before those that mention it', () => {
+  const names = searchGlossary('epoch').map(({ name }) => name);
+  expect(names.slice(0, 2)).toEqual(['Epoch', 'Leader epoch']);
+  expect(names).toContain('Split brain');
+});

@@ -1,0 +1,43 @@
+// Finds glossary terms in text.
+
+import { containsEveryWord } from '../../text/word-search.ts';
+import { glossary } from './glossary.ts';
+import type { GlossaryTerm } from './glossary-term.ts';
+
+export type TermMatch = { readonly term: GlossaryTerm; readonly start: number; readonly end: number };
+
+/** Phrases that contain a term's word in another sense. */
+const otherSenses = ['private key', 'access key', 'secret key', 'api key', 'key file', 'clock offset', 'tcp segment'];
+
+const spellingsOf = ({ name, aliases }: GlossaryTerm): readonly string[] =>
+  [name, ...aliases].map((each) => each.toLowerCase());
+const termsBySpelling = new Map(glossary.flatMap((term) => spellingsOf(term).map((each) => [each, term] as const)));
+
+/**
+ * Longer spellings come first, so that "leader epoch" wins over "leader". A word inside a longer name, such as the topic
+ * `my-transactions` or the config `segment.bytes`, does not match.
+ */
+const alternatives = [...termsBySpelling.keys(), ...otherSenses]
+  .toSorted((a, b) => b.length - a.length)
+  .map((spelling) => spelling.replaceAll('.', String.raw`\.`).replaceAll(' ', String.raw`\s+`));
+const pattern = new RegExp(String.raw`(?<![\w.-])(${alternatives.join('|')})(?:e?s)?(?![\w-]|\.\w)`, 'gi');
+
+export function findTerms(text: string): readonly TermMatch[] {
+  return [...text.matchAll(pattern)].flatMap(({ 0: whole, 1: spelling = '', index }) => {
+    const term = termsBySpelling.get(spelling.toLowerCase().replaceAll(/\s+/g, ' '));
+    return term === undefined ? [] : [{ term, start: index, end: index + whole.length }];
+  });
+}
+
+/** Returns the terms in order of their first appearance. */
+export function distinctTermsIn(texts: readonly string[]): readonly GlossaryTerm[] {
+  return [...new Set(texts.flatMap((text) => findTerms(text).map(({ term }) => term)))];
+}
+
+/** Returns the term with exactly this name first, then those whose name matches, then those whose explanation does. */
+export function searchGlossary(search: string): readonly GlossaryTerm[] {
+  const exact = termsBySpelling.get(search.trim().toLowerCase());
+  const byName = glossary.filter((term) => containsEveryWord(spellingsOf(term).join(' '), search));
+  const byExplanation = glossary.filter(({ name, explanation }) => containsEveryWord(`${name} ${explanation}`, search));
+  return [...new Set([...(exact ? [exact] : []), ...byName, ...byExplanation])];
+}

@@ -1,0 +1,57 @@
+// The form of a glossary entry, and the places that entries link to.
+
+import type { Query, ScreenName } from '../../state/route.ts';
+
+export type TermPlace =
+  | { readonly screen: ScreenName; readonly path?: readonly string[]; readonly query?: Query; readonly label?: string }
+  /** A tab of a partition's page. The link uses the cluster's busiest topic. */
+  | { readonly partitionTab: 'segments' | 'replicas' | 'producers' };
+
+export type GlossaryTerm = {
+  readonly name: string;
+  /** Other spellings on the screens. Plurals in -s and -es are matched automatically. */
+  readonly aliases: readonly string[];
+  /** One sentence that is true of Apache Kafka 4.3.1. */
+  readonly explanation: string;
+  readonly place: TermPlace;
+  /** Whether the word is so frequent that it is explained only in labels and headings. */
+  readonly isEveryday: boolean;
+};
+
+/** `spellings` is the name, followed by any aliases, separated by `|`. */
+export function term(spellings: string, place: TermPlace, explanation: string): GlossaryTerm {
+  const [name = '', ...aliases] = spellings.split('|');
+  return { name, aliases, explanation, place, isEveryday: false };
+}
+
+export function everydayTerm(spellings: string, place: TermPlace, explanation: string): GlossaryTerm {
+  return { ...term(spellings, place, explanation), isEveryday: true };
+}
+
+export const drill = (name: string): TermPlace => ({ screen: 'drills', path: [name], label: `Drill ${name}` });
+
+export const places = {
+  cluster: { screen: 'cluster' },
+  topics: { screen: 'topics' },
+  messages: { screen: 'messages' },
+  schemas: { screen: 'schemas' },
+  groups: { screen: 'groups' },
+  brokers: { screen: 'brokers' },
+  requests: { screen: 'requests' },
+  quorum: { screen: 'quorum' },
+  metadataLog: { screen: 'quorum', query: { tab: 'log' }, label: 'Metadata log' },
+  presets: { screen: 'producers', label: 'Producer presets' },
+  transactions: { screen: 'producers', query: { tab: 'transactions' }, label: 'Transactions' },
+  quotas: { screen: 'access', label: 'Quotas' },
+  users: { screen: 'access', query: { tab: 'users' }, label: 'Users' },
+  acls: { screen: 'access', query: { tab: 'acls' }, label: 'Access control lists' },
+  connect: { screen: 'settings', query: { section: 'snippets' }, label: 'Connect a client' },
+  keyLab: { screen: 'labs', path: ['keys'], label: 'Key skew lab' },
+  deliveryLab: { screen: 'labs', path: ['delivery'], label: 'Delivery lab' },
+  rebalanceLab: { screen: 'labs', path: ['rebalances'], label: 'Rebalance lab' },
+  retentionLab: { screen: 'labs', path: ['log'], query: { way: 'retention' }, label: 'Retention lab' },
+  compactionLab: { screen: 'labs', path: ['log'], query: { way: 'compaction' }, label: 'Compaction lab' },
+  segments: { partitionTab: 'segments' },
+  replicas: { partitionTab: 'replicas' },
+  producerState: { partitionTab: 'producers' },
+} as const satisfies Readonly<Record<string, TermPlace>>;

@@ -1,0 +1,69 @@
+// Finds glossary terms in the rendered page, so that no screen has to mark them up and accessible names stay as they
+// are. `data-term` makes an element count as a label, and `data-no-terms` excludes it.
+
+import type { Explainer, Explanation } from '../../ui/explainer.ts';
+import { distinctTermsIn, findTerms } from './find-terms.ts';
+import type { GlossaryTerm } from './glossary-term.ts';
+
+/** Elements that name something. Everyday terms such as "topic" are explained only there, and not in every sentence. */
+const labels = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
+/** The user's own data, and the menus, which a tooltip would cover. */
+const excluded = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
+
+const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): Explanation => {
+  return { title: name, text: explanation, hint: 'F1: all terms on this screen, with links', box };
+};
+
+/** Besides prose, monospace text holds config names, which can't be mistaken for the user's data. */
+const isConfigName = (text: string): boolean => /^[a-z]+(\.[a-z]+)+$/.test(text.trim());
+
+function isSearched(node: Text): boolean {
+  const excludedBy = node.parentElement?.closest(excluded) ?? null;
+  return excludedBy === null || (excludedBy.matches('.mono') && isConfigName(node.data));
+}
+
+export const termExplainer: Explainer = {
+  atPoint(element, x, y) {
+    const isLabel = element.closest(labels) !== null;
+    const range = document.createRange();
+    for (const node of element.childNodes) {
+      if (!(node instanceof Text) || !isSearched(node)) continue;
+      for (const { term, start, end } of findTerms(node.data)) {
+        if (term.isEveryday && !isLabel) continue;
+        range.setStart(node, start);
+        range.setEnd(node, end);
+        const box = [...range.getClientRects()].find(
+          (at) => x >= at.left && x <= at.right && y >= at.top && y <= at.bottom,
+        );
+        if (box) return explain(term, box);
+      }
+    }
+    return null;
+  },
+
+  forControl(control) {
+    const isField = control instanceof HTMLInputElement || control instanceof HTMLSelectElement;
+    const label = isField ? control.labels?.[0] : control.closest(labels);
+    if (!label || control.closest('[data-no-terms]')) return null;
+    // A label may also contain the field's options, so read only its first text.
+    const terms = distinctTermsIn(textsIn(label).slice(0, 1));
+    const term = terms.find(({ isEveryday }) => !isEveryday) ?? (isField ? undefined : terms[0]);
+    return term ? explain(term, control.getBoundingClientRect()) : null;
+  },
+};
+
+/** Returns the terms in an open dialog, or else those on the screen, in alphabetical order. */
+export function termsOnScreen(): readonly GlossaryTerm[] {
+  const regions = document.querySelectorAll('[role="dialog"] form');
+  const searched = regions.length > 0 ? regions : document.querySelectorAll('main, header, footer');
+  return distinctTermsIn([...searched].flatMap(textsIn)).toSorted((a, b) => a.name.localeCompare(b.name));
+}
+
+function textsIn(root: Element): readonly string[] {
+  const texts: string[] = [];
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    if (node instanceof Text && node.data.trim() !== '' && isSearched(node)) texts.push(node.data);
+  }
+  return texts;
+}

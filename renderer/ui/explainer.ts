@@ -1,0 +1,16 @@
+// The interface through which the tooltip explains words on the page.
+
+export type Explanation = {
+  readonly title: string;
+  readonly text: string;
+  readonly hint: string;
+  /** The position of the explained word or control in the viewport. */
+  readonly box: DOMRect;
+};
+
+export type Explainer = {
+  /** Explains the word at a point in the element's own text, or returns null if it needs no explanation. */
+  atPoint(element: Element, x: number, y: number): Explanation | null;
+  /** Explains the label of a control that received keyboard focus. */
+  forControl(control: Element): Explanation | null;
+};

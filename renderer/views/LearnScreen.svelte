@@ -1,0 +1,39 @@
+<!-- The Learn screen: the course and the glossary. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import CoursePage from '../features/learn/CoursePage.svelte';
+  import GlossaryPage from '../features/learn/GlossaryPage.svelte';
+  import { getModel, getPage } from '../state/context.ts';
+  import { RequestState } from '../state/loaded.svelte.ts';
+  import RefusalBox from '../ui/RefusalBox.svelte';
+  import Tabs from '../ui/Tabs.svelte';
+
+  const { cluster, router } = getPage();
+  const model = getModel();
+  const library = new RequestState(cluster.responses.last('drill.list', {}));
+  const tab = $derived(router.route.path[0] === 'glossary' ? 'glossary' : 'course');
+
+  onMount(() => {
+    // An external cluster has no drill library.
+    if (model.current.facts.external === null) void library.load(cluster.responses.request('drill.list', {}));
+  });
+</script>
+
+<main>
+  <h1 class="visually-hidden">Learn</h1>
+  <Tabs
+    label="Learn"
+    tabs={[
+      { id: 'course', label: 'Course' },
+      { id: 'glossary', label: 'Glossary' },
+    ]}
+    current={tab}
+    onchange={(id) => router.go('learn', id === 'course' ? [] : [id])}
+  >
+    {#if tab === 'glossary'}<GlossaryPage />
+    {:else}
+      {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
+      <CoursePage drills={library.value ?? []} />
+    {/if}
+  </Tabs>
+</main>
