@@ -277,7 +277,7 @@ export type AnsweredQuestion = DrillQuestion & {
 export type ShortTimeout = { readonly setting: string; readonly defaultMs: number };
 
 /** The charts of a verdict. `records` shows the ledgers, and the others are plotted over time. */
-export const drillChartKinds = ['writes', 'reads', 'latency', 'lag', 'offsets', 'records'] as const;
+export const drillChartKinds = ['writes', 'reads', 'latency', 'lag', 'offsets', 'bandwidth', 'records'] as const;
 export type DrillChartKind = (typeof drillChartKinds)[number];
 
 export type DrillVerdict = {

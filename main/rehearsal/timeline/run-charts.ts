@@ -4,6 +4,7 @@ import type { ClientOutage, DrillChartKind, DrillSample, DrillVerdict } from '..
 import type { CauseKind } from '../../contract/incident-views.ts';
 import { blockedFromMs, findClientGaps, type GapInput, gapLabel, sampledNames } from './client-gaps.ts';
 import { formatCount } from './format.ts';
+import { computeLinkLoads } from './link-load.ts';
 
 export type RunChartLine = {
   readonly label: string;
@@ -37,6 +38,7 @@ const steadyQuantile = 0.85;
 const catchUpSamples = 3;
 
 const formatRounded = (value: number): string => formatCount(Math.round(value));
+const formatPercentage = (percent: number): string => `${formatRounded(percent)} %`;
 /** Switches to seconds for large values, because an axis label has room for about six characters. */
 const formatLatency = (ms: number): string =>
   ms < 10_000 ? `${formatRounded(ms)} ms` : `${formatRounded(ms / 1000)} s`;
@@ -76,6 +78,7 @@ export function buildRunCharts(input: GapInput): readonly RunChart[] {
       blocked,
       steadyLevel(latency, () => true),
     ),
+    createChart('bandwidth', 'Bandwidth used, by broker', linkLines(samples), [], null),
     createChart('lag', 'Lag', lag, stalled, null),
     createChart('offsets', 'Offsets, summed over partitions', offsets, blocked, null),
   ];
@@ -90,7 +93,7 @@ function createChart(
   bands: readonly RunChartBand[],
   level: number | null,
 ): RunChart {
-  const format = kind === 'latency' ? formatLatency : formatRounded;
+  const format = kind === 'latency' ? formatLatency : kind === 'bandwidth' ? formatPercentage : formatRounded;
   const peak = lines.flatMap(({ values }) => values).reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
   const ceiling = Math.max(1, level === null ? peak * 1.1 : level * headroom);
   const note = peak > ceiling ? `peak of ${format(peak)} is off the scale` : null;
@@ -113,6 +116,15 @@ function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
     recent.some((sample, at) => at > 0 && (read(recent[at - 1] ?? sample) ?? 0) - (read(sample) ?? 0) >= by);
   const { producers = {} } = samples[index] ?? {};
   return Object.keys(producers).some((name) => fell((sample) => sample.producers[name]?.unansweredMs, blockedFromMs));
+}
+
+/** The percentage of its bandwidth limit that each broker sent to the groups. Empty if no broker had a limit. */
+function linkLines(samples: readonly DrillSample[]): readonly RunChartLine[] {
+  const loads = computeLinkLoads(samples);
+  return [...new Set(loads.flatMap((each) => [...each.keys()]))].map((id) => {
+    const values = loads.map((each) => each.get(id)).map((load) => (load === undefined ? null : load * 100));
+    return { label: `broker ${id}`, owner: `broker ${id}`, isDashed: false, values };
+  });
 }
 
 /** The records between the high watermark and the log end are uncommitted and may be lost. */

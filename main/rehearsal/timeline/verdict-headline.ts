@@ -115,6 +115,12 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
   const degraded = (text: string): Clause[] => [{ text, tone: 'degraded' }];
   if (isExpected('unownedMs'))
     return degraded(`partitions had no consumer for up to ${formatDuration(value('unownedMs'))}`);
+  if (isExpected('busiestLinkShare')) {
+    const used = (name: string): string => measureText(name, value(name));
+    return degraded(
+      `the hot broker used ${used('busiestLinkShare')} of its bandwidth while another used ${used('idlestLinkShare')}`,
+    );
+  }
   if (isExpected('maxLag')) return degraded(`the lag peaked at ${plural(value('maxLag'), 'record')}`);
   if (chart === 'latency' && value('latencyP99Ms') > 0) {
     return degraded(`the p99 latency was ${formatDuration(value('latencyP99Ms'))}`);

@@ -285,15 +285,18 @@
           {/each}
           {#key name}
             <details>
-              <summary>Show the explanation, with the answers</summary>
+              <summary>Explanation, with the answers</summary>
               <p class="story">{drill.story}</p>
             </details>
           {/key}
         {/if}
-        <h3>What will be done</h3>
-        <ol>
-          {#each drill.steps as step, index (index)}<li>{step}</li>{/each}
-        </ol>
+        <!-- A step such as "Wait until payments-0 has a new leader" can also answer a question. -->
+        <details open={drill.questions.length === 0 || drill.situation === null || draft !== undefined}>
+          <summary>What will be done</summary>
+          <ol>
+            {#each drill.steps as step, index (index)}<li>{step}</li>{/each}
+          </ol>
+        </details>
         <p class="note">
           {#if drill.programs.length > 0}
             It runs on a cluster of its own, and starts a program on this computer: <code

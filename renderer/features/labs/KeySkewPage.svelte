@@ -48,7 +48,7 @@
 {#snippet actions()}
   {#if !showsRun || feed.run === null}
     {@const isHotBroker = isHotBrokerCase((name) => router.query(name))}
-    {#if isHotBroker}<NumberField label="Broker bandwidth, kB/s" name="link" />{/if}
+    {#if isHotBroker}<NumberField label="Broker bandwidth, KB/s" name="link" />{/if}
     <Segmented
       label="Bottleneck"
       value={isHotBroker ? 'broker' : 'consumer'}

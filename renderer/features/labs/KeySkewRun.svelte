@@ -134,7 +134,7 @@
             colour: brokerColours[index] ?? 'accent',
             values: run.samples.map(({ sentByBroker }) => sentByBroker[id] ?? null),
           }))}
-          format={(value) => `${formatCount(Math.round(value / 1000))} kB`}
+          format={(value) => `${formatCount(Math.round(value / 1000))} KB`}
           height={110}
           elapsedMs={wholeSeconds}
         />
@@ -171,11 +171,11 @@
         </li>
       {/each}
     </ul>
-    <ul class="brokers" aria-label="Brokers">
-      {#each brokers as broker (broker.id)}
-        <li>Broker {broker.id} <b>{formatPercent(broker.share)}</b> <span>{formatRate(broker.perSecond)}/s</span></li>
-      {/each}
-    </ul>
+    {#if !setup.brokers}<ul class="brokers" aria-label="Brokers">
+        {#each brokers as broker (broker.id)}
+          <li>Broker {broker.id} <b>{formatPercent(broker.share)}</b> <span>{formatRate(broker.perSecond)}/s</span></li>
+        {/each}
+      </ul>{/if}
   </section>
 </div>
 

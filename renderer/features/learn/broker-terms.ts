@@ -213,7 +213,7 @@ export const replicationTerms = [
   term(
     'Eligible leader replica|ELR',
     drill('clean-election-waits'),
-    'A replica that left the ISR while the ISR was below min.insync.replicas, and so still has all committed records and can be elected safely.',
+    'A former in-sync replica that still has all committed records and can be elected safely, because the ISR has been below min.insync.replicas ever since it left.',
   ),
   term(
     'Reassignment',
@@ -268,6 +268,12 @@ export const kraftTerms = [
     'Candidate',
     drill('controller-crash'),
     'A voter that has raised the epoch and is requesting votes to become the quorum’s leader.',
+  ),
+  term('Unattached', places.quorum, 'The state of a quorum node that knows the current epoch but not its leader.'),
+  term(
+    'Resigned',
+    places.quorum,
+    'The state of a quorum leader that has stepped down, because it is shutting down or no longer hears from a majority.',
   ),
   term(
     'Pre-vote|prospective',
