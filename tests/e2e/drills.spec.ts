@@ -157,7 +157,7 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   await expect(editor).toContainText('losst: 0 # tick it');
   await expect(page.getByRole('alert')).toContainText('did you mean "lost"?');
   await expectAccessible(page, 'editor');
-  await page.getByRole('link', { name: 'Topics' }).click();
+  await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await page.getByRole('link', { name: 'Drills' }).click();
   await expect(page.getByRole('link', { name: /^changed A leader dies/ })).toBeVisible();
   await page.getByRole('button', { name: 'Edit the file' }).click();
@@ -171,7 +171,7 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
     transfer.items.add(new File(['name: mine\\ntitle: Mine\\n'], 'mine.yaml'));
     return transfer;
   })()`);
-  await page.getByRole('link', { name: 'Topics' }).click();
+  await page.getByRole('link', { name: 'Topics', exact: true }).click();
   await page.dispatchEvent('main', 'drop', { dataTransfer: files });
   await expect(editor).toContainText('title: Mine');
   await expect(page.getByRole('alert')).toContainText('steps is missing');

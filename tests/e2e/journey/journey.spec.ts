@@ -84,7 +84,7 @@ for (const [kind, prefix] of [
     });
 
     if (kind === 'local') {
-      test('the course keeps its progress, terms are explained, and drills do not show their answers', async ({
+      test('the course keeps its progress, terms are explained, and drills hide their outcome', async ({
         page,
         journey,
       }) => {

@@ -5,7 +5,7 @@ teaches: Clients write to a partition's leader and, by default, read from it. Ho
 situation: Three of twelve partitions have the same leader and hot keys with 60 % of the orders. Each broker can send 1.5 times an even share.
 story: >
   Three brokers lead four partitions each, and three products have 60 % of the orders. Their keys hash to partitions 0,
-  3 and 6, which have the same leader. Each broker can send 400 kB/s to its clients, so the cluster could send one and a
+  3 and 6, which have the same leader. Each broker can send 400 KB/s to its clients, so the cluster could send one and a
   half times the traffic. But the hot broker's link saturates while the other two idle, and lag grows although the
   consumers are fast enough. More consumers would wait for the same link, as its acknowledgements do: they
   take long enough to count as blocked writes. The producer switches to a composite key (the

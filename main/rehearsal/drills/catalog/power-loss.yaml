@@ -2,7 +2,7 @@
 name: power-loss
 title: Power loss with and without flush
 teaches: Kafka acknowledges records before they are flushed to disk. With a single replica, a power loss loses them. flush.messages=1 prevents that and makes writes slower.
-situation: A broker loses power. It holds the only replica of two topics, and only one of them flushes every batch.
+situation: A broker loses power. It holds the only replica of ledger, which flushes every batch, and of clicks, which does not.
 story: >
   Two topics have a single replica on the same broker. ledger is flushed to disk after every batch (flush.messages=1).
   clicks is not flushed, which is Kafka's default. The machine loses power, and everything that was not flushed is lost.
