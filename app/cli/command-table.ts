@@ -9,6 +9,7 @@ import { data, json, registry, targetOptions } from './shared-options.ts';
 const brokerPort = valueOption('PORT', 'client port of the first broker (default 19092); 0 picks free ports');
 
 const upOptions = {
+  file: valueOption('FILE', 'a project file (highwater.yaml) with settings, topics, schemas, seeds, users and ACLs'),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),
   data,
@@ -68,6 +69,21 @@ export const commands = {
       ...upOptions,
       port: valueOption('PORT', "port of the app (default: a free one); --cluster-port sets the brokers' ports"),
       ui: flagOption('has no effect: this command always serves the app'),
+    },
+  },
+  init: {
+    task: 'run',
+    summary: 'write a project file',
+    forms: [
+      ['', 'Writes a starter highwater.yaml, which describes the cluster that a project needs.'],
+      ['--from FILE…', 'Converts a compose file or Strimzi KafkaTopic files, and lists what it skipped.'],
+    ],
+    takesArguments: true,
+    options: {
+      from: repeatableOption('FILE', 'a file to convert; its scripts are never run'),
+      out: valueOption('FILE', 'the file to write (default: highwater.yaml)'),
+      force: flagOption('replaces an existing file'),
+      json,
     },
   },
   broker: {

@@ -1,10 +1,14 @@
 // Converts command-line options into engine options, for `up`, `app` and the desktop app.
 
+import { dirname, join } from 'node:path';
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervisor.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import { rackCharactersMax } from '../../main/contract/workspace-views.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
+import { withProject } from '../../main/host/project/project-launch.ts';
+import { readProject } from '../../main/host/project/read-project.ts';
+import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import {
   parseConfigOptions,
   validateHostNames,
@@ -12,6 +16,8 @@ import {
   ownHostName,
   profileOption,
   parseSecurityOptions,
+  resolveDataDir,
+  resolveWorkspacesDir,
   stringOption,
   repeatedOptionValues,
 } from './options.ts';
@@ -19,8 +25,8 @@ import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
- * Builds the engine options from the command line. The data directory is `keptDir`, or a new temporary directory if
- * --ephemeral is given without --data.
+ * Builds the engine options from the command line and its project file. The data directory is `keptDir`, or a new
+ * temporary directory if --ephemeral is given without --data. A named project replaces the default directory.
  */
 export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;
@@ -49,10 +55,16 @@ export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Om
     onBrokerEnd: reportBrokerEnd,
     ephemeral,
   };
+  const { disk } = nodeRuntime();
+  const file = stringOption(parsed, 'file');
+  if (file === '') throw new UsageError('--file needs a project file, but the value is empty');
+  const project = file === undefined ? null : readProject(disk, file);
+  const name = project?.name ?? null;
+  const ownDir = name === null ? keptDir : resolveDataDir(parsed, join(resolveWorkspacesDir(dirname(keptDir)), name));
   // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir =
-    stringOption(parsed, 'data') === undefined && ephemeral ? makeTemporaryDirectory('highwater-') : keptDir;
-  return { dataDir, ...options };
+    stringOption(parsed, 'data') === undefined && ephemeral ? makeTemporaryDirectory('highwater-') : ownDir;
+  return project === null ? { dataDir, ...options } : withProject(disk, { dataDir, ...options }, project);
 }
 
 function reportBrokerEnd({ brokerId, message, advice }: UnexpectedBrokerExit): void {

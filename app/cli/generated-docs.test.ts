@@ -6,6 +6,7 @@ import { toJsonSchema } from '@valibot/to-json-schema';
 import * as prettier from 'prettier';
 import { expect, test } from 'vitest';
 import { faultKindNames, faultKindDefinition } from '../../main/core/fault-kinds.ts';
+import { projectSchema } from '../../main/host/project/project-file.ts';
 import { drillSchema } from '../../main/rehearsal/drills/drill-file.ts';
 import { faultStepSettingsText, faultStepName } from '../../main/rehearsal/drills/fault-steps.ts';
 import { faultKindSynopsis } from './fault-options.ts';
@@ -16,9 +17,12 @@ async function formatted(text: string, path: string): Promise<string> {
   return prettier.format(text, { ...(await prettier.resolveConfig(path)), filepath: path });
 }
 
-test('docs/drill.schema.json matches the schema that validates drill files', async () => {
-  const path = pathOf('drill.schema.json');
-  const schema = toJsonSchema(drillSchema, { typeMode: 'input', errorMode: 'ignore' });
+test.each([
+  ['drill.schema.json', drillSchema],
+  ['highwater.schema.json', projectSchema],
+])('docs/%s matches the schema that validates those files', async (name, source) => {
+  const path = pathOf(name);
+  const schema = toJsonSchema(source, { typeMode: 'input', errorMode: 'ignore' });
   await expect(await formatted(JSON.stringify(schema, null, 2), path)).toMatchFileSnapshot(path);
 });
 

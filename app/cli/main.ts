@@ -12,6 +12,7 @@ type Load = () => Promise<{ run(args: string[]): Promise<number> }>;
 const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'version'>, Load>> = {
   up: () => import('./commands/up.ts'),
   app: () => import('./commands/app.ts'),
+  init: () => import('./commands/init.ts'),
   broker: () => import('./commands/broker.ts'),
   fault: () => import('./commands/fault.ts'),
   status: () => import('./commands/status.ts'),

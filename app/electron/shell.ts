@@ -75,7 +75,7 @@ export class DesktopShell {
    * current window.
    */
   openArguments(args: readonly string[], directory: string): void {
-    const drill = args.find((arg) => !arg.startsWith('-') && isDrillFile(arg));
+    const drill = args.find((arg, index) => !arg.startsWith('-') && isDrillFile(arg) && args[index - 1] !== '--file');
     if (drill === undefined) this.openLink(findDeepLink(args));
     else this.openDrill(resolve(directory, drill));
   }

@@ -20,6 +20,6 @@ export function parseStartOptions(args: readonly string[], defaultDataDir: strin
   const parsed = { values: { ...values, port: values['cluster-port'] } as ParsedArguments['values'], positionals };
   return {
     engine: parseEngineOptions(parsed, resolveDataDir(parsed, defaultDataDir)),
-    demo: values['no-demo'] !== true,
+    demo: values['no-demo'] !== true && values['file'] === undefined,
   };
 }

@@ -23,7 +23,9 @@ if (!existsSync(cli)) {
 const folder = mkdtempSync(join(tmpdir(), 'highwater-action-'));
 const [output, errors] = ['ready.json', 'errors.log'].map((name) => join(folder, name));
 const files = [openSync(output, 'w'), openSync(errors, 'w')];
-const args = [cli, 'up', '--json', '--ephemeral', ...splitActionOptions(process.env.HIGHWATER_OPTIONS ?? '')];
+const file = process.env.HIGHWATER_FILE ? [`--file=${process.env.HIGHWATER_FILE}`] : [];
+const options = splitActionOptions(process.env.HIGHWATER_OPTIONS ?? '');
+const args = [cli, 'up', '--json', '--ephemeral', ...file, ...options];
 const cluster = spawn(process.execPath, args, { stdio: ['ignore', ...files], detached: true });
 files.forEach(closeSync);
 cluster.unref();
@@ -44,5 +46,7 @@ if (ready.bootstrap === undefined) {
 const appendToGithubFile = (variable, text) =>
   process.env[variable] && appendFileSync(process.env[variable], `${text}\n`);
 appendToGithubFile('GITHUB_OUTPUT', `bootstrap=${ready.bootstrap}\njson=${JSON.stringify(ready)}`);
+appendToGithubFile('GITHUB_OUTPUT', `schema-registry-url=${ready.schemaRegistryUrl ?? ''}`);
 appendToGithubFile('GITHUB_ENV', `KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}`);
+for (const warning of ready.project?.warnings ?? []) console.error(`highwater: ${warning}`);
 console.log(`Kafka clients connect to ${ready.bootstrap}`);

@@ -147,6 +147,8 @@ module.exports = {
           '^main/broker/process\\.ts$',
           '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
           '^main/host/(engine|embed)\\.ts$',
+          // read-project.ts is exempt because it only uses node:path to resolve the paths in a project file.
+          '^main/host/project/read-project\\.ts$',
           '^main/wire/records/compression/',
           // native-library.ts is exempt because it only uses `require` to lazily load pure functions (checksums, LZ4).
           '^main/wire/records/native-library\\.ts$',

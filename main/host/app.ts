@@ -1,5 +1,7 @@
 // The app: the cluster that it was started with and all other workspaces. The browser and Electron shells host it.
 
+import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
+import type { LocalSettings } from '../contract/workspace-views.ts';
 import { checkBrokerConfigs } from './check-broker-configs.ts';
 import { Engine, type EngineOptions } from './engine.ts';
 import { ExternalCluster } from './external-cluster.ts';
@@ -18,10 +20,11 @@ export type AppOptions = {
 export async function prepareApp(options: AppOptions): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const { engine: first, root, isRootEphemeral } = options;
   const { brokerScript, dataDir, ephemeral = false } = first;
-  const { advertise, onBrokerEnd } = first;
+  const { advertise, onBrokerEnd, project } = first;
   const stays = {
     ...(advertise === undefined ? {} : { advertise }),
     ...(onBrokerEnd === undefined ? {} : { onBrokerEnd }),
+    ...(project === undefined ? {} : { project: { project: project.project } }),
   };
   const engine = await Engine.prepare(first).catch((error: unknown) => {
     if (isRootEphemeral) nodeRuntime().disk.removeTree(root);
@@ -43,12 +46,23 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
     open: ({ path, settings }, secrets) =>
       settings.kind === 'external'
         ? ExternalCluster.open({ runtime: nodeRuntime(), settings, secrets, path })
-        : Engine.prepare({
-            dataDir: path,
-            brokerScript,
-            ...(settings.advertise === undefined ? {} : { advertise: settings.advertise }),
-          }),
+        : prepareWorkspaceCluster(path, settings, brokerScript),
     checkConfigs: checkBrokerConfigs,
   });
   return { workspaces, engine };
+}
+
+async function prepareWorkspaceCluster(
+  dataDir: string,
+  { advertise }: LocalSettings,
+  brokerScript: string,
+): Promise<Engine> {
+  const { pendingProject } = await import('./project/dropped-project.ts');
+  const project = pendingProject(new ClusterDirectory(dataDir, nodeRuntime().disk));
+  return Engine.prepare({
+    dataDir,
+    brokerScript,
+    ...(advertise === undefined ? {} : { advertise }),
+    ...(project === null ? {} : { project }),
+  });
 }

@@ -12,7 +12,10 @@ import { DrillLibrary } from '../rehearsal/drills/drill-library.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
-import { Engine } from './engine.ts';
+import { Engine, type EngineOptions } from './engine.ts';
+import { withProject } from './project/project-launch.ts';
+import type { ProjectReport } from './project/project-report.ts';
+import { readProject } from './project/read-project.ts';
 import { createProgramPlan } from '../rehearsal/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
 import { runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
@@ -21,8 +24,15 @@ import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 export type * from './public-types.ts';
 
 export type StartClusterOptions = {
+  /**
+   * The path of a project file (highwater.yaml) with the cluster's settings, topics, schemas, seeds, users and ACLs. The
+   * other options override it. Its ports are not used, so that test suites can run in parallel: pass `port` instead.
+   */
+  readonly file?: string;
   /** Number of brokers. Defaults to 3. */
   readonly brokers?: number;
+  /** Racks, assigned to the brokers in turn. */
+  readonly racks?: readonly string[];
   /** The first client port. By default, free ports are picked. */
   readonly port?: number;
   /** A data directory that is kept and resumed. By default, a temporary one is used, which `stop` deletes. */
@@ -69,6 +79,8 @@ export type RunningCluster = {
   readonly clusterId: string;
   readonly dataDir: string;
   readonly readyMs: number;
+  /** The changes that were made for `file`, and the differences that remain. Null without `file`. */
+  readonly project: ProjectReport | null;
   readonly brokers: readonly {
     readonly id: number;
     readonly pid: number;
@@ -187,12 +199,15 @@ const brokerScript = () => join(distDirectory(), 'broker', 'process.js');
 
 /** Starts a cluster of real broker processes, and resolves when every broker lists all brokers in its metadata. */
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
-  const engine = await Engine.prepare({
+  const { disk } = nodeRuntime();
+  const project = options.file === undefined ? null : readProject(disk, options.file);
+  const given: EngineOptions = {
     dataDir: options.dataDir ?? makeTemporaryDirectory('highwater-'),
     ephemeral: options.dataDir === undefined,
     port: options.port ?? 0,
     brokerScript: brokerScript(),
     ...(options.brokers === undefined ? {} : { brokers: options.brokers }),
+    ...(options.racks === undefined ? {} : { racks: options.racks }),
     ...(options.profile === undefined ? {} : { profile: options.profile }),
     ...(options.schemaRegistry === undefined ? {} : { schemaRegistry: options.schemaRegistry }),
     ...(options.logDirs === undefined ? {} : { logDirs: options.logDirs }),
@@ -206,7 +221,8 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
       topics: (options.topics ?? []).map((each) => (typeof each === 'string' ? { name: each } : each)),
       offsetsTopic: options.offsetsTopic === true,
     },
-  });
+  };
+  const engine = await Engine.prepare(project === null ? given : withProject(disk, given, project));
   let readyMs: number;
   try {
     ({ readyMs } = await engine.start());
@@ -225,6 +241,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     clusterId: engine.view().clusterId,
     dataDir: engine.directory.path,
     readyMs,
+    project: engine.projectReport,
     get brokers() {
       return engine.view().brokers.map(({ id, pid, host, port }) => ({ id, pid: pid ?? 0, host, port }));
     },

@@ -38,6 +38,9 @@ import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
 import { createStartupTopics, type StartupTopics } from '../cluster/topics/first-topics.ts';
+import type { ProjectStart } from './project/project-launch.ts';
+import type { ProjectReport } from './project/project-report.ts';
+import type { ProjectRun } from './project/project-run.ts';
 import { runAllSteps } from './run-all-steps.ts';
 import { ClusterEndpointServices } from './cluster-endpoint-services.ts';
 import { ClusterPublisher } from './cluster-publisher.ts';
@@ -50,6 +53,8 @@ import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
   /** Topics to create before the start completes. */
   readonly firstTopics?: StartupTopics;
+  /** A project file's topics, schemas, seeds and ACLs, which are applied before the start completes. */
+  readonly project?: ProjectStart;
 };
 
 /** Prefix of a drill's topics and groups on a cluster that also has the user's topics. */
@@ -73,6 +78,9 @@ export class Engine implements HostedCluster {
   /** Users who were given a password at this launch. */
   readonly #renewedUsers: readonly string[];
   readonly #firstTopics: StartupTopics;
+  readonly #project: ProjectStart | null;
+  #projectRun: ProjectRun | null = null;
+  #projectReport: ProjectReport | null = null;
   #control: Listener | null = null;
   #schemaRegistry: SchemaRegistry | null = null;
   #uiUrl: string | null = null;
@@ -80,7 +88,7 @@ export class Engine implements HostedCluster {
   constructor(
     runtime: Runtime,
     prepared: Awaited<ReturnType<typeof prepareCluster>>,
-    { secured, firstTopics = {} }: Pick<EngineOptions, 'secured' | 'firstTopics'>,
+    { secured, firstTopics = {}, project }: Pick<EngineOptions, 'secured' | 'firstTopics' | 'project'>,
     socketDirectory: string,
     brokerScript: string,
   ) {
@@ -90,6 +98,7 @@ export class Engine implements HostedCluster {
     this.directory = prepared.directory;
     this.#renewedUsers = Object.keys(secured?.users ?? {});
     this.#firstTopics = firstTopics;
+    this.#project = project ?? null;
     this.#token = Buffer.from(runtime.random.bytes(24)).toString('base64url');
     const { topology } = this.supervisor;
     this.#shown = new ClusterPublisher(runtime.clock, this.supervisor, this.#pushes);
@@ -207,6 +216,7 @@ export class Engine implements HostedCluster {
     this.#screens.start();
     const [started] = await Promise.all([starting, this.#provideSchemaRegistry(starting)]);
     await ensureScramUsers(this.#runtime, this.supervisor.topology, this.#renewedUsers);
+    await this.#applyProject();
     await createStartupTopics(this.#runtime, this.#endpoints, this.#firstTopics);
     await this.#restoreLeftoverQuotas();
     return started;
@@ -215,6 +225,7 @@ export class Engine implements HostedCluster {
   /** Shuts everything down and releases the directory. */
   stop(): Promise<void> {
     return runAllSteps([
+      () => this.#projectRun?.stop(),
       () => Promise.all([this.#drills.stop(), this.#probes.stop()]),
       () => this.#keyLab.stop(),
       () => this.#screens.stop(),
@@ -238,6 +249,26 @@ export class Engine implements HostedCluster {
     const place = buildSchemaRegistryOptions(this.#runtime, topology, this.directory.tls);
     this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...place });
     await this.#schemaRegistry.start();
+  }
+
+  /** Applies the project file, if there is one. Its code is loaded on demand. */
+  async #applyProject(): Promise<void> {
+    if (this.#project === null) return;
+    const { ProjectRun } = await import('./project/project-run.ts');
+    this.#projectRun = new ProjectRun({
+      ...this.#project,
+      runtime: this.#runtime,
+      bootstrap: this.#endpoints,
+      directory: this.directory,
+      handlers: this.api().handlers,
+      onProblem: (message) => console.error(`highwater: ${message}`),
+    });
+    this.#projectReport = await this.#projectRun.apply();
+  }
+
+  /** The result of applying the project file. Null without one, and until the start completes. */
+  get projectReport(): ProjectReport | null {
+    return this.#projectReport;
   }
 
   startWorkload(messagesPerSecond: number): Promise<void> {

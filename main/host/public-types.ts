@@ -102,3 +102,4 @@ export type {
   PowerLoss,
 } from '../core/faults.ts';
 export type { EventId, EventSource, Journal, JournalEntry, JournalEvent, JournalKind } from '../core/journal.ts';
+export type { ProjectReport } from './project/project-report.ts';

@@ -8,7 +8,11 @@ import { losesDataOnStop } from './workspace-words.ts';
 import { saveFile } from '../ui/save-file.ts';
 import type { Notices } from './notices.svelte.ts';
 
+/** A project file that was dropped on the page, and the other files of the same drop. */
+export type DroppedProject = { readonly fileName: string; readonly text: string; readonly others: readonly File[] };
+
 export type WorkspaceDialog =
+  | { readonly kind: 'project'; readonly project: DroppedProject }
   | { readonly kind: 'create' | 'connect' | 'import' }
   | { readonly kind: 'edit' | 'duplicate' | 'stop' | 'reset' | 'delete'; readonly workspace: WorkspaceView };
 
@@ -31,7 +35,11 @@ export class WorkspaceActions {
   }
 
   async start({ id, name, settings }: WorkspaceView): Promise<void> {
-    if (settings.kind === 'external') return this.startById(id, name);
+    return settings.kind === 'external' ? this.startById(id, name) : this.startLocal(id, name);
+  }
+
+  /** Starts a local cluster by id, because a newly created one may not be in the workspace list yet. */
+  async startLocal(id: string, name: string): Promise<void> {
     await this.#requestOrNotify('workspaces.start', { id }, `${name} could not be started`);
   }
 

@@ -42,6 +42,7 @@
   p {
     color: var(--text-1);
     overflow-wrap: anywhere;
+    white-space: pre-line;
   }
   .advice {
     color: var(--text-2);

@@ -2,7 +2,7 @@
 // creates the requested topics, and reports a failed start as JSON.
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
@@ -123,10 +123,12 @@ test('a failed start is reported as JSON and leaves nothing behind', async () =>
 test('the GitHub Action leaves a cluster running and exports its address', async () => {
   const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
+  writeFileSync(join(path, 'highwater.yaml'), 'topics: { orders: }');
   const step = spawn(process.execPath, [join(cliPath, '../../../build/action/action.mjs')], {
     stdio: 'ignore',
     env: {
       ...process.env,
+      HIGHWATER_FILE: join(path, 'highwater.yaml'),
       HIGHWATER_OPTIONS: '--brokers 1 --port 0 --config "num.partitions = 2"',
       GITHUB_OUTPUT: join(path, 'output'),
       GITHUB_ENV: join(path, 'environment'),
@@ -136,6 +138,7 @@ test('the GitHub Action leaves a cluster running and exports its address', async
   const json = /^json=(.*)$/m.exec(readFileSync(join(path, 'output'), 'utf8'))?.[1] ?? '';
   const ready = JSON.parse(json) as ReadyLine;
   cleanUps.push(() => process.kill(ready.supervisorPid, 'SIGTERM'));
+  expect(ready).toMatchObject({ project: { changes: ['created topic orders'] } });
   expect(isAlive(ready.supervisorPid)).toBe(true);
   expect(readFileSync(join(path, 'environment'), 'utf8')).toBe(`KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}\n`);
 });

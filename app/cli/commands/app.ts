@@ -12,6 +12,7 @@ import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import {
   isEphemeral,
   prepareClusters,
+  printProjectWarnings,
   readyLineProcessFields,
   formatReadyJson,
   formatReadyText,
@@ -67,12 +68,14 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
     const ready = await Promise.race([started, end.whenRequested.then(() => null)]);
     if (ready !== null) {
       const { readyMs } = ready;
+      printProjectWarnings(engine);
       console.log(
         asJson
           ? formatReadyJson(engine, readyMs, ui.url)
           : formatReadyText(engine, readyMs, ui.url, isEphemeral(parsed)),
       );
-      if (parsed.values['no-demo'] !== true) {
+      // The demo would add its own topics to a project's cluster.
+      if (parsed.values['no-demo'] !== true && engine.projectReport === null) {
         await engine
           .startWorkload(demoMessagesPerSecond)
           .catch((error: unknown) => console.error('demo workload:', error));

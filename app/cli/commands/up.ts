@@ -19,8 +19,9 @@ import { listenForShutdownSignals } from '../end-signal.ts';
 import { parseEngineOptions } from '../engine-options.ts';
 import { watchStdinClose, watchParentExit } from '../parent-watch.ts';
 import { commands } from '../command-table.ts';
-import { brokerScript, resolveDataDir, rendererDir, resolveWorkspacesDir } from '../options.ts';
+import { brokerScript, parseConfigOptions, resolveDataDir, rendererDir, resolveWorkspacesDir } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { projectLines } from '../output/project.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { plaintextWarningLines, securedListenerLines } from '../output/secured.ts';
 import { externalListenerLines } from '../output/external.ts';
@@ -69,6 +70,7 @@ async function runCluster(parsed: ParsedArguments): Promise<number> {
         workspaces.setUiUrl(ui.url);
       }
       const uiUrl = ui?.url ?? null;
+      printProjectWarnings(engine);
       console.log(
         asJson ? formatReadyJson(engine, readyMs, uiUrl) : formatReadyText(engine, readyMs, uiUrl, isEphemeral(parsed)),
       );
@@ -92,7 +94,7 @@ export async function prepareClusters(
   portOption = '--port',
 ): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
-  for (const { message, severity } of checkBrokerConfigs(engine.configs ?? {})) {
+  for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
     // Print only warnings here. Errors are reported when they fail the start.
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
@@ -108,6 +110,10 @@ export async function prepareClusters(
     const advice = `${portOption} ${free} is free; ${portOption} 0 picks any`;
     throw new ClusterError('PORT_TAKEN', error.message, advice, error);
   }
+}
+
+export function printProjectWarnings({ projectReport }: Engine): void {
+  for (const warning of projectReport?.warnings ?? []) console.error(`highwater: ${warning}`);
 }
 
 export const isEphemeral = (parsed: ParsedArguments): boolean => parsed.values['ephemeral'] === true;
@@ -145,6 +151,7 @@ export function formatReadyJson(engine: Engine, readyMs: number, uiUrl: string |
     dataDir: view.dataDir,
     uiUrl,
     readyMs,
+    ...(engine.projectReport === null ? {} : { project: engine.projectReport }),
     brokers: view.brokers.map(({ id, pid, host, port, controllerPort, metricsPort, logDir }) => ({
       id,
       pid,
@@ -181,6 +188,7 @@ export function formatReadyText(
     ...(count < 3
       ? [`  note       with ${count} broker${count === 1 ? '' : 's'}, internal topics have replication factor ${count}`]
       : []),
+    ...projectLines(engine.projectReport),
     ...(uiUrl === null ? [] : [`  UI         ${uiUrl}`]),
     'Press Ctrl-C to shut it down.',
   ].join('\n');

@@ -87,6 +87,9 @@ const cordonSchema = v.record(v.string(), v.nullable(v.string()));
 /** The contents of `running.json`: which supervisor runs this directory, and how CLI commands reach it. */
 export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
 
+/** own-files.ts must list these names, so that the files are deleted with the cluster. */
+type DocumentName = 'seeds.json' | 'project.json';
+
 /** How long to wait for a process to exit after SIGKILL. Only a hung disk should make it take longer. */
 const killedWithinMs = 2000;
 
@@ -282,6 +285,20 @@ export class ClusterDirectory {
 
   writeOffsetChanges(changes: readonly OffsetChange[]): void {
     this.#writeJson('offsets.json', changes);
+  }
+
+  /** Reads a file whose format a higher layer defines. Returns null if it is missing. */
+  readDocument<Schema extends v.GenericSchema>(name: DocumentName, schema: Schema): v.InferOutput<Schema> | null {
+    const stored = this.#readJson(name);
+    return stored === undefined ? null : this.#checked(name, schema, stored);
+  }
+
+  writeDocument(name: DocumentName, value: unknown): void {
+    this.#writeJson(name, value);
+  }
+
+  removeDocument(name: DocumentName): void {
+    this.#disk.remove(this.file(name));
   }
 
   /** Returns the cluster.id in an existing Kafka log directory, or null if there is none. */

@@ -1,6 +1,7 @@
 // Handlers of the Topics screen: validation, configs, partitions, leader elections and record deletion. Kafka's error
 // messages are passed through unchanged.
 
+import type { InputOf } from '../../contract/contract.ts';
 import type { MoveOutputs } from '../../contract/endpoints/moves.ts';
 import type { PartitionResult, TopicOutputs } from '../../contract/endpoints/topics.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -157,11 +158,12 @@ export class TopicAdmin {
     });
   }
 
-  async #addPartitions(input: { topic: string; count: number; validateOnly: boolean }): Promise<null> {
+  async #addPartitions(input: InputOf<'topic.addPartitions'>): Promise<null> {
     const { topic: name, count, validateOnly } = input;
+    const assignments = input.assignment?.map((brokerIds) => ({ brokerIds })) ?? null;
     const answer = await this.#client.sendToController(
       createPartitionsApi,
-      { topics: [{ name, count, assignments: null }], timeoutMs, validateOnly },
+      { topics: [{ name, count, assignments }], timeoutMs, validateOnly },
       timeoutMs,
     );
     const result = answer.results[0];

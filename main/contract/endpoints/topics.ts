@@ -19,7 +19,13 @@ export const topicInputs = {
   'topic.configDefaults': v.object({}),
   /** Sends IncrementalAlterConfigs. `set` adds overrides and `unset` removes them. */
   'topic.alterConfigs': v.object({ topic, set: configs, unset: v.array(v.string()), validateOnly: v.boolean() }),
-  'topic.addPartitions': v.object({ topic, count: v.pipe(v.number(), v.integer()), validateOnly: v.boolean() }),
+  'topic.addPartitions': v.object({
+    topic,
+    count: v.pipe(v.number(), v.integer()),
+    /** The broker ids of each new partition. By default, the controller places them. */
+    assignment: v.optional(v.array(v.array(v.number()))),
+    validateOnly: v.boolean(),
+  }),
   /** Runs a preferred or unclean leader election. Null `partitions` selects all partitions of the topic. */
   'topic.electLeaders': v.object({ topic, partitions: v.nullable(v.array(partition)), unclean: v.boolean() }),
   /** Estimates the data that an unclean election would lose in each leaderless partition. */

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import type { ConnectCheck } from '../connect-views.ts';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
+import { projectTextEntries, projectUploadSchema, type ProjectSummary } from '../project-source.ts';
 import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
 import { rackCharactersMax, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
@@ -121,6 +122,10 @@ export const workspaceInputs = {
    */
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
+  /** Checks the text of a project file (highwater.yaml), and lists the other files that it needs. */
+  'workspaces.checkProject': v.object(projectTextEntries),
+  /** Creates a stopped cluster from a project file. Its first start adds the topics, schemas, seeds and ACLs. */
+  'workspaces.createFromProject': v.object({ name, upload: projectUploadSchema }),
   /** Returns the disk space that a reset or deletion would free. */
   'workspaces.dataSize': v.object({ id }),
   /** Validates broker configs as Kafka would. */
@@ -159,6 +164,8 @@ export type WorkspaceOutputs = {
   'workspaces.delete': null;
   'workspaces.export': { readonly fileName: string; readonly text: string };
   'workspaces.import': { readonly id: string };
+  'workspaces.checkProject': ProjectSummary;
+  'workspaces.createFromProject': { readonly id: string; readonly warnings: readonly string[] };
   'workspaces.dataSize': { readonly bytes: number };
   'workspaces.testConnection': { readonly testId: string };
   'workspaces.openKeyStore': {

@@ -9,6 +9,7 @@ import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { connectService } from '../../connect/connect-client.ts';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import { hideSecretValues, restoreHiddenSecrets, withoutSecrets } from '../../core/secret-settings.ts';
 import { resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
@@ -48,6 +49,9 @@ export type WorkspacesOptions = {
 };
 
 type ConfigProblem = { readonly name: string; readonly message: string; readonly severity: 'error' | 'warning' };
+
+/** Loads the code for project files on demand. */
+const loadProjects = () => import('../project/dropped-project.ts');
 
 const figuresIntervalMs = 1000;
 /** Changes to the workspace list that occur within this time are published together. */
@@ -213,6 +217,13 @@ export class Workspaces implements AppApi {
         const id = await this.#import(file, name);
         if (file.connect !== undefined) this.#connect.write(id, file.connect);
         return told({ id });
+      },
+      'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
+      'workspaces.createFromProject': async ({ name, upload }) => {
+        const { createProjectWorkspace } = await loadProjects();
+        const create = (settings: WorkspaceSettings) => store.create({ name, settings });
+        const directoryOf = (id: string) => new ClusterDirectory(store.pathOf(id), this.#options.runtime.disk);
+        return told(await createProjectWorkspace(upload, { create, directoryOf }));
       },
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {

@@ -14,6 +14,7 @@ export type YamlDocument = {
 
 /** Limits the expansion of aliases, which can make a small file arbitrarily large. */
 const aliasesMax = 1000;
+const tabProblem = 'there is a tab in the indentation: YAML allows only spaces';
 
 /** Returns the documents that are not empty. For invalid YAML, throws the error that `toError` creates. */
 export function parseYamlDocuments(source: string, toError: (problems: readonly string[]) => Error): YamlDocument[] {
@@ -37,7 +38,9 @@ export function parseYamlDocuments(source: string, toError: (problems: readonly 
       const { line } = lines.linePos(error.pos[0]);
       return `line ${line}: ${syntaxText(error, textLines.slice(line - 1, line + 1))}`;
     });
-  if (problems.length > 0) throw toError(problems);
+  // A tab also causes misleading errors on the following lines.
+  const tabs = problems.filter((problem) => problem.endsWith(tabProblem));
+  if (problems.length > 0) throw toError(tabs.length > 0 ? tabs : problems);
   return documents
     .map((document) => ({
       value: attempt((): unknown => {
@@ -55,7 +58,7 @@ function syntaxText({ code, message }: Document['errors'][number], lines: readon
   if (message.includes('call stack')) return 'nested too deep';
   if (code === 'BLOCK_AS_IMPLICIT_KEY')
     return 'a string that contains ": " must be in quotes, or YAML takes it for a setting';
-  if (lines.some((line) => /^ *\t/.test(line))) return 'there is a tab in the indentation: YAML allows only spaces';
+  if (lines.some((line) => /^ *\t/.test(line))) return tabProblem;
   if (lines.some((line) => line.includes('\u00a0')))
     return 'there is a no-break space: replace it with a regular space';
   return message;

@@ -5,6 +5,7 @@
   import DuplicateDialog from './DuplicateDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
   import LossDialog from './LossDialog.svelte';
+  import ProjectDialog from './ProjectDialog.svelte';
   import WorkspaceForm from './WorkspaceForm.svelte';
 
   const { workspaceActions } = getPage();
@@ -21,6 +22,8 @@
   <WorkspaceForm workspace={dialog.workspace} />
 {:else if dialog?.kind === 'import'}
   <ImportDialog />
+{:else if dialog?.kind === 'project'}
+  {#key dialog}<ProjectDialog project={dialog.project} />{/key}
 {:else if dialog?.kind === 'duplicate'}
   <DuplicateDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'stop' || dialog?.kind === 'reset' || dialog?.kind === 'delete'}

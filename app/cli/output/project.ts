@@ -1,0 +1,15 @@
+// The lines of the ready message that list what a project file changed.
+
+import type { ProjectReport } from '../../../main/host/project/project-report.ts';
+
+const changesShownMax = 12;
+
+export function projectLines(report: ProjectReport | null): string[] {
+  if (report === null) return [];
+  const { changes } = report;
+  const more = changes.length - changesShownMax;
+  const shown = more > 0 ? [...changes.slice(0, changesShownMax), `… and ${more} more changes`] : changes;
+  return (shown.length === 0 ? ['no changes'] : shown).map(
+    (line, index) => `  ${index === 0 ? 'project' : '       '}    ${line}`,
+  );
+}

@@ -1,0 +1,36 @@
+// A project file (highwater.yaml) as the page uploads it, and the limits that the engine and the page share. Pure.
+
+import * as v from 'valibot';
+
+/** The maximum length of a project file, which bounds parsing time. It is enough for thousands of topics. */
+export const projectCharactersMax = 1024 * 1024;
+/** The maximum total size of the uploaded schema and seed files. `up --file` has no such limit. */
+export const projectUploadBytesMax = 32 * 1024 * 1024;
+
+export const projectTextEntries = {
+  fileName: v.pipe(v.string(), v.maxLength(1024)),
+  text: v.pipe(v.string(), v.maxLength(projectCharactersMax)),
+};
+
+export const projectUploadSchema = v.object({
+  ...projectTextEntries,
+  /** The files that the project file names, each under the path that it gives. */
+  files: v.array(v.object({ path: v.string(), base64: v.string() })),
+});
+
+export type ProjectUpload = v.InferOutput<typeof projectUploadSchema>;
+
+export type ProjectSummary = {
+  readonly name: string | null;
+  readonly brokers: number;
+  readonly topics: number;
+  readonly users: number;
+  /** The paths of the schema and seed files that the project file names. */
+  readonly files: readonly string[];
+};
+
+/** Distinguishes a project file from a drill file by its top-level keys, or else by its name. */
+export function isProjectFile(fileName: string, text: string): boolean {
+  if (/^(?:steps|title|teaches|story|producers)\s*:/m.test(text)) return false;
+  return /^(?:cluster|topics|users|acls)\s*:/m.test(text) || /^highwater\b/i.test(fileName);
+}

@@ -1,0 +1,86 @@
+// Finds the topics that a compose file creates: in KAFKA_CREATE_TOPICS, and in literal `kafka-topics --create` and `rpk
+// topic create` commands. Scripts are only searched as text, never run.
+
+import type { ComposeService } from './compose-services.ts';
+import type { Skip, SourceTopic } from './conversion.ts';
+
+export function findTopics(service: ComposeService): SourceTopic[] {
+  return [...topicsOfVariable(service), ...topicsOfScript(service)];
+}
+
+/** Parses `NAME:PARTITIONS:REPLICAS[:CLEANUP_POLICY]`, as in the images of wurstmeister and Debezium. */
+function topicsOfVariable({ environment }: ComposeService): SourceTopic[] {
+  const variable = environment.get('KAFKA_CREATE_TOPICS') ?? environment.get('CREATE_TOPICS');
+  if (variable === undefined) return [];
+  const { value, skip } = variable;
+  if (value === null) skip('the list of topics to create: its value comes from a variable without a default');
+  const separator = environment.get('KAFKA_CREATE_TOPICS_SEPARATOR')?.value ?? '';
+  const entries = (value ?? '').split(/^[;|]$/.test(separator) ? separator : /[,\s]+/);
+  return entries.flatMap((entry) => {
+    const [name = '', partitions, replicationFactor, policy = ''] = entry.trim().split(':');
+    const configs = policy === '' ? {} : { 'cleanup.policy': policy };
+    return name === '' ? [] : [{ name, partitions, replicationFactor, configs, skip }];
+  });
+}
+
+const creationCommand = /(?:kafka-topics(?:\.sh)?|rpk\s+topic\s+create)\s/g;
+
+function topicsOfScript({ script, fields, skipAt }: ComposeService): SourceTopic[] {
+  const skip = skipAt(['command', 'entrypoint', 'post_start'].find((key) => key in fields) ?? 'command');
+  const text = script.replaceAll(/^\s*#.*$/gm, '').replaceAll(/\\\s/g, ' ');
+  const starts = [...text.matchAll(creationCommand)];
+  return starts.flatMap(({ index, 0: command }, position) => {
+    // A folded YAML string joins a script's lines, so the next command also ends this one.
+    const [line = ''] = text.slice(index + command.length, starts[position + 1]?.index).split(/[\n;&|>]|\s#/);
+    const words = line
+      .split(/\s+/)
+      .map((word) => word.replaceAll(/\\?["']/g, ''))
+      .filter((word) => word !== '');
+    if (command.startsWith('rpk')) return rpkTopics(words, skip);
+    if (words.includes('--alter') || words.includes('--delete')) skip('a kafka-topics command that changes a topic');
+    return words.includes('--create') ? [kafkaTopic(words, skip)] : [];
+  });
+}
+
+function kafkaTopic(words: readonly string[], skip: Skip): SourceTopic {
+  const [name = ''] = optionValues(words, '--topic');
+  if (optionValues(words, '--replica-assignment').length > 0) skip(`--replica-assignment of topic ${name}`);
+  return {
+    name,
+    partitions: optionValues(words, '--partitions')[0],
+    replicationFactor: optionValues(words, '--replication-factor')[0],
+    configs: settingsOf(optionValues(words, '--config')),
+    skip,
+  };
+}
+
+function rpkTopics(written: readonly string[], skip: Skip): SourceTopic[] {
+  // A short option can be joined with its value, as in -p6.
+  const words = written.flatMap((word) => /^(-[prc])=?(.+)$/.exec(word)?.slice(1) ?? word);
+  const takesValue = (word = '') => /^-[^=]+$/.test(word) && !['--if-not-exists', '-v', '--verbose'].includes(word);
+  const names = words.filter((word, index) => !word.startsWith('-') && !takesValue(words[index - 1]));
+  return names.map((name) => ({
+    name,
+    partitions: optionValues(words, '-p', '--partitions')[0],
+    replicationFactor: optionValues(words, '-r', '--replicas')[0],
+    configs: settingsOf(optionValues(words, '-c', '--topic-config')),
+    skip,
+  }));
+}
+
+/** Returns the values of an option, written as `--name value` or `--name=value`. */
+export function optionValues(words: readonly string[], ...names: readonly string[]): string[] {
+  return words.flatMap((word, index) => {
+    if (names.includes(word)) return words[index + 1] ?? [];
+    return names.some((name) => word.startsWith(`${name}=`)) ? word.slice(word.indexOf('=') + 1) : [];
+  });
+}
+
+export function settingsOf(pairs: readonly string[]): Record<string, string> {
+  return Object.fromEntries(
+    pairs.map((pair) => {
+      const [name = '', ...value] = pair.split('=');
+      return [name, value.join('=')];
+    }),
+  );
+}

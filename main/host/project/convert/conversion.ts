@@ -1,0 +1,78 @@
+// The state and value helpers that the converters share.
+
+import { countsAsInternal } from '../../../core/internal-topics.ts';
+import { topicConfigProblem } from '../load-project.ts';
+import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
+
+/** Records that an item is left out, and why. It is bound to the item's file and line. */
+export type Skip = (message: string) => void;
+
+/** A topic as its source gives it. Every value is text and still unchecked. */
+export type SourceTopic = {
+  readonly name: string;
+  readonly partitions: string | undefined;
+  readonly replicationFactor: string | undefined;
+  readonly configs: Readonly<Record<string, string>>;
+  readonly skip: Skip;
+};
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+export function fieldsOf(value: unknown): Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+}
+
+export function listOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}
+
+/** Returns the text of a scalar, or undefined for any other value. */
+export function textOf(value: unknown): string | undefined {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+    ? String(value)
+    : undefined;
+}
+
+export function integerOf(text: string | undefined): number | undefined {
+  return text !== undefined && /^\d{1,9}$/.test(text) ? Number(text) : undefined;
+}
+
+/** Returns settings with numbers and booleans as such, so that they are written without quotes. */
+export function typedConfigs(configs: Iterable<readonly [string, string]>): Record<string, string | number | boolean> {
+  const typed = (value: string) => {
+    if (value === 'true' || value === 'false') return value === 'true';
+    return String(Number(value)) === value && Number.isFinite(Number(value)) ? Number(value) : value;
+  };
+  return Object.fromEntries([...configs].map(([name, value]) => [name, typed(value)]));
+}
+
+/** Keeps the topics and settings that a cluster of `brokers` brokers accepts, and reports the rest. */
+export function convertTopics(topics: readonly SourceTopic[], brokers: number): Record<string, ProjectFileTopic> {
+  const converted = new Map<string, ProjectFileTopic>();
+  for (const topic of topics) {
+    const { name, skip } = topic;
+    if (!topicNamePattern.test(name)) skip(`topic "${name}": this is not a literal, valid topic name`);
+    else if (countsAsInternal(name)) skip(`topic ${name}: the cluster creates its internal topics itself`);
+    else if (converted.has(name)) skip(`topic ${name}: it is already defined`);
+    else converted.set(name, convertTopic(topic, brokers));
+  }
+  return Object.fromEntries(converted);
+}
+
+function convertTopic({ name, skip, ...topic }: SourceTopic, brokers: number): ProjectFileTopic {
+  const countOf = (label: string, text: string | undefined, max: number): number | undefined => {
+    const count = integerOf(text);
+    if (text === undefined || (count !== undefined && count >= 1 && count <= max)) return count;
+    const reason = count === undefined || count < 1 ? 'it is not a positive number' : `there are only ${max} brokers`;
+    skip(`${label} ${text} of topic ${name}: ${reason}`);
+    return undefined;
+  };
+  const partitions = countOf('partition count', topic.partitions, Infinity);
+  const replicationFactor = countOf('replication factor', topic.replicationFactor, brokers);
+  const configs = Object.entries(topic.configs).filter(([setting, value]) => {
+    const problem = topicConfigProblem(setting, value);
+    if (problem !== null) skip(`${setting} of topic ${name}: ${problem}`);
+    return problem === null;
+  });
+  return { partitions, replicationFactor, configs: configs.length === 0 ? undefined : typedConfigs(configs) };
+}

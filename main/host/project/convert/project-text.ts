@@ -1,0 +1,55 @@
+// Writes highwater.yaml: the starter file, and the result of a conversion with its list of skipped items.
+
+import { Document, isScalar, visit } from 'yaml';
+import type { ProjectFile } from '../project-file.ts';
+
+export type Conversion = {
+  readonly file: ProjectFile;
+  /** The items of the source that the file does not have, each with its line and the reason. */
+  readonly skipped: readonly string[];
+};
+
+/** `schemaPath` is the location of the JSON Schema for editors, or null if it is not installed in the project. */
+export type ProjectHeader = { readonly name: string; readonly schemaPath: string | null };
+
+function headerLines({ schemaPath }: ProjectHeader): string[] {
+  return [
+    ...(schemaPath === null ? [] : [`# yaml-language-server: $schema=${schemaPath}`]),
+    '# Start this cluster with: highwater up --file highwater.yaml',
+  ];
+}
+
+export function starterProjectText(header: ProjectHeader): string {
+  return `${headerLines(header).join('\n')}
+${String(new Document({ name: header.name }))}
+cluster:
+  brokers: 3
+  port: 19092
+  # racks: [a, b, c]
+  # configs: { auto.create.topics.enable: false }
+
+topics:
+  orders:
+    partitions: 3
+    configs: { retention.ms: 604800000 }
+    generate: { count: 100 } # or a file of records: seed: orders.jsonl
+    # schema: order.avsc # registered as orders-value
+
+# users:
+#   alice: alice-secret
+# acls:
+#   - { principal: 'User:alice', topic: orders, operations: [Read, Write] }
+`;
+}
+
+export function convertedProjectText(header: ProjectHeader, { file, skipped }: Conversion): string {
+  const document = new Document({ name: header.name, ...file }, { aliasDuplicateObjects: false });
+  visit(document, {
+    Seq(_, node) {
+      node.flow = node.items.every(isScalar);
+    },
+  });
+  const notes = skipped.length === 0 ? [] : ['', '# Not converted:', ...skipped.map((each) => `# - ${each}`)];
+  const body = document.toString({ lineWidth: 0, flowCollectionPadding: false }).trimEnd();
+  return `${[...headerLines(header), body, ...notes].join('\n')}\n`;
+}

@@ -1,0 +1,98 @@
+// Creates a cluster from a project file that the page uploads, together with the files that it names. A page knows no
+// paths, so the upload is kept in `DIR/highwater/project.json` until a start has applied all of it.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import { projectUploadSchema, type ProjectSummary, type ProjectUpload } from '../../contract/project-source.ts';
+import type { LocalWorkspace } from '../../contract/workspace-views.ts';
+import { bytesOfBase64 } from '../../core/bytes.ts';
+import { loadProject, referencedFiles } from './load-project.ts';
+import { parseProjectFile } from './project-file.ts';
+import { securedAccessOf, type ProjectStart } from './project-launch.ts';
+import type { Project, ProjectSchema } from './project.ts';
+import { openSeed } from './seed-records.ts';
+
+const fileName = 'project.json';
+const defaultBrokers = 3;
+
+/** Describes a project file before its other files have been chosen. Throws ProjectFileError. */
+export function summarizeProject(where: string, text: string): ProjectSummary {
+  const { file } = parseProjectFile(text, where);
+  return {
+    name: file.name ?? null,
+    brokers: file.cluster?.brokers ?? file.cluster?.brokerIds?.length ?? defaultBrokers,
+    topics: Object.keys(file.topics ?? {}).length,
+    users: Object.keys(file.users ?? {}).length,
+    files: referencedFiles(file),
+  };
+}
+
+export type ProjectWorkspaces = {
+  create(settings: LocalWorkspace): Promise<string>;
+  directoryOf(id: string): ClusterDirectory;
+};
+
+/** Creates a stopped workspace, and returns its id and the warnings. Throws before creating it if a file is invalid. */
+export async function createProjectWorkspace(
+  upload: ProjectUpload,
+  workspaces: ProjectWorkspaces,
+): Promise<{ id: string; warnings: readonly string[] }> {
+  const project = loadUpload(upload);
+  // Check the seeds now, because the user can't correct the stored copies.
+  const unregistered = (schema: ProjectSchema | null) => schema && { ...schema, id: 1 };
+  for (const topic of project.topics) {
+    await openSeed(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
+  }
+  const {
+    brokers = defaultBrokers,
+    brokerIds = [],
+    racks = [],
+    port = 0,
+    profile = 'laptop',
+    ...cluster
+  } = project.cluster;
+  const settings: LocalWorkspace = {
+    kind: 'local',
+    brokers,
+    racks: Array.from({ length: brokers }, (_, index) => racks[index % racks.length] ?? null),
+    profile,
+    port: port === 0 ? null : port,
+    configs: cluster.configs,
+    schemaRegistry: cluster.schemaRegistry === true,
+  };
+  const warnings = [...project.warnings];
+  const id = await workspaces.create(settings).catch((error: unknown) => {
+    if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
+    warnings.push(project.locate(['cluster', 'port'], `${error.message}, so the cluster gets other ports`));
+    return workspaces.create({ ...settings, port: null });
+  });
+  const directory = workspaces.directoryOf(id);
+  const topology = directory.readTopology();
+  if (topology === null) throw new ClusterError('UNKNOWN_WORKSPACE', `there is no workspace ${id}`);
+  const hasOwnPorts = port === 0 || topology.brokers[0]?.port === port;
+  const registryPort = hasOwnPorts && cluster.schemaRegistry === true ? cluster.schemaRegistryPort : undefined;
+  directory.writeTopology({
+    ...topology,
+    brokers: topology.brokers.map((broker, index) => ({ ...broker, id: brokerIds[index] ?? broker.id })),
+    logDirs: cluster.logDirs,
+    secured: securedAccessOf(project),
+    schemaRegistryPort: registryPort ?? topology.schemaRegistryPort,
+  });
+  directory.writeDocument(fileName, upload);
+  return { id, warnings };
+}
+
+/** Returns the uploaded project that the cluster still has to apply, or null. Throws ClusterError. */
+export function pendingProject(directory: ClusterDirectory): ProjectStart | null {
+  const upload = directory.readDocument(fileName, projectUploadSchema);
+  return upload && { project: loadUpload(upload), onComplete: () => directory.removeDocument(fileName) };
+}
+
+function loadUpload({ fileName: where, text, files }: ProjectUpload): Project {
+  const read = (path: string): Uint8Array => {
+    const file = files.find((each) => each.path === path);
+    if (file === undefined) throw new Error('it was not chosen');
+    return bytesOfBase64(file.base64);
+  };
+  return loadProject({ where, text, read });
+}

@@ -1,0 +1,214 @@
+// Converts a project file into a project. It finds every mistake that can be found without a cluster, and reports each
+// with its line.
+
+import { configValueError } from '../../broker/metadata/configs/config-definition.ts';
+import { topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
+import type { AclView } from '../../contract/endpoints/access.ts';
+import { closestName } from '../../core/closest-name.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { countsAsInternal } from '../../core/internal-topics.ts';
+import { stringifyConfigValues } from '../../rehearsal/drills/planning/planning.ts';
+import { textOfFile } from '../../serde/file-text.ts';
+import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
+import { createMessageWriter } from '../../serde/schemas/message-writer.ts';
+import { detectSchemaLanguage, schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
+import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
+import { checkBrokerConfigs } from '../check-broker-configs.ts';
+import {
+  parseProjectFile,
+  ProjectFileError,
+  type ProjectFile,
+  type ProjectFileAcl,
+  type ProjectFileTopic,
+} from './project-file.ts';
+import type { Project, ProjectSchema, ProjectTopic } from './project.ts';
+
+export type ProjectSource = {
+  /** Names the file in messages. */
+  readonly where: string;
+  readonly text: string;
+  /** Reads a file by the path that the project file gives. Throws if it can't be read. */
+  readonly read: (path: string) => Uint8Array;
+};
+
+type Loading = Pick<ProjectSource, 'read'> & {
+  readonly problem: (path: YamlPath, message: string) => void;
+  readonly warning: (path: YamlPath, message: string) => void;
+};
+
+export const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+const schemaKinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
+
+/** Throws ProjectFileError, which lists every problem. */
+export function loadProject({ where, text, read }: ProjectSource): Project {
+  const { file, at } = parseProjectFile(text, where);
+  const problems: string[] = [];
+  const warnings: string[] = [];
+  const locate: Project['locate'] = (path, message) => `${where}, ${at(path)}: ${message}`;
+  const loading: Loading = {
+    read,
+    problem: (path, message) => void problems.push(`${at(path)}: ${path.join('.')}: ${message}`),
+    warning: (path, message) => void warnings.push(locate(path, message)),
+  };
+  const cluster = loadCluster(file, loading);
+  const topics = Object.entries(file.topics ?? {}).map(([name, topic]) => {
+    checkReplicas(name, topic ?? {}, cluster, loading);
+    return loadTopic(name, topic ?? {}, loading);
+  });
+  const acls = (file.acls ?? []).flatMap((acl, index) => loadAcl(acl, ['acls', index], loading));
+  if (problems.length > 0) throw new ProjectFileError(where, problems);
+  return { name: file.name ?? null, cluster, topics, users: file.users ?? {}, acls, warnings, locate };
+}
+
+/** Returns the paths of the schema and seed files that a project file names. */
+export function referencedFiles({ topics }: ProjectFile): readonly string[] {
+  const references = Object.values(topics ?? {}).flatMap((topic) => [topic?.schema, topic?.keySchema, topic?.seed]);
+  return [...new Set(references.flatMap((each) => (typeof each === 'string' ? each : (each?.file ?? []))))];
+}
+
+/** Returns why Kafka would reject a topic setting, or null if it is valid. */
+export function topicConfigProblem(name: string, value: string): string | null {
+  const definition = topicConfigs.get(name);
+  if (definition !== undefined) return configValueError(definition, value);
+  const near = closestName(name, [...topicConfigs.keys()]);
+  return `Kafka has no such topic setting${near === null ? '' : `; did you mean ${near}?`}`;
+}
+
+function loadCluster(file: ProjectFile, { problem, warning }: Loading): Project['cluster'] {
+  const cluster = file.cluster ?? {};
+  const { brokerIds, brokers = brokerIds?.length } = cluster;
+  if (brokerIds !== undefined && brokerIds.length !== brokers) {
+    problem(['cluster', 'brokerIds'], `needs one id for each of the ${brokers} brokers, not ${brokerIds.length}`);
+  }
+  if (brokerIds !== undefined && hasDuplicates(brokerIds)) problem(['cluster', 'brokerIds'], 'an id appears twice');
+  const configs = stringifyConfigValues(cluster.configs ?? {});
+  for (const { name, message, severity } of checkBrokerConfigs(configs)) {
+    (severity === 'error' ? problem : warning)(['cluster', 'configs', name], message);
+  }
+  const hasSchemas = Object.values(file.topics ?? {}).some(
+    (topic) => (topic?.schema ?? topic?.keySchema) !== undefined,
+  );
+  if (hasSchemas && cluster.schemaRegistry === false) {
+    problem(['cluster', 'schemaRegistry'], 'must not be false, because a topic has a schema');
+  }
+  const needsRegistry = hasSchemas || cluster.schemaRegistryPort !== undefined;
+  const hasAcls = (file.acls ?? []).length > 0;
+  return {
+    ...cluster,
+    brokers,
+    racks: cluster.racks?.map((rack) => (rack === null ? null : String(rack))),
+    schemaRegistry: cluster.schemaRegistry ?? (needsRegistry ? true : undefined),
+    configs: hasAcls ? { 'authorizer.class.name': standardAuthorizer, ...configs } : configs,
+  };
+}
+
+/** If the file gives no broker count, the command line or the data directory decides it, and the controller checks. */
+function checkReplicas(name: string, topic: ProjectFileTopic, cluster: Project['cluster'], { problem }: Loading): void {
+  const { partitions, replicationFactor, replicaAssignment: assignment = [] } = topic;
+  const { brokers = Infinity, brokerIds } = cluster;
+  if (replicationFactor !== undefined && replicationFactor > brokers) {
+    const message = `must be at most ${brokers}, the number of brokers, not ${replicationFactor}`;
+    problem(['topics', name, 'replicationFactor'], message);
+  }
+  const path = ['topics', name, 'replicaAssignment'];
+  if (assignment.length > 0 && partitions !== undefined && partitions !== assignment.length) {
+    problem(path, `needs one list for each of the ${partitions} partitions, not ${assignment.length}`);
+  }
+  const size = replicationFactor ?? assignment[0]?.length;
+  const exists = (id: number) => brokerIds?.includes(id) ?? (brokers === Infinity || (id >= 1 && id <= brokers));
+  for (const [partition, replicas] of assignment.entries()) {
+    const unknown = replicas.find((id) => !exists(id));
+    if (unknown !== undefined) problem([...path, partition], `there is no broker ${unknown}`);
+    if (hasDuplicates(replicas)) problem([...path, partition], 'a broker appears twice');
+    if (replicas.length !== size) problem([...path, partition], `needs ${size} brokers, not ${replicas.length}`);
+  }
+}
+
+function loadTopic(name: string, topic: ProjectFileTopic, loading: Loading): ProjectTopic {
+  const { partitions, replicationFactor, replicaAssignment } = topic;
+  const path = ['topics', name];
+  if (countsAsInternal(name)) loading.problem(path, 'this topic is internal, and the cluster manages it');
+  const configs = stringifyConfigValues(topic.configs ?? {});
+  for (const [setting, value] of Object.entries(configs)) {
+    const message = topicConfigProblem(setting, value);
+    if (message !== null) loading.problem([...path, 'configs', setting], message);
+  }
+  return {
+    name,
+    ...(partitions === undefined ? {} : { partitions }),
+    ...(replicationFactor === undefined ? {} : { replicationFactor }),
+    ...(replicaAssignment === undefined ? {} : { replicaAssignment }),
+    configs,
+    schema: loadSchema(`${name}-value`, topic.schema, [...path, 'schema'], loading),
+    keySchema: loadSchema(`${name}-key`, topic.keySchema, [...path, 'keySchema'], loading),
+    seed: loadSeed(topic, path, loading),
+  };
+}
+
+function loadSchema(
+  subject: string,
+  reference: ProjectFileTopic['schema'],
+  path: YamlPath,
+  loading: Loading,
+): ProjectSchema | null {
+  if (reference === undefined) return null;
+  const { file, message = null } = typeof reference === 'string' ? { file: reference } : reference;
+  const bytes = readFile(file, path, loading);
+  if (bytes === null) return null;
+  if (bytes.length > schemaFileBytesMax) {
+    loading.problem(path, `${file} is too large: ${schemaFileLimitMessage}`);
+    return null;
+  }
+  const text = textOfFile(bytes);
+  const kind = schemaKinds[detectSchemaLanguage(file, text)];
+  try {
+    createMessageWriter({ kind, text }).writing(message);
+  } catch (error) {
+    if (!(error instanceof InvalidSchema)) throw error;
+    loading.problem(path, `${file} is not a valid schema: ${error.message}`);
+  }
+  return { subject, kind, text, message };
+}
+
+/** The records of a seed file are checked only before they are written, because a later schema need not fit them. */
+function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, loading: Loading): ProjectTopic['seed'] {
+  if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };
+  if (generate !== undefined) loading.problem([...path, 'generate'], 'a topic has either seed or generate, not both');
+  const { file, key, header, dates } = typeof seed === 'string' ? { file: seed } : seed;
+  readFile(file, [...path, 'seed'], loading);
+  const choices = {
+    ...(key === undefined ? {} : { mapping: { key } }),
+    ...(header === undefined ? {} : { head: header }),
+    ...(dates === undefined ? {} : { dateOrder: dates }),
+  };
+  return { kind: 'file', path: file, choices, read: () => loading.read(file) };
+}
+
+function readFile(file: string, path: YamlPath, { read, problem }: Loading): Uint8Array | null {
+  try {
+    return read(file);
+  } catch (error) {
+    problem(path, `${file} can't be read: ${errorMessage(error)}`);
+    return null;
+  }
+}
+
+function loadAcl(acl: ProjectFileAcl, path: YamlPath, { problem }: Loading): AclView[] {
+  const { principal, operations, host = '*', patternType = 'literal', permission = 'allow' } = acl;
+  const named = [
+    ['topic', acl.topic],
+    ['group', acl.group],
+    ['transactional-id', acl.transactionalId],
+    ['cluster', acl.cluster && 'kafka-cluster'],
+  ] as const;
+  const [resource, ...others] = named.flatMap(([resourceType, resourceName]) =>
+    resourceName === undefined ? [] : [{ resourceType, resourceName }],
+  );
+  if (resource === undefined || others.length > 0) {
+    problem(path, 'needs exactly one of topic, group, transactionalId and cluster');
+    return [];
+  }
+  return operations.map((operation) => ({ ...resource, patternType, principal, host, operation, permission }));
+}
+
+const hasDuplicates = (ids: readonly number[]): boolean => new Set(ids).size < ids.length;

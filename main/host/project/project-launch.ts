@@ -1,0 +1,102 @@
+// Combines a project's cluster settings with explicit options and with the cluster that is already in the data
+// directory. Explicit options override the file. A setting that the existing cluster cannot take becomes a warning.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { mergeSecuredAccess, type SecuredAccess } from '../../cluster/security/secured-access.ts';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { LaunchOptions } from '../../cluster/supervisor/launch.ts';
+import type { Topology } from '../../cluster/supervisor/topology.ts';
+import type { Disk } from '../../runtime/runtime.ts';
+import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
+import type { ProjectReport } from './project-report.ts';
+import type { Project } from './project.ts';
+
+type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | 'onChange'>;
+
+/** A project to apply once the brokers run. */
+export type ProjectStart = {
+  readonly project: Project;
+  /** The changes and warnings that concern the launch of the brokers. */
+  readonly launch?: ProjectReport;
+  /** Called when everything has been applied, including the records that are generated in the background. */
+  readonly onComplete?: () => void;
+};
+
+/** Returns the options with the project's settings added. Throws ClusterError if the directory can't be used. */
+export function withProject<Options extends ClusterOptions>(
+  disk: Disk,
+  given: Options,
+  project: Project,
+): Options & { readonly project: ProjectStart } {
+  const directory = new ClusterDirectory(given.dataDir, disk);
+  const stored = directory.readTopology();
+  if (stored === null && disk.exists(directory.file('workspace.json'))) {
+    const advice = 'change the name in the project file, or give another directory with --data';
+    throw new ClusterError('ANOTHER_KIND', `${given.dataDir} holds a connection to an external cluster`, advice);
+  }
+  const { cluster } = project;
+  // The brokers of an existing cluster are fixed, because its data and its quorum depend on them.
+  const brokers = given.brokers ?? (stored === null ? cluster.brokers : undefined);
+  const brokerIds = cluster.brokerIds?.length === brokers ? cluster.brokerIds : undefined;
+  const logDirs = Math.max(cluster.logDirs ?? 1, stored?.logDirs ?? 1);
+  const { racks, port, profile, schemaRegistry, schemaRegistryPort } = cluster;
+  const secured = mergeSecuredAccess(securedAccessOf(project), given.secured);
+  const options = {
+    ...(brokers === undefined ? {} : { brokers }),
+    ...(brokerIds === undefined ? {} : { brokerIds }),
+    ...(racks === undefined ? {} : { racks }),
+    ...(port === undefined ? {} : { port }),
+    ...(profile === undefined ? {} : { profile }),
+    ...(schemaRegistry === undefined ? {} : { schemaRegistry }),
+    // An explicit port moves the registry too. Otherwise a second cluster of the same project could not start.
+    ...(schemaRegistryPort === undefined || given.port !== undefined ? {} : { schemaRegistryPort }),
+    logDirs,
+    ...given,
+    ...(secured === undefined ? {} : { secured }),
+    configs: { ...cluster.configs, ...given.configs },
+  };
+  const launch = {
+    changes: stored === null ? [] : describeChanges(options, stored),
+    warnings: [...project.warnings, ...(stored === null ? [] : describeDifferences(project, options, stored))],
+  };
+  return { ...options, project: { project, launch } };
+}
+
+export function securedAccessOf({ users, cluster }: Project): SecuredAccess | undefined {
+  const secured = { ...(Object.keys(users).length > 0 ? { users } : {}), ...(cluster.tls === true ? { tls: {} } : {}) };
+  return Object.keys(secured).length > 0 ? secured : undefined;
+}
+
+/** Values are left out, because they can be passwords. */
+function describeChanges({ configs = {}, secured }: ClusterOptions, stored: Topology): string[] {
+  const changed = (now: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> = {}) =>
+    Object.keys(now).filter((name) => now[name] !== before[name]);
+  return [
+    ...changed(configs, stored.configs).map((name) => `set broker setting ${name}`),
+    ...changed(secured?.users ?? {}, stored.secured?.users).map((name) => `set the password of user ${name}`),
+  ];
+}
+
+function describeDifferences({ cluster, locate }: Project, options: ClusterOptions, stored: Topology): string[] {
+  const warnings: string[] = [];
+  const warn = (path: YamlPath, message: string) => void warnings.push(locate(path, message));
+  const ids = stored.brokers.map(({ id }) => id);
+  if (options.brokers === undefined && cluster.brokers !== undefined && cluster.brokers !== ids.length) {
+    const message = `the number of brokers stays ${ids.length}, not ${cluster.brokers}`;
+    warn(['cluster', 'brokers'], `${message}; use "highwater broker add", or another data directory`);
+  } else if (cluster.brokerIds?.length === ids.length && cluster.brokerIds.join() !== ids.join()) {
+    warn(['cluster', 'brokerIds'], `the broker ids stay ${ids.join(', ')}; use another data directory`);
+  }
+  if (cluster.logDirs !== undefined && cluster.logDirs < (stored.logDirs ?? 1)) {
+    warn(['cluster', 'logDirs'], `the brokers keep their ${stored.logDirs} log directories, which hold replicas`);
+  }
+  if (cluster.tls === false && stored.secured?.tls !== undefined) warn(['cluster', 'tls'], 'TLS stays on');
+  const extra = (before: object = {}, now: object = {}) => Object.keys(before).filter((name) => !(name in now));
+  const settings = extra(stored.configs, options.configs);
+  if (settings.length > 0) {
+    warn(['cluster', 'configs'], `the brokers keep settings that the file does not have: ${settings.join(', ')}`);
+  }
+  const users = extra(stored.secured?.users, options.secured?.users);
+  if (users.length > 0) warn(['users'], `the cluster keeps users that the file does not have: ${users.join(', ')}`);
+  return warnings;
+}

@@ -1,0 +1,104 @@
+// Decides which of a project's topics need their seed, and writes the seeds: before the cluster is reported as ready,
+// or at a given rate afterwards.
+
+import { errorMessage } from '../../core/error-message.ts';
+import { plural } from '../../rehearsal/timeline/format.ts';
+import { pause } from '../../runtime/pause.ts';
+import { crc32c } from '../../wire/records/crc32c.ts';
+import type { Project, ProjectTopic, ReportDraft } from './project.ts';
+import type { SeedProgressStore } from './seed-progress.ts';
+import { openSeed, seedError, type SeedSchemas } from './seed-records.ts';
+import { openSeedTarget, type SeedConnection } from './seed-target.ts';
+import { writeSeed, type SeedOutcome, type SeedWrite } from './write-seed.ts';
+
+export type SeedingContext = SeedConnection & {
+  readonly project: Project;
+  readonly store: SeedProgressStore;
+  readonly report: ReportDraft;
+  readonly isStopped: () => boolean;
+  /** Reports a failure that occurs after the cluster is ready. */
+  readonly onProblem: (message: string) => void;
+};
+
+/** Writes records at a rate, and resolves with whether all were written. It never rejects. */
+export type BackgroundSeeding = () => Promise<boolean>;
+
+const batchRecordsMax = 2000;
+const pacedBatchesPerSecond = 2;
+
+/**
+ * Seeds a topic if it needs it, or returns the work for a seed that has a rate. `schemas` is null if the registry
+ * rejected one of the topic's schemas. Throws ClusterError.
+ */
+export async function seedTopic(
+  context: SeedingContext,
+  topic: ProjectTopic,
+  { schemas, isNew }: { readonly schemas: SeedSchemas | null; readonly isNew: boolean },
+): Promise<BackgroundSeeding | null> {
+  const { project, store, report, clock } = context;
+  const { name, seed } = topic;
+  if (seed === null) return null;
+  const locate = (message: string) =>
+    project.locate(['topics', name, seed.kind === 'file' ? 'seed' : 'generate'], message);
+  const skip = (message: string): null => {
+    report.warnings.push(locate(message));
+    return null;
+  };
+  const target = await openSeedTarget(context, name);
+  const progress = store.get(target.topicId);
+  const source = seed.kind === 'file' ? String(crc32c(seed.read())) : JSON.stringify({ ...seed, rate: undefined });
+  const again = 'delete the topic to seed it again';
+  if (progress?.state === 'complete') {
+    return progress.source === source ? null : skip(`the seed of ${name} has changed and is not written; ${again}`);
+  }
+  if (progress === null && !isNew && (await target.endOffsets()).some((offset) => offset > 0)) {
+    return skip(`${name} is not seeded, because it already has records; delete the topic to seed it`);
+  }
+  if (schemas === null) return skip(`${name} is not seeded, because its schema was not registered`);
+  const records = await openSeed(project, topic, schemas);
+  const write = { target, store, records, source, schemaIds: `${schemas.key?.id ?? ''},${schemas.value?.id ?? ''}` };
+  const incomplete = (reason: string) =>
+    `the seed of ${name} is incomplete: it was interrupted, and ${reason}; ${again}`;
+  const rate = seed.kind === 'generate' ? seed.rate : undefined;
+  if (rate === undefined) {
+    const outcome = await writeSeed({
+      ...write,
+      batchRecordsMax,
+      beforeBatch: () => Promise.resolve(!context.isStopped()),
+    });
+    if (outcome.kind === 'rejected') throw seedError(project, topic, outcome.reason);
+    if (outcome.kind === 'stopped') throw seedError(project, topic, 'the cluster was stopped');
+    if (outcome.kind === 'abandoned') return skip(incomplete(outcome.reason));
+    const verb = outcome.wasResumed ? 'finished seeding' : 'seeded';
+    report.changes.push(`${verb} ${name} with ${plural(outcome.total, 'record')}`);
+    return null;
+  }
+  report.changes.push(`generating ${plural(rate, 'record')} per second into ${name}`);
+  return async () => {
+    const outcome = await writeSeed({ ...write, ...pacing(rate, context, clock.monotonicMs()) }).catch(
+      (error: unknown): SeedOutcome => ({ kind: 'rejected', reason: errorMessage(error) }),
+    );
+    if (outcome.kind === 'abandoned') context.onProblem(locate(incomplete(outcome.reason)));
+    if (outcome.kind === 'rejected' && !context.isStopped()) {
+      context.onProblem(locate(`generating into ${name} has stopped until the next start: ${outcome.reason}`));
+    }
+    return outcome.kind === 'complete';
+  };
+}
+
+/** A slow cluster delays the following batches. It is not flooded to make up for the delay. */
+function pacing(
+  perSecond: number,
+  { clock, isStopped }: SeedingContext,
+  startMs: number,
+): Pick<SeedWrite, 'batchRecordsMax' | 'beforeBatch'> {
+  let nextMs = startMs;
+  return {
+    batchRecordsMax: Math.min(batchRecordsMax, Math.ceil(perSecond / pacedBatchesPerSecond)),
+    async beforeBatch(recordCount) {
+      await pause(clock, Math.max(0, nextMs - clock.monotonicMs()));
+      nextMs = clock.monotonicMs() + (recordCount / perSecond) * 1000;
+      return !isStopped();
+    },
+  };
+}

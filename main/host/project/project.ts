@@ -1,0 +1,50 @@
+// A project: the checked content of highwater.yaml and of the schema files that it names.
+
+import type { AclView } from '../../contract/endpoints/access.ts';
+import type { SchemaKind } from '../../contract/endpoints/schemas.ts';
+import type { FirstTopic } from '../../cluster/topics/first-topic.ts';
+import type { FileChoices } from '../../serde/import/read-file.ts';
+import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
+import type { ProjectFileCluster, ProjectFileTopic } from './project-file.ts';
+
+export type ProjectSchema = {
+  readonly subject: string;
+  readonly kind: SchemaKind;
+  readonly text: string;
+  /** The Protobuf message type, or null for the first one. */
+  readonly message: string | null;
+};
+
+export type FileSeed = {
+  readonly kind: 'file';
+  readonly path: string;
+  readonly choices: FileChoices;
+  read(): Uint8Array;
+};
+
+export type GeneratedSeed = { readonly kind: 'generate' } & NonNullable<ProjectFileTopic['generate']>;
+
+export type ProjectTopic = FirstTopic & {
+  readonly configs: Readonly<Record<string, string>>;
+  readonly schema: ProjectSchema | null;
+  readonly keySchema: ProjectSchema | null;
+  readonly seed: FileSeed | GeneratedSeed | null;
+};
+
+export type Project = {
+  readonly name: string | null;
+  readonly cluster: Omit<ProjectFileCluster, 'racks' | 'configs'> & {
+    readonly racks?: readonly (string | null)[] | undefined;
+    readonly configs: Readonly<Record<string, string>>;
+  };
+  readonly topics: readonly ProjectTopic[];
+  readonly users: Readonly<Record<string, string>>;
+  readonly acls: readonly AclView[];
+  /** Likely mistakes that do not prevent a start. */
+  readonly warnings: readonly string[];
+  /** Prefixes a message with the file and the line of a setting. */
+  readonly locate: (path: YamlPath, message: string) => string;
+};
+
+/** A ProjectReport that is still being collected. */
+export type ReportDraft = { readonly changes: string[]; readonly warnings: string[] };

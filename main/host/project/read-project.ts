@@ -1,0 +1,32 @@
+// Reads a project file, and the files that it names, from disk.
+
+import { dirname, resolve } from 'node:path';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import type { Disk } from '../../runtime/runtime.ts';
+import { textOfFile } from '../../serde/file-text.ts';
+import { loadProject } from './load-project.ts';
+import type { Project } from './project.ts';
+
+/** Throws ClusterError or ProjectFileError. */
+export function readProject(disk: Disk, path: string): Project {
+  const directory = dirname(resolve(path));
+  // Accept backslashes, so that a file written on Windows works on every system.
+  const read = (file: string) => readExistingFile(disk, resolve(directory, file.replaceAll('\\', '/')));
+  return loadProject({ where: path, text: readTextFile(disk, path), read });
+}
+
+/** Throws ClusterError. */
+export function readTextFile(disk: Disk, path: string): string {
+  try {
+    return textOfFile(readExistingFile(disk, resolve(path)));
+  } catch (error) {
+    throw new ClusterError('FILE_NOT_READ', `${path} can't be read: ${errorMessage(error)}`, null, error);
+  }
+}
+
+function readExistingFile(disk: Disk, path: string): Uint8Array {
+  if (disk.isDirectory(path)) throw new Error(`${path} is a directory`);
+  if (!disk.exists(path)) throw new Error(`there is no file ${path}`);
+  return disk.readFile(path);
+}

@@ -1,0 +1,46 @@
+// Stores how far the seeding of each topic has come, in `DIR/highwater/seeds.json`. Entries are keyed by topic id, so a
+// topic that was deleted and created again counts as a new one.
+
+import * as v from 'valibot';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+
+const progressSchema = v.variant('state', [
+  /** Saved before each batch is sent. */
+  v.object({
+    state: v.literal('writing'),
+    /** The number of records before the batch. All of them were acknowledged. */
+    written: count,
+    /** The checksum of those records. */
+    checksum: v.number(),
+    /** The number of records up to the end of the batch. */
+    sent: count,
+    /** The registry's ids of the key and value schemas, which are part of the records' bytes. */
+    schemaIds: v.string(),
+    /** The end offset of each partition before the batch was first sent. */
+    endOffsets: v.array(count),
+  }),
+  /** `source` identifies the seed's content, so that a later change can be reported. */
+  v.object({ state: v.literal('complete'), source: v.string() }),
+]);
+
+export type SeedProgress = v.InferOutput<typeof progressSchema>;
+
+export type SeedProgressStore = {
+  get(topicId: string): SeedProgress | null;
+  /** Returns when the progress is durable. */
+  set(topicId: string, progress: SeedProgress): void;
+};
+
+/** Throws ClusterError if the file is damaged. */
+export function openSeedProgress(directory: ClusterDirectory): SeedProgressStore {
+  const entries = directory.readDocument('seeds.json', v.record(v.string(), progressSchema)) ?? {};
+  return {
+    get: (topicId) => entries[topicId] ?? null,
+    set(topicId, progress) {
+      entries[topicId] = progress;
+      directory.writeDocument('seeds.json', entries);
+    },
+  };
+}

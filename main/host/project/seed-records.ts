@@ -1,0 +1,189 @@
+// Produces the records of a topic's seed, from a file or from the generator, encoded with the topic's schemas. The same
+// seed always yields the same records in the same order, which an interrupted seeding relies on.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { utf8Of } from '../../core/bytes.ts';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { createMessageGenerator, type KeyOrValuePlan } from '../../serde/generator/message-generator.ts';
+import { templateExample } from '../../serde/generator/text-template.ts';
+import { scanFile } from '../../serde/import/import-job.ts';
+import { toRecord } from '../../serde/import/import-records.ts';
+import { readRows, type ImportSource, type InspectedFile } from '../../serde/import/read-file.ts';
+import { UnreadableFile } from '../../serde/import/unreadable-file.ts';
+import { isObject, JsonNumber, JsonProblem, parseJson, type Json } from '../../serde/json/json-tree.ts';
+import type { PackedRecord } from '../../serde/records/packed-records.ts';
+import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
+import { addConfluentFraming } from '../../serde/schemas/framing.ts';
+import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
+import { createMessageWriter, type ValueWriter } from '../../serde/schemas/message-writer.ts';
+import { ValueProblem } from '../../serde/schemas/value-problem.ts';
+import type { FileSeed, GeneratedSeed, Project, ProjectSchema, ProjectTopic } from './project.ts';
+
+export type RegisteredSchema = ProjectSchema & { readonly id: number };
+export type SeedSchemas = { readonly key: RegisteredSchema | null; readonly value: RegisteredSchema | null };
+
+export type SeedRecord = PackedRecord & {
+  /** Names the record in errors, such as "line 7 of orders.jsonl". */
+  readonly origin: string;
+};
+
+/** Each call iterates over all records from the start. */
+export type SeedRecords = () => AsyncIterable<SeedRecord> | Iterable<SeedRecord>;
+
+/** Returns the error for a seed that can't be written, with the line of the project file. */
+export function seedError({ locate }: Project, { name, seed }: ProjectTopic, message: string): ClusterError {
+  const path = ['topics', name, seed?.kind === 'generate' ? 'generate' : 'seed'];
+  return new ClusterError('BAD_SEED', locate(path, `topic ${name} can't be seeded: ${message}`));
+}
+
+/** Checks every record of a seed file first, so that a mistake leaves no partial seed. Throws ClusterError. */
+export async function openSeed(project: Project, topic: ProjectTopic, schemas: SeedSchemas): Promise<SeedRecords> {
+  const { seed } = topic;
+  if (seed === null) return () => [];
+  try {
+    if (seed.kind === 'generate') return generatedRecords(seed, schemas);
+    const source = { blob: new Blob([seed.read().slice()]), fileName: seed.path };
+    const view = await inspect(seed, source);
+    const records = () => fileRecords(source, view, schemas);
+    const isCompacted = topic.configs['cleanup.policy']?.includes('compact') === true;
+    for await (const { key, origin } of records()) {
+      if (key !== null || !isCompacted) continue;
+      const fix = `name the key's field with seed: { file: ${seed.path}, key: FIELD }`;
+      throw new UnreadableFile(`${origin} has no key, which a compacted topic needs; ${fix}`);
+    }
+    return records;
+  } catch (error) {
+    const isExpected = [UnreadableFile, InvalidSchema, ValueProblem].some((type) => error instanceof type);
+    throw isExpected && error instanceof Error ? seedError(project, topic, error.message) : error;
+  }
+}
+
+function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: GeneratedSeed, schemas: SeedSchemas) {
+  if (keyField !== undefined && schemas.key !== null)
+    throw new InvalidSchema('keyField and keySchema exclude each other');
+  const planOf = (schema: RegisteredSchema | null): KeyOrValuePlan | null =>
+    schema && { kind: 'schema', schema, message: schema.message };
+  const make = createMessageGenerator(
+    {
+      value: planOf(schemas.value) ?? { kind: 'template', template: templateExample },
+      key: keyField === undefined ? (planOf(schemas.key) ?? { kind: 'number' }) : { kind: 'field', field: keyField },
+      keyCount: keys,
+      skew,
+      seed: '1',
+    },
+    seededRandom,
+  );
+  // A schema for which no value can be generated fails here, before the cluster is reported as ready.
+  make(0);
+  return function* (): Iterable<SeedRecord> {
+    for (let index = 0; index < count; index++) {
+      yield { ...make(index), partition: null, headers: [], timestamp: null, origin: `record ${index + 1}` };
+    }
+  };
+}
+
+/** Detects the file's format as the import dialog does. The project file must answer the dialog's questions. */
+async function inspect({ path, choices }: FileSeed, source: ImportSource): Promise<InspectedFile> {
+  let view: InspectedFile | null = null;
+  for await (const scanned of scanFile(source, choices)) view = scanned.view;
+  if (view?.hasRows !== true) throw new UnreadableFile(`${path} has no records`);
+  if (view.questions.includes('head')) {
+    const fix = `write seed: { file: ${path}, header: true } or header: false`;
+    throw new UnreadableFile(`the first line of ${path} may be a header or a record; ${fix}`);
+  }
+  if (view.questions.includes('dates')) {
+    const fix = `write seed: { file: ${path}, dates: day-first } or dates: month-first`;
+    throw new UnreadableFile(`the date ${view.unclearDate} in ${path} is ambiguous; ${fix}`);
+  }
+  return view;
+}
+
+async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: SeedSchemas) {
+  const isTable = view.form.kind === 'table';
+  const [encodeKey, encodeValue] = [createEncoder(schemas.key, false), createEncoder(schemas.value, isTable)];
+  const keyColumn = view.mapping.key;
+  let hasKeyColumn = false;
+  for await (const { rows } of readRows(source, view)) {
+    for (const row of rows) {
+      const { problem, line, ...record } = toRecord(row, view);
+      const origin = `line ${line} of ${source.fileName}`;
+      if (problem !== null) throw new UnreadableFile(`${origin}: ${problem}`);
+      hasKeyColumn ||= keyColumn !== null && row.cells.has(keyColumn);
+      yield { ...record, key: encodeKey(record.key, origin), value: encodeValue(record.value, origin), origin };
+    }
+  }
+  // The name `key` is also guessed for JSON files in which no record has a key.
+  if (keyColumn !== null && keyColumn !== 'key' && !hasKeyColumn) {
+    throw new UnreadableFile(`no record of ${source.fileName} has the field "${keyColumn}" for the key`);
+  }
+}
+
+/** Returns a function that encodes a key or value. Tombstones, and parts without a schema, stay unchanged. */
+function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
+  const writer = schema && createMessageWriter(schema).writing(schema.message);
+  const form = schema !== null && isTable ? buildFormForSchema(schema, schema.message) : null;
+  const fieldNames = form?.kind === 'record' ? form.fields().map(({ name }) => name) : null;
+  return (bytes: Uint8Array | null, origin: string): Uint8Array | null => {
+    if (bytes === null || schema === null || writer === null) return bytes;
+    try {
+      return addConfluentFraming(schema.id, writer.places, writeText(writer, utf8Of(bytes), fieldNames));
+    } catch (error) {
+      if (!(error instanceof ValueProblem)) throw error;
+      throw new UnreadableFile(`${origin} does not fit the schema ${schema.subject}: ${error.message}`);
+    }
+  };
+}
+
+/**
+ * The import removes the quotes of a JSON string, so text that is not JSON for this schema is written as a string.
+ * `fieldNames` lists the schema's fields if the text is the row of a table, and is null otherwise.
+ */
+function writeText(writer: ValueWriter, text: string | null, fieldNames: readonly string[] | null): Uint8Array {
+  // A zero byte starts a value that already has the framing of some registry.
+  if (text === null || text.startsWith('\0')) throw new ValueProblem([], 'it is binary; give the value as JSON');
+  try {
+    const value = parseJson(text);
+    return fieldNames === null ? writer.write(value) : writeRow(writer, withFieldNames(value, fieldNames), new Set());
+  } catch (error) {
+    if (error instanceof JsonProblem) return writer.write(text);
+    if (!(error instanceof ValueProblem) || /^\s*[{[]/.test(text)) throw error;
+    return writer.write(text);
+  }
+}
+
+/** Renames the columns that differ from exactly one field only in letter case. */
+function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
+  if (!isObject(row)) return row;
+  const renamed = new Map(
+    [...row].map(([column, cell]) => {
+      const [name = column, ...others] = fieldNames.filter((each) => each.toLowerCase() === column.toLowerCase());
+      return [others.length === 0 ? name : column, cell];
+    }),
+  );
+  return renamed.size === row.size ? renamed : row;
+}
+
+/** The cells of a table have no type, so a cell that the schema rejects is tried again in its other reading. */
+function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>): Uint8Array {
+  try {
+    return writer.write(row);
+  } catch (error) {
+    const [column] = error instanceof ValueProblem ? error.path : [];
+    if (!isObject(row) || typeof column !== 'string' || retried.has(column)) throw error;
+    const other = otherReading(row.get(column));
+    if (other === undefined) throw error;
+    return writeRow(writer, new Map([...row, [column, other]]), new Set([...retried, column]));
+  }
+}
+
+function otherReading(cell: Json | undefined): Json | undefined {
+  if (cell instanceof JsonNumber) return cell.text;
+  if (cell === null) return '';
+  if (typeof cell !== 'string') return undefined;
+  try {
+    return parseJson(/^(true|false)$/i.test(cell) ? cell.toLowerCase() : cell);
+  } catch (error) {
+    if (error instanceof JsonProblem) return undefined;
+    throw error;
+  }
+}

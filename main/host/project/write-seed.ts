@@ -1,0 +1,115 @@
+// Writes a seed exactly once, even if the process is killed in the middle.
+//
+// Before each batch is sent, the number of records before it and the topic's end offsets are saved. After a crash, only
+// that one batch is in doubt: any subset of its partitions may have received it. The next run reads the records after
+// the saved offsets and sends only the records that it does not find there. Comparing contents rather than counting
+// offsets keeps this correct when other clients write to the topic too.
+
+import { base64Of } from '../../core/bytes.ts';
+import { crc32c } from '../../wire/records/crc32c.ts';
+import type { SeedProgressStore } from './seed-progress.ts';
+import type { SeedRecord, SeedRecords } from './seed-records.ts';
+import type { SeedTarget, StoredRecord } from './seed-target.ts';
+
+export type SeedWrite = {
+  readonly target: SeedTarget;
+  readonly store: SeedProgressStore;
+  readonly records: SeedRecords;
+  readonly schemaIds: string;
+  /** Identifies the seed's content. */
+  readonly source: string;
+  readonly batchRecordsMax: number;
+  /** Called before each batch. It can delay the batch, or return false to stop. */
+  readonly beforeBatch: (recordCount: number) => Promise<boolean>;
+};
+
+export type SeedOutcome =
+  | { readonly kind: 'complete'; readonly total: number; readonly wasResumed: boolean }
+  | { readonly kind: 'stopped' }
+  /** An interrupted seeding can't be continued without the risk of duplicates. */
+  | { readonly kind: 'abandoned'; readonly reason: string }
+  | { readonly kind: 'rejected'; readonly reason: string };
+
+const batchBytesMax = 512 * 1024;
+const changedSeed = { kind: 'abandoned', reason: 'its records or its schema have changed since' } as const;
+
+export async function writeSeed(write: SeedWrite): Promise<SeedOutcome> {
+  const { target, store, schemaIds } = write;
+  const saved = store.get(target.topicId);
+  const endOffsets = await target.endOffsets();
+  const isEmpty = endOffsets.every((offset) => offset === 0);
+  const resumed = saved?.state === 'writing' && !isEmpty ? saved : null;
+  if (resumed !== null && resumed.schemaIds !== schemaIds) return changedSeed;
+  const found = resumed === null ? [] : await target.readBetween(resumed.endOffsets, endOffsets);
+  if (found === null) return { kind: 'abandoned', reason: 'its last records are no longer in the log' };
+  const present = new PresentRecords(found);
+  const [written, inDoubt] = [resumed?.written ?? 0, resumed?.sent ?? 0];
+  let [total, checksum] = [0, 0];
+  /** The position before the current batch. */
+  let start = { written: 0, checksum: 0 };
+  let batch: SeedRecord[] = [];
+  let batchBytes = 0;
+
+  const flush = async (): Promise<SeedOutcome | null> => {
+    const isInDoubt = total <= inDoubt;
+    const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
+    if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };
+    if (missing.length > 0) {
+      // The interrupted batch keeps its checkpoint, because a second crash must find the records of both attempts.
+      if (!isInDoubt) {
+        const before = await target.endOffsets();
+        store.set(target.topicId, { state: 'writing', ...start, sent: total, schemaIds, endOffsets: before });
+      }
+      const failure = await target.write(missing);
+      if (failure !== null) return { kind: 'rejected', reason: `${missing[failure.index]?.origin}: ${failure.reason}` };
+    }
+    [batch, batchBytes, start] = [[], 0, { written: total, checksum }];
+    return null;
+  };
+
+  for await (const record of write.records()) {
+    total += 1;
+    checksum = addToChecksum(checksum, record);
+    if (total <= written) {
+      if (total === written && checksum !== resumed?.checksum) return changedSeed;
+      start = { written: total, checksum };
+      continue;
+    }
+    // Records without a key are spread over the partitions. The producer would send a whole batch to one partition.
+    batch.push(record.key === null ? { ...record, partition: (total - 1) % endOffsets.length } : record);
+    batchBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0);
+    const isFull = total === inDoubt || batch.length >= write.batchRecordsMax || batchBytes >= batchBytesMax;
+    const outcome = isFull ? await flush() : null;
+    if (outcome !== null) return outcome;
+  }
+  if (total < written) return changedSeed;
+  const outcome = await flush();
+  if (outcome !== null) return outcome;
+  store.set(target.topicId, { state: 'complete', source: write.source });
+  return { kind: 'complete', total, wasResumed: resumed !== null };
+}
+
+/** A multiset of the records that were found after a checkpoint. */
+class PresentRecords {
+  readonly #counts = new Map<string, number>();
+
+  constructor(records: readonly StoredRecord[]) {
+    for (const { key, value } of records) {
+      const content = JSON.stringify([key, value]);
+      this.#counts.set(content, (this.#counts.get(content) ?? 0) + 1);
+    }
+  }
+
+  /** Removes one record with the same key and value, and returns whether there was one. */
+  take({ key, value }: SeedRecord): boolean {
+    const content = JSON.stringify([key && base64Of(key), value && base64Of(value)]);
+    const count = this.#counts.get(content) ?? 0;
+    if (count === 0) return false;
+    this.#counts.set(content, count - 1);
+    return true;
+  }
+}
+
+function addToChecksum(checksum: number, { key, value }: SeedRecord): number {
+  return [key, value].reduce((sum, part) => (part === null ? sum : crc32c(part, 0, part.length, sum)), checksum);
+}

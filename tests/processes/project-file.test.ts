@@ -1,0 +1,81 @@
+// Tests `up --file` on a real cluster: a first start that is killed while it seeds, and later starts with a changed file.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import type { ProjectReport } from '../../main/host/project/project-report.ts';
+import { createTemporaryDirectory, eventually, TestCluster, type ReadyLine } from '../support/cluster.ts';
+import { connectMessageHandlers, readPartition } from '../support/messages.ts';
+
+const directory = createTemporaryDirectory();
+let cluster: TestCluster | null = null;
+
+afterAll(async () => {
+  await cluster?.down();
+  directory.remove();
+});
+
+const write = (name: string, text: string) => writeFileSync(join(directory.path, name), text);
+
+async function up(text: string): Promise<{ running: TestCluster; report: ProjectReport | undefined }> {
+  write('highwater.yaml', text);
+  cluster = await TestCluster.up(
+    '--file',
+    join(directory.path, 'highwater.yaml'),
+    '--data',
+    join(directory.path, 'data'),
+  );
+  const ready: ReadyLine & { project?: ProjectReport } = cluster.ready;
+  return { running: cluster, report: ready.project };
+}
+
+async function valuesOf(running: TestCluster, topic: string): Promise<string[]> {
+  const { messages, close } = connectMessageHandlers(running);
+  const records = await readPartition(messages, topic).finally(close);
+  return records.map(({ value }) => Buffer.from(value ?? []).toString('hex'));
+}
+
+const project = `cluster: { brokerIds: [0], racks: [a] }
+topics:
+  orders: { schema: order.avsc, seed: orders.jsonl }
+  clicks: { generate: { count: 600, rate: 1 } }
+  wide: { replicaAssignment: [[0], [0]], configs: { retention.ms: 1000 } }
+users: { alice: secret }
+acls: [{ principal: 'User:alice', topic: orders, operations: [Read] }]
+`;
+
+test('a later start adds and applies, names what it cannot change, and finishes a seed without duplicates', async () => {
+  write('order.avsc', '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}');
+  write('orders.jsonl', '{"id":1}\n{"id":2}\n');
+  const first = await up(project);
+  expect(first.running.ready.brokers.map(({ id }) => id)).toEqual([0]);
+  expect(first.report?.warnings).toEqual([]);
+  expect(first.report?.changes).toEqual(expect.arrayContaining(['added 1 ACL', 'seeded orders with 2 records']));
+  await eventually('a record is generated', async () => (await valuesOf(first.running, 'clicks')).length > 0);
+  await first.running.end('SIGKILL');
+
+  write('order.avsc', '{"type":"record","name":"Order","fields":[{"name":"id","type":"string"}]}');
+  write('orders.jsonl', '{"id":"3"}\n');
+  const { running, report } = await up(
+    project
+      .replace('brokerIds: [0]', 'brokerIds: [0, 1]')
+      .replace(', rate: 1 } }', ' } }\n  reference: { generate: { count: 600 } }')
+      .replace('[[0], [0]], configs: { retention.ms: 1000', '[[0], [0], [0]], configs: { retention.ms: 2000'),
+  );
+  expect(report?.changes).toEqual([
+    'created topic reference',
+    'increased the partitions of wide to 3',
+    'set retention.ms=2000 on wide',
+    'finished seeding clicks with 600 records',
+    'seeded reference with 600 records',
+  ]);
+  expect(report?.warnings).toEqual([
+    expect.stringContaining('line 1: the number of brokers stays 1'),
+    expect.stringContaining('line 3: orders-value is not changed: the schema is incompatible'),
+    expect.stringContaining('line 3: the seed of orders has changed and is not written'),
+  ]);
+  expect(await valuesOf(running, 'orders')).toEqual(['000000000102', '000000000104']);
+  const reference = await valuesOf(running, 'reference');
+  expect(reference).toHaveLength(600);
+  expect(await valuesOf(running, 'clicks')).toEqual(reference);
+});
