@@ -68,7 +68,10 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   await expect(gone.first()).toContainText('left the group');
 });
 
-test('the delivery lab shows that lost responses cause duplicates without idempotence', async ({ cluster, page }) => {
+test('the delivery lab shows that lost responses cause duplicates without idempotence @extended', async ({
+  cluster,
+  page,
+}) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/delivery`);
   await page.getByRole('button', { name: 'Run Responses lost' }).click();
   const cell = (way: string) => page.getByRole('button', { name: new RegExp(`^${way}, Responses lost: `) });
@@ -98,7 +101,7 @@ test('the delivery lab shows that lost responses cause duplicates without idempo
   await expect(page.getByRole('slider', { name: 'Moment of the run' })).toBeVisible();
 });
 
-test('the rebalance lab shows that sticky protocols move only the partitions of the member that left', async ({
+test('the rebalance lab shows that sticky protocols move only the partitions of the member that left @extended', async ({
   cluster,
   page,
 }) => {
@@ -112,7 +115,7 @@ test('the rebalance lab shows that sticky protocols move only the partitions of 
   await expectAccessible(page, 'rebalances');
 });
 
-test('the compaction lab keeps the latest update of each key', async ({ cluster, page }) => {
+test('the compaction lab keeps the latest update of each key @extended', async ({ cluster, page }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/log`);
   const write = page.getByRole('button', { name: 'Write 1,000 updates' });
   for (let count = 0; count < 3; count++) {
@@ -121,11 +124,12 @@ test('the compaction lab keeps the latest update of each key', async ({ cluster,
   }
   await expect(page.getByRole('status')).toContainText('A cleaning ran since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
-  const left = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
+  const read = () => readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
   // Closed segments keep only the latest record per key. The active segment, which holds half of the last 1,000
-  // updates, is not compacted.
+  // updates, is not compacted. The first cleaning may have run before the last write.
+  await expect.poll(async () => (await read()).length, { timeout: 60_000 }).toBeLessThan(1500);
+  const left = await read();
   expect(new Set(left.map(({ key }) => key)).size).toBe(20);
-  expect(left.length).toBeLessThan(1500);
   expect(left.at(-1)?.value).toContain('"update":');
 });
 

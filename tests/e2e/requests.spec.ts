@@ -119,7 +119,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   await expect(requests.getByRole('img', { name: 'tried again' }).first()).toBeVisible();
 });
 
-test('inter-broker requests are shown only when enabled, and pausing stops the recording', async ({
+test('inter-broker requests are shown only when enabled, and pausing stops the recording @extended', async ({
   cluster,
   page,
 }) => {
@@ -138,7 +138,7 @@ test('inter-broker requests are shown only when enabled, and pausing stops the r
   expect(await requests.getAttribute('aria-rowcount')).toBe(count);
 });
 
-test('a held request shows its effect on the sender, and can be released or dropped', async ({
+test('a held request shows its effect on the sender, and can be released or dropped @extended', async ({
   cluster,
   page,
   sender,
@@ -156,7 +156,8 @@ test('a held request shows its effect on the sender, and can be released or drop
   await expect(held.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
   await expect(held).toContainText('The producer waits for request.timeout.ms');
   await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
-  await expectAccessible(page);
+  // Check only this region: a hold ends by itself after 30 s, and axe can take that long on the live table.
+  await expectAccessible(page, 'held', '[aria-label="Held messages"]');
   await held.getByRole('button', { name: 'Release' }).click();
   // The outcome of the released request stays on screen and takes the keyboard focus.
   await expect(held).toContainText(/was released after .*parcel-service asked broker \d for Produce/);
@@ -174,7 +175,11 @@ test('a held request shows its effect on the sender, and can be released or drop
   await expect(held).toContainText(/was dropped after .*parcel-service asked broker \d for Produce.*: ok/);
 });
 
-test('the Requests screen compares how two clients react to the same fault', async ({ cluster, page, sender }) => {
+test('the Requests screen compares how two clients react to the same fault @extended', async ({
+  cluster,
+  page,
+  sender,
+}) => {
   void sender;
   const other = await startSender(cluster.ready.bootstrap, 'invoice-service');
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);

@@ -3,6 +3,7 @@
 
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
+import { navigateToHash } from '../../support/go-in-page.ts';
 import { customers, JourneyCluster } from './journey-cluster.ts';
 import { PageErrorWatcher } from './page-watch.ts';
 
@@ -71,10 +72,15 @@ for (const [kind, prefix] of [
     };
 
     test('every screen and detail tab opens without an error', async ({ page, journey }) => {
-      for (const address of screenAddresses) await test.step(address, () => open(page, journey, address));
+      await open(page, journey, 'settings');
+      const visit = async (address: string) => {
+        await navigateToHash(page, `${prefix}${address}`);
+        await expectLoaded(page);
+      };
+      for (const address of screenAddresses) await test.step(address, () => visit(address));
       for (const address of detailAddresses) {
         await test.step(address, async () => {
-          await open(page, journey, address);
+          await visit(address);
           for (const tab of await page.getByRole('tab').all()) {
             await tab.click();
             await expectLoaded(page);
