@@ -4,11 +4,11 @@ import { LongestFirstSequencer } from './build/testing/longest-first.ts';
 
 /**
  * Node loads the engine's modules directly, which takes a third of the time that Vite needs. A worker reuses the loaded
- * modules for all its test files.
+ * modules for all its test files. A larger young generation saves garbage collections.
  */
 const onNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  execArgv: ['--import', new URL('./build/typescript/register.mjs', import.meta.url).href],
+  execArgv: ['--max-semi-space-size=64', '--import', new URL('./build/typescript/register.mjs', import.meta.url).href],
   isolate: false,
 };
 
@@ -16,6 +16,7 @@ export default defineConfig({
   test: {
     // Code that resumes on a stopped simulated node throws NodeStopped by design (main/runtime/simulated/node-life.ts).
     onUnhandledError: (error) => error.name !== 'NodeStopped',
+    ...(process.env['HIGHWATER_QUICK_TESTS'] === undefined ? {} : { testNamePattern: /^(?!.*@extended)/ }),
     sequence: { sequencer: LongestFirstSequencer },
     projects: [
       {

@@ -14,7 +14,7 @@ concurrency:
 
 jobs:
   all:
-    name: npm test
+    name: All tests
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -23,7 +23,7 @@ jobs:
         with: { node-version: 22, cache: npm }
       - run: npm ci
       - run: npx playwright install --with-deps chromium
-      - run: npm test
+      - run: npm run test:extended
 
   systems:
     name: Platform checks on ${{ matrix.system }}

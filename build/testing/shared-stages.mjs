@@ -5,7 +5,10 @@ import { resolveDependencyExecutable, runCheckCommand } from './stage-runner.mjs
 export const sharedStages = {
   build: () => runCheckCommand('build', process.execPath, ['build/building/build.mjs']),
   format: (paths = ['.']) =>
-    runCheckCommand('formatting (prettier)', resolveDependencyExecutable('prettier'), [
+    runCheckCommand('formatting (prettier)', process.execPath, [
+      // A larger young generation saves a quarter of Prettier's time.
+      '--max-semi-space-size=64',
+      'node_modules/prettier/bin/prettier.cjs',
       '--check',
       '--cache',
       '--ignore-unknown',

@@ -17,12 +17,13 @@ function causeOf(message) {
 
 /**
  * Summarizes a Vitest JSON report. A skipped test counts as failed, and so does a file that failed outside its tests.
+ * The exception is a test tagged `@extended`, which `npm test` leaves out and Vitest then reports as skipped.
  */
 export function summarizeVitestReport(report, root) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(root, name).replaceAll('\\', '/');
     const failed = assertionResults
-      .filter((test) => test.status !== 'passed')
+      .filter((test) => test.status !== 'passed' && !(test.status === 'skipped' && test.fullName.includes('@extended')))
       .map((test) => ({
         name: `${file}: ${test.fullName}`,
         cause: causeOf(test.failureMessages?.[0] ?? (message || test.status)),

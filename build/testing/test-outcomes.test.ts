@@ -30,6 +30,12 @@ test("a test that was skipped because a hook failed reports the hook's error", (
   ]);
 });
 
+test('a slow test that was left out is not a failure, but a slow test that failed is', () => {
+  const slow = (status: string) => ({ fullName: `${status} @extended`, status });
+  const { failures } = summarizeVitestReport(file('failed', '', slow('skipped'), slow('failed')), root);
+  expect(failures.map(({ name }) => name)).toEqual(['main/a.test.ts: failed @extended']);
+});
+
 test('a file that fails outside its tests counts as a failure', () => {
   expect(summarizeVitestReport(file('failed', 'no such module', passing), root).failures).toEqual([
     { name: 'main/a.test.ts', cause: ['no such module'] },

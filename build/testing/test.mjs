@@ -1,10 +1,13 @@
-// `npm test [-- STAGE…]`: runs every check and test, or only the named stages.
+// `npm test [-- STAGE…]`: runs every check and test, or only the named stages. Tests tagged `@extended` are left
+// out; `npm run test:extended` passes `--extended`, which includes them.
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';
 import { sharedStages } from './shared-stages.mjs';
 import { resolveDependencyExecutable, runCheckCommand, runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
-const requested = process.argv.slice(2);
+const isExtended = process.argv.includes('--extended');
+if (!isExtended) process.env['HIGHWATER_QUICK_TESTS'] = '1';
+const requested = process.argv.slice(2).filter((argument) => argument !== '--extended');
 /**
  * The two Playwright projects of the `pages` stage, which can also be run separately. `page` uses the fixture cluster
  * and `browser` uses real clusters.
@@ -50,7 +53,8 @@ const stages = {
   pages: () => {
     const isWhole = requested.includes('pages');
     const projects = Object.entries(pageProjects).flatMap(([name, args]) => (isWhole || isRequested(name) ? args : []));
-    return runPlaywright('the app in a browser', 'pages', [...projects, '--workers=2']);
+    const filter = isExtended ? [] : ['--grep-invert=@extended'];
+    return runPlaywright('the app in a browser', 'pages', [...projects, ...filter, '--workers=2']);
   },
 };
 

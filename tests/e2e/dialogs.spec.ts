@@ -127,7 +127,7 @@ test('the partition page shows what an unclean election may lose before requesti
   expect(seen.sent).toBe(0);
 });
 
-test('the offline filter includes internal topics', async ({ page, open, server }) => {
+test('the offline filter includes internal topics @extended', async ({ page, open, server }) => {
   for (const brokerId of [1, 2, 3]) await server.cluster.request('broker.kill', { brokerId });
   await open('#/topics?show=offline');
   await expect(
@@ -135,7 +135,7 @@ test('the offline filter includes internal topics', async ({ page, open, server 
   ).toBeVisible();
 });
 
-test('the command palette finds any of hundreds of topics by name', async ({ page }) => {
+test('the command palette finds any of hundreds of topics by name @extended', async ({ page }) => {
   const server = await startFixtureServer('large', { staticDir: 'dist/renderer' });
   try {
     server.cluster.request('topic.create', { topic: 'zebra', partitions: 1, replicationFactor: 3 });
@@ -222,7 +222,7 @@ test('the command palette opens the offset reset dialog for the group that is al
   await expect(dialog).toBeVisible();
 });
 
-test('keyboard navigation continues from the position of a deleted row', async ({ page, open, server }) => {
+test('keyboard navigation continues from the position of a deleted row @extended', async ({ page, open, server }) => {
   await open('#/topics');
   await page.getByRole('grid', { name: 'Topics' }).focus();
   // The rows are inventory.changes, orders and payments, so this selects orders.
@@ -234,7 +234,7 @@ test('keyboard navigation continues from the position of a deleted row', async (
   await expect(page.getByRole('heading', { name: 'payments' })).toBeVisible();
 });
 
-test('ArrowDown moves from the search box to the first match', async ({ page, open }) => {
+test('ArrowDown moves from the search box to the first match @extended', async ({ page, open }) => {
   await open('#/topics');
   await page.getByRole('grid', { name: 'Topics' }).focus();
   await page.keyboard.press('End');
@@ -273,7 +273,7 @@ test('shows the error of a config change that is rejected after its editor was c
   await expect(notices).toContainText('retention.ms of orders was not changed (POLICY_VIOLATION)');
 });
 
-test('the leader label stays visible next to a six-digit offset', async ({ page, open, server }) => {
+test('the leader label stays visible next to a six-digit offset @extended', async ({ page, open, server }) => {
   await open('#/cluster');
   server.freeze(true);
   const cell = page.getByRole('gridcell', { name: /: leader, log end/ }).first();
@@ -286,7 +286,7 @@ test('the leader label stays visible next to a six-digit offset', async ({ page,
   expect(isWhole).toBe(true);
 });
 
-test('a notice stays open while it has keyboard focus', async ({ page, open }) => {
+test('a notice stays open while it has keyboard focus @extended', async ({ page, open }) => {
   await page.clock.install();
   await open('#/cluster');
   await page.getByRole('button', { name: 'Actions for broker 2' }).click();

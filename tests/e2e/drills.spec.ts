@@ -177,7 +177,7 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   await expect(page.getByRole('alert')).toContainText('steps is missing');
 });
 
-test('the drill timeline has a row for transactions that shows a zombie producer being fenced', async ({
+test('the drill timeline has a row for transactions that shows a zombie producer being fenced @extended', async ({
   app,
   page,
 }) => {

@@ -27,7 +27,7 @@ const wantedUnpacked = [
 const allowed = /^(package\.json$|dist\/(electron|broker|drills|renderer)\/|node_modules\/)/;
 const foreign = /\.(map|ts|mts|cts|md)$|(^|\/)(test|tests|__tests__)\/|dist\/cli|snappyjs|valibot/;
 
-test('the package contains only the required files, and starts', async () => {
+test('the package contains only the required files, and starts @extended', async () => {
   const temporary = createTemporaryDirectory();
   try {
     const packaged = await packApp(temporary.path);

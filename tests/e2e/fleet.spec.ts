@@ -6,7 +6,7 @@ import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
-test('an added broker receives its share of the replicas, which move away again when it is removed', async ({
+test('an added broker receives its share of the replicas, which move away again when it is removed @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral');

@@ -18,7 +18,7 @@ test.setTimeout(120_000);
 /** An election takes about a second, but much longer on a busy machine. */
 const eventually = { timeout: 30_000 };
 
-test('a frozen controller is replaced by another node and becomes a follower when resumed', async ({
+test('a frozen controller is replaced by another node and becomes a follower when resumed @extended', async ({
   cluster,
   page,
 }) => {
@@ -36,7 +36,10 @@ test('a frozen controller is replaced by another node and becomes a follower whe
   await expect(clusterPage.event(/won the quorum election/).first()).toBeVisible();
   await expect(clusterPage.header()).toContainText('Degraded');
   const { quorum } = await cluster.status();
-  expect(quorum).toMatchObject({ leader: await clusterPage.controller(), epoch: await clusterPage.controllerEpoch() });
+  expect(quorum).toMatchObject({
+    leader: await clusterPage.controller(),
+    epoch: await clusterPage.controllerEpoch(),
+  });
 
   await clusterPage.page
     .getByRole('button', { name: `Resume broker ${frozen}` })

@@ -17,7 +17,9 @@ const order = JSON.stringify({
   ],
 });
 
-test('generates messages from a schema or a template at the requested rate until stopped', async ({ page }) => {
+test('generates messages from a schema or a template at the requested rate until stopped @extended', async ({
+  page,
+}) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];

@@ -24,7 +24,7 @@ const linesAsked = process.env['IMPORT_LINES'];
 const lines = Number(linesAsked ?? 20_000);
 const note = 'x'.repeat(Math.max(0, Number(process.env['IMPORT_LINE_BYTES'] ?? 0) - 110));
 
-test('imports every record of a large file exactly once across a stop and a continue', async ({
+test('imports every record of a large file exactly once across a stop and a continue @extended', async ({
   cluster,
   page,
   browser,

@@ -23,7 +23,7 @@ function produce(server: FixtureServer, value: string): void {
   server.cluster.request('messages.produce', { topic: 'payments', key: null, value: btoa(value) });
 }
 
-test('the topic picker searches by keyboard, renders only visible topics and lists favorites first', async ({
+test('the topic picker searches by keyboard, renders only visible topics and lists favorites first @extended', async ({
   page,
   server,
 }) => {
@@ -78,7 +78,10 @@ test('the Messages link restores the last visit, a URL overrides it, and a filte
   await expect(expression).toHaveValue('');
 });
 
-test('saved and recent queries belong to their topic, and a deleted one can be restored', async ({ page, server }) => {
+test('saved and recent queries belong to their topic, and a deleted one can be restored @extended', async ({
+  page,
+  server,
+}) => {
   await page.goto(`${server.url}#/messages/payments?from=oldest`);
   const choose = async (name: string) => {
     await page.getByRole('button', { name: 'Queries' }).click();

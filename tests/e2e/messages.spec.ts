@@ -59,7 +59,7 @@ test('an import warns when record timestamps are older than the topic’s retent
 const importFile = (name: string): string =>
   fileURLToPath(new URL(`../../main/serde/import/fixtures/${name}`, import.meta.url));
 
-test('an ambiguous file can be imported only after the user has answered the questions about its format', async ({
+test('an ambiguous file can be imported only after the user has answered the questions about its format @extended', async ({
   page,
   server,
 }) => {
@@ -93,7 +93,7 @@ test('an ambiguous file can be imported only after the user has answered the que
   await expect(preview.getByRole('row', { name: /Zürich/ })).toBeVisible();
 });
 
-test('compares selected messages and copies them to another topic', async ({ page, server }) => {
+test('compares selected messages and copies them to another topic @extended', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=0`);
   const rows = messages(page)
     .getByRole('row')
@@ -135,7 +135,7 @@ test('exports all matching messages and shows the searched offset range', async 
   expect(lines.slice(1).every((line) => line.startsWith('1,') && line.includes('customer-1'))).toBe(true);
 });
 
-test('validates a pasted schema and decodes values with it', async ({ page, server }) => {
+test('validates a pasted schema and decodes values with it @extended', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=0`);
   await page.getByLabel('Read values as').selectOption('Schemas…');
   const dialog = page.getByRole('dialog', { name: 'Manage saved schemas' });

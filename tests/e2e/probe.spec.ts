@@ -8,7 +8,7 @@ import { test } from '../support/ui-cluster.ts';
 
 const service = fileURLToPath(new URL('../processes/probed-service.mjs', import.meta.url));
 
-test('a probe finds the fault that breaks a program, and the finding can be replayed and saved as a drill', async ({
+test('a probe finds the fault that breaks a program, and the finding can be replayed and saved as a drill @extended', async ({
   cluster,
   page,
 }, info) => {

@@ -74,7 +74,7 @@ test('killing a leader shows a new leader, a higher epoch and a smaller ISR, and
   await admin.disconnect();
 });
 
-test('a topic created on the page is visible to clients, and a duplicate name shows Kafka’s error', async ({
+test('a topic created on the page is visible to clients, and a duplicate name shows Kafka’s error @extended', async ({
   app,
   page,
 }) => {

@@ -46,7 +46,11 @@ test('a healthy cluster is shown with its address, brokers, leaders and groups',
 test.describe('with a browser time zone at least 12 hours from UTC', () => {
   test.use({ timezoneId: 'Pacific/Auckland' });
 
-  test('shows times in the local time zone, or in UTC when selected', async ({ start, clusterPage, page }) => {
+  test('shows times in the local time zone, or in UTC when selected @extended', async ({
+    start,
+    clusterPage,
+    page,
+  }) => {
     await clusterPage.open((await start('healthy')).url);
     const time = page.locator('time[datetime]').first();
     const inUtc = async (): Promise<string> =>
@@ -69,7 +73,7 @@ test('partition offsets update without a page reload', async ({ start, clusterPa
   await expect(cell).not.toHaveText(before ?? '');
 });
 
-test('killing a leader from its menu shows the failure, the election and the recovery', async ({
+test('killing a leader from its menu shows the failure, the election and the recovery @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -93,7 +97,7 @@ test('killing a leader from its menu shows the failure, the election and the rec
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/in sync/);
 });
 
-test('freezing the active controller shows its successor, and the event links to its cause', async ({
+test('freezing the active controller shows its successor, and the event links to its cause @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -107,7 +111,10 @@ test('freezing the active controller shows its successor, and the event links to
   await expect(details).toContainText('Node 2 won the quorum election of epoch 5.');
 });
 
-test('creates and deletes a topic, and shows Kafka’s error for a duplicate name', async ({ start, clusterPage }) => {
+test('creates and deletes a topic, and shows Kafka’s error for a duplicate name @extended', async ({
+  start,
+  clusterPage,
+}) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.page.keyboard.press('c');
   const dialog = clusterPage.dialog();
@@ -126,7 +133,7 @@ test('creates and deletes a topic, and shows Kafka’s error for a duplicate nam
   await expect(clusterPage.partition('audit', 1)).toBeHidden();
 });
 
-test('the partition filter finds matches, reports when there are none, and clears on Escape', async ({
+test('the partition filter finds matches, reports when there are none, and clears on Escape @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -160,7 +167,7 @@ test('a broker can be killed and its menus opened by keyboard alone', async ({ s
   await expect(clusterPage.grid()).toBeFocused();
 });
 
-test('the command palette offers the actions of a broker’s menu and of the current screen', async ({
+test('the command palette offers the actions of a broker’s menu and of the current screen @extended', async ({
   start,
   clusterPage,
   page,
@@ -175,7 +182,7 @@ test('the command palette offers the actions of a broker’s menu and of the cur
   await expect(page.getByRole('menuitem', { name: /JSON lines/ })).toBeVisible();
 });
 
-test('the question mark key lists the keyboard shortcuts', async ({ start, clusterPage, page }) => {
+test('the question mark key lists the keyboard shortcuts @extended', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('healthy')).url);
   await page.keyboard.press('?');
   await expect(clusterPage.dialog()).toContainText('pause or resume the view');
@@ -184,7 +191,7 @@ test('the question mark key lists the keyboard shortcuts', async ({ start, clust
   await expect(clusterPage.dialog()).toBeHidden();
 });
 
-test('truncated text is shown in full in a tooltip', async ({ start, clusterPage, page }) => {
+test('truncated text is shown in full in a tooltip @extended', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.event('they stay fenced until').hover();
   await expect(page.locator('[role=tooltip]')).toHaveText(
@@ -192,7 +199,11 @@ test('truncated text is shown in full in a tooltip', async ({ start, clusterPage
   );
 });
 
-test('an open tooltip updates when the offsets that it shows change', async ({ start, clusterPage, page }) => {
+test('an open tooltip updates when the offsets that it shows change @extended', async ({
+  start,
+  clusterPage,
+  page,
+}) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.leader(clusterPage.partition('orders', 0)).hover();
   const tooltip = page.locator('[role=tooltip]');
@@ -202,7 +213,11 @@ test('an open tooltip updates when the offsets that it shows change', async ({ s
   await expect(tooltip).toContainText('Log end');
 });
 
-test('the metrics of a busy cluster do not overflow their containers', async ({ start, clusterPage, page }) => {
+test('the metrics of a busy cluster do not overflow their containers @extended', async ({
+  start,
+  clusterPage,
+  page,
+}) => {
   await clusterPage.open((await start('large')).url);
   const latency = clusterPage
     .workload()
@@ -220,7 +235,7 @@ test('the metrics of a busy cluster do not overflow their containers', async ({ 
   await expect(page.locator('[role=tooltip]')).toContainText(/^leads [\d,]+ of [\d,]+ replicas/);
 });
 
-test('the screen’s actions stay reachable in a narrow window', async ({ start, clusterPage, page }) => {
+test('the screen’s actions stay reachable in a narrow window @extended', async ({ start, clusterPage, page }) => {
   await page.setViewportSize({ width: 1000, height: 700 });
   await clusterPage.open((await start('healthy')).url);
   await expect(page.getByRole('button', { name: 'Create topic' })).toBeInViewport({ ratio: 1 });
@@ -271,7 +286,7 @@ test('the page reports a wrong access token instead of retrying forever', async 
   await expect(clusterPage.page.getByRole('alert')).toContainText('The engine refused this page');
 });
 
-test('the partition grid stays virtualized and keyboard-navigable with 10,000 partitions', async ({
+test('the partition grid stays virtualized and keyboard-navigable with 10,000 partitions @extended', async ({
   start,
   clusterPage,
 }) => {
@@ -285,10 +300,10 @@ test('the partition grid stays virtualized and keyboard-navigable with 10,000 pa
 
 test('the accessibility check detects low-contrast text', async ({ page }) => {
   await page.setContent('<main><h1 style="color: #999; background: #fff">Pale</h1></main>');
-  await expect(expectAccessible(page)).rejects.toThrow('color-contrast at h1');
+  await expect(expectAccessible(page, '', 'main', ['color-contrast'])).rejects.toThrow('color-contrast at h1');
 });
 
-test('the Cluster screen has no axe violations in either theme', async ({ start, clusterPage, page }) => {
+test('the Cluster screen has no axe violations in either theme @extended', async ({ start, clusterPage, page }) => {
   // axe is slow here: it checks about a thousand elements and each overlay in both themes.
   test.setTimeout(240_000);
   const server = await start('healthy');

@@ -9,7 +9,9 @@ import { registerSchema } from '../support/schema-registry.ts';
 const reference = (name: string, subject = name) => ({ name, subject, version: 1 });
 const record = (name: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'id', type: 'string' }] });
 
-test('produces with schemas that have references, and asks before producing without a schema', async ({ page }) => {
+test('produces with schemas that have references, and asks before producing without a schema @extended', async ({
+  page,
+}) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];

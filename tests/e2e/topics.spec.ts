@@ -99,7 +99,10 @@ test('returning to a screen shows its previous data even while disconnected', as
   await expect(config).toBeVisible();
 });
 
-test('the batch list drops columns instead of overflowing when a batch’s details are open', async ({ page, open }) => {
+test('the batch list drops columns instead of overflowing when a batch’s details are open @extended', async ({
+  page,
+  open,
+}) => {
   await open('#/topics/orders/1');
   const batches = page.getByRole('grid', { name: /Batches of segment/ });
   const producer = batches.getByRole('columnheader', { name: 'Producer' });
@@ -149,7 +152,7 @@ test('the partition page shows segments, index lookups, batches, and annotated b
   await expect(page.getByRole('grid', { name: /Producers of/ })).toContainText('1001');
 });
 
-test('a manual reassignment shows a preview, its progress and its completion', async ({ page, open }) => {
+test('a manual reassignment shows a preview, its progress and its completion @extended', async ({ page, open }) => {
   await open('#/topics/inventory.changes');
   await page.getByRole('button', { name: 'Actions for topic inventory.changes' }).click();
   await page.getByRole('menuitem', { name: 'Move replicas…' }).click();
@@ -207,7 +210,7 @@ test('the compaction forecast, which scans the log, is not requested again when 
   expect(asked).toBe(1);
 });
 
-test('the partition forecast shows the effects of retention and compaction', async ({ page, open }) => {
+test('the partition forecast shows the effects of retention and compaction @extended', async ({ page, open }) => {
   await open('#/topics/orders/0?tab=forecast');
   const segments = page.getByRole('grid', { name: 'Segments and retention' });
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();
@@ -251,7 +254,10 @@ test('opens a message’s details, filters messages by expression, and exports t
   expect((await download).suggestedFilename()).toBe('orders.ndjson');
 });
 
-test('a live view follows the log, can be paused, and shows a message produced on the page', async ({ page, open }) => {
+test('a live view follows the log, can be paused, and shows a message produced on the page @extended', async ({
+  page,
+  open,
+}) => {
   await open('#/messages/inventory.changes?from=live');
   const grid = page.getByRole('grid', { name: 'Messages of inventory.changes' });
   await expect(grid.getByRole('row').nth(3)).toBeVisible();
@@ -274,7 +280,7 @@ test('a live view follows the log, can be paused, and shows a message produced o
   await expect(grid.getByRole('row', { name: /greeting/ })).toBeVisible();
 });
 
-test('a message produced on the page is listed immediately, and the Refresh button shows the number of new messages', async ({
+test('a message produced on the page is listed immediately, and the Refresh button shows the number of new messages @extended', async ({
   page,
   open,
   server,
@@ -299,7 +305,7 @@ test('a message produced on the page is listed immediately, and the Refresh butt
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();
 });
 
-test('Enter in the search box focuses the list, and so does ArrowDown when nothing has focus', async ({
+test('Enter in the search box focuses the list, and so does ArrowDown when nothing has focus @extended', async ({
   page,
   open,
 }) => {
@@ -324,7 +330,7 @@ test('Enter in the search box focuses the list, and so does ArrowDown when nothi
   await expect(page.getByRole('heading', { name: 'billing' })).toBeVisible();
 });
 
-test('the comfortable density makes rows 8 pixels taller', async ({ page, open }) => {
+test('the comfortable density makes rows 8 pixels taller @extended', async ({ page, open }) => {
   await open('#/topics');
   const row = page.getByRole('grid', { name: 'Topics' }).getByRole('row', { name: /orders/ });
   const compact = (await row.boundingBox())?.height ?? 0;
@@ -334,7 +340,7 @@ test('the comfortable density makes rows 8 pixels taller', async ({ page, open }
   await expect.poll(async () => (await row.boundingBox())?.height).toBe(compact + 8);
 });
 
-test('Escape closes the dialog first, then the details panel', async ({ page, open }) => {
+test('Escape closes the dialog first, then the details panel @extended', async ({ page, open }) => {
   await open('#/messages/orders');
   await page.getByRole('grid', { name: 'Messages of orders' }).getByRole('row').nth(2).click();
   const details = page.getByRole('complementary', { name: 'Chosen message' });
@@ -347,7 +353,7 @@ test('Escape closes the dialog first, then the details panel', async ({ page, op
   await expect(details).toBeHidden();
 });
 
-test('a scrolled live view keeps its rows in place while hundreds of messages arrive above them', async ({
+test('a scrolled live view keeps its rows in place while hundreds of messages arrive above them @extended', async ({
   page,
   open,
 }) => {
@@ -368,7 +374,10 @@ test('a scrolled live view keeps its rows in place while hundreds of messages ar
   expect(await seen.boundingBox()).toEqual(before);
 });
 
-test('in the live view, a selected message stays visible until “Jump to newest” is clicked', async ({ page, open }) => {
+test('in the live view, a selected message stays visible until “Jump to newest” is clicked @extended', async ({
+  page,
+  open,
+}) => {
   // The filter keeps the row count low enough that the selected row is not evicted.
   await open('#/messages/orders?from=live&text=customer-11');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { runCampaign } from '../campaign/campaign.ts';
 
-test('30 seconds of random faults cause no lost, duplicated or reordered records', async () => {
+test('30 seconds of random faults cause no lost, duplicated or reordered records @extended', async () => {
   const story: string[] = [];
   const { counts, troubles, violations } = await runCampaign({
     seed: 4,

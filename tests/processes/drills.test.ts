@@ -59,7 +59,7 @@ test('acks=1 loses records and acks=all does not, as an independent count confir
   expect(topics.filter((topic) => topic.startsWith('drill-'))).toEqual(['drill-orders']);
 });
 
-test('the verdict’s counts for copying programs match what a read_committed consumer reads', async () => {
+test('the verdict’s counts for copying programs match what a read_committed consumer reads @extended', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -85,7 +85,7 @@ test('the verdict’s counts for copying programs match what a read_committed co
   }
 });
 
-test('the rebalance lab and the drill verdict agree on how long partitions were unassigned after a member crashed', async () => {
+test('the rebalance lab and the drill verdict agree on how long partitions were unassigned after a member crashed @extended', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -109,7 +109,7 @@ test('the rebalance lab and the drill verdict agree on how long partitions were 
   }
 });
 
-test('a lossy, low-bandwidth link delays responses but loses no record', async () => {
+test('a lossy, low-bandwidth link delays responses but loses no record @extended', async () => {
   const file = join(directory(), 'narrow.yaml');
   writeFileSync(
     file,
@@ -132,7 +132,7 @@ expect:
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
 });
 
-test('the drill verdict reports time lost to NOT_ENOUGH_REPLICAS separately from the client’s leader discovery', async () => {
+test('the drill verdict reports time lost to NOT_ENOUGH_REPLICAS separately from the client’s leader discovery @extended', async () => {
   const file = join(directory(), 'refused.yaml');
   writeFileSync(
     file,
@@ -162,7 +162,7 @@ expect: { lost: 0, failed: 0 }
   expect(refusedMs).toBeGreaterThan(Number(totalMs) / 2);
 });
 
-test('schemas registered while the leader of _schemas fails are kept', async () => {
+test('schemas registered while the leader of _schemas fails are kept @extended', async () => {
   const options = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript, schemaRegistry: true };
   const engine = await Engine.prepare(options);
   cleanUps.push(() => engine.stop());

@@ -86,7 +86,7 @@ test('an incident hides its cause, a broker cut off from clients, until it is di
   expect(after.view.events.some(({ entry }) => entry.kind === 'fault.added')).toBe(true);
 }, 180_000);
 
-test('drill incident reads commands from stdin and reveals the cause at the end', async () => {
+test('drill incident reads commands from stdin and reveals the cause at the end @extended', async () => {
   const desk = spawn(process.execPath, [cliPath, 'drill', 'incident', 'incident-broker-gone', '--seed', '3']);
   const ended = new Promise<number | null>((resolve) => desk.on('exit', resolve));
   cleanUps.push(() => desk.kill('SIGKILL'));

@@ -43,14 +43,14 @@ test('finds that committing before writing loses a record in a crash, and saves 
   rmSync(directory, { recursive: true });
 });
 
-test('a program that writes before committing passes at-least-once and fails exactly-once', async () => {
+test('a program that writes before committing passes at-least-once and fails exactly-once @extended', async () => {
   const sound = await probe('writes-first', 'at-least-once', 'commits its offsets');
   expect(sound).toMatchObject({ code: 0, passed: true, failure: null, findings: [] });
   const repeating = await probe('writes-first', 'exactly-once', 'killed before it commits');
   expect(repeating).toMatchObject({ code: 1, findings: [{ cause: 'two-writes' }] });
 });
 
-test('the probe counts side effects outside Kafka through a check command that prints their ids', async () => {
+test('the probe counts side effects outside Kafka through a check command that prints their ids @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const outcome = async (commits: string): Promise<ProbeReport> => {

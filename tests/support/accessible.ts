@@ -32,6 +32,11 @@ const quickAxe = `((WeakMap) => { ${axe.source} })(class {
 }`;
 
 const colourRules = ['color-contrast', 'link-in-text-block'];
+/** The color rules take most of axe's time, so `npm test` applies them only where a test names them. */
+const defaultRules: RunOptions =
+  process.env['HIGHWATER_QUICK_TESTS'] === undefined
+    ? {}
+    : { rules: Object.fromEntries(colourRules.map((rule) => [rule, { enabled: false }])) };
 
 /** Runs axe and returns one line per violated rule. */
 async function faultsOf(page: Page, context: ElementContext, options: RunOptions): Promise<readonly string[]> {
@@ -62,7 +67,10 @@ export async function expectAccessible(
   rules: readonly string[] = [],
 ): Promise<void> {
   // Skipping the details of passed rules saves a third of the time.
-  const options: RunOptions = { resultTypes: ['violations'], ...(rules.length === 0 ? {} : { runOnly: [...rules] }) };
+  const options: RunOptions = {
+    resultTypes: ['violations'],
+    ...(rules.length === 0 ? defaultRules : { runOnly: [...rules] }),
+  };
   expect(await faultsOf(page, { include: [within ?? 'html'] }, options), what).toEqual([]);
 }
 
