@@ -131,6 +131,14 @@ services:
   expect(readClientConfig(text, 'shop')).toMatchObject({ mechanism: 'PLAIN', keyStore: null });
 });
 
+test('reads an advertised host name, and an address that other settings follow on its line', () => {
+  const compose = 'services:\n  kafka:\n    environment:\n      - KAFKA_ADVERTISED_HOST_NAME=a.example';
+  expect(readClientConfig(compose)?.bootstrap).toBe('a.example:9092');
+  expect(readClientConfig('bootstrap.servers=a.example:1, b.example:1, acks=all')?.bootstrap).toBe(
+    'a.example:1,b.example:1',
+  );
+});
+
 test('reads Kubernetes variables, Secrets and files in a ConfigMap', () => {
   const resource = (kind: string, rest: string) => `kind: ${kind}\nmetadata:\n  name: shop\n${rest}`;
   const pod = `spec:

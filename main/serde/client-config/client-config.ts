@@ -226,9 +226,9 @@ class ConfigReader {
     return null;
   }
 
-  /** Returns a comma-separated list, without a trailing comment or the brackets and quotes of a list in source code. */
+  /** Returns a comma-separated list, without a list's brackets and quotes, or a comment or setting that follows it. */
   #bootstrap(): string | null {
-    const text = this.#value('bootstrap.servers')?.replace(/\s(?:#|\/\/).*$/, '') ?? '';
+    const text = this.#value('bootstrap.servers')?.replace(/\s(?:#|\/\/).*$|[,\s]\s*(?:-\w|--|[\w.-]+=).*$/, '') ?? '';
     const addresses = text.replace(/^\[(?=\s*["'])|(?<=["',]\s*)\][\s,;)]*$/g, '').split(/[\s,"']+/);
     return addresses.filter((each) => each !== '').join(',') || null;
   }

@@ -91,8 +91,19 @@ function advertisedListeners(
     entries.filter(({ path }) => wordsOf(path).join('.').endsWith(suffix));
   const protocols = ending('listener.security.protocol.map').flatMap((entry) => resolve(entry).value.split(','));
   const listeners = new Map<string, Map<string, Setting>>();
-  for (const entry of ending('advertised.listeners')) {
-    const resolved = resolve(entry);
+  const advertised = ending('advertised.listeners').map((entry) => ({ entry, resolved: resolve(entry) }));
+  // Images of Kafka before 3.0 advertise a host name and a port instead.
+  for (const entry of ending('advertised.host.name')) {
+    const port = entries.find(
+      ({ path }) => path === entry.path.replace(/host.name$/i, (name) => (name.startsWith('H') ? 'PORT' : 'port')),
+    );
+    const host = resolve(entry);
+    advertised.push({
+      entry,
+      resolved: { ...host, value: `PLAINTEXT://${host.value}:${port === undefined ? 9092 : resolve(port).value}` },
+    });
+  }
+  for (const { entry, resolved } of advertised) {
     for (const [, listener = '', address = ''] of resolved.value.matchAll(/(\w+):\/\/([^,\s]+:\d+)/g)) {
       if (listener === 'CONTROLLER') continue;
       const settings = listeners.get(listener) ?? new Map<string, Setting>();

@@ -22,7 +22,7 @@ const structuralWords: ReadonlySet<string> = new Set(['services', 'spec', 'templ
 /** Returns null if the text has no connection settings. Throws ClientConfigError. */
 export function readSettings(text: string, profile?: string): SelectedSettings | null {
   // This also keeps a file that holds only a password from being reported as malformed.
-  if (!/kafka|bootstrap|broker|listeners|sasl|ssl|security|registry|aws_|^kind:/im.test(text)) return null;
+  if (!/kafka|bootstrap|broker|advertised|sasl|ssl|security|registry|aws_|^kind:/im.test(text)) return null;
   const all = [...entriesByProfile(parseDocuments(text))].flatMap(([name, entries]) => choicesOf(name, entries));
   const distinct = distinctChoices(all);
   if (distinct.length === 0) return null;

@@ -225,3 +225,21 @@ for (const [kind, prefix] of [
     });
   });
 }
+
+test('the connection form asks which profile to import, and does not carry a login over', async ({ page, journey }) => {
+  await page.goto(`${journey.url}#/workspaces`);
+  await page.getByRole('button', { name: 'Connect', exact: true }).click();
+  const form = page.getByRole('dialog');
+  await form
+    .locator('input[type=file][multiple]')
+    .setInputFiles('main/serde/client-config/fixtures/spring-profiles.yml');
+  const profile = form.getByLabel('Configuration profile');
+  await expect(profile).toBeVisible();
+  await expect(form.getByLabel('Bootstrap')).toHaveValue('');
+  await profile.selectOption('prod');
+  await expect(form.getByLabel('Password')).toHaveValue('made-up-prod');
+  await profile.selectOption('test');
+  await expect(form.getByLabel('Bootstrap')).toHaveValue('test.example:9092');
+  await form.getByRole('button', { name: 'SASL_SSL' }).click();
+  await expect(form.getByLabel('Password')).toHaveValue('');
+});
