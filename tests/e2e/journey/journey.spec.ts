@@ -4,6 +4,7 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { navigateToHash } from '../../support/go-in-page.ts';
+import { WorkspacesPage } from '../pages/workspaces-page.ts';
 import { customers, JourneyCluster } from './journey-cluster.ts';
 import { PageErrorWatcher } from './page-watch.ts';
 
@@ -242,4 +243,23 @@ test('the connection form asks which profile to import, and does not carry a log
   await expect(form.getByLabel('Bootstrap')).toHaveValue('test.example:9092');
   await form.getByRole('button', { name: 'SASL_SSL' }).click();
   await expect(form.getByLabel('Password')).toHaveValue('');
+});
+
+test('dropping a project file with its seed creates and starts its cluster', async ({ page, journey }) => {
+  const clusters = new WorkspacesPage(page);
+  await clusters.open(journey.url);
+  const project = 'name: shop\ncluster: { brokerIds: [7] }\ntopics:\n  gifts: { seed: data/gifts.jsonl }\n';
+  // The script is a string because the tests are compiled without DOM types.
+  const dataTransfer = await page.evaluateHandle(`(() => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File(['{"id":"teapot"}'], 'gifts.jsonl'));
+    transfer.items.add(new File([${JSON.stringify(project)}], 'highwater.yaml'));
+    return transfer;
+  })()`);
+  await page.dispatchEvent('main', 'drop', { dataTransfer });
+  await expect(clusters.dialog()).toContainText('1 broker, 1 topic');
+  await clusters.dialog().getByRole('button', { name: 'Create cluster' }).click();
+  await expect(clusters.row('shop')).toContainText('Ready', { timeout: 90_000 });
+  await page.goto(`${journey.url}#/@shop/messages/gifts`);
+  await expect(page.getByRole('row', { name: '{"id":"teapot"}' })).toBeVisible();
 });
