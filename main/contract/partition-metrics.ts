@@ -19,7 +19,8 @@ export function packPartitionMetrics(view: PartitionView): PackedPartitionMetric
 /** Returns a copy of the view with updated numbers. The leader and ISR are unchanged. */
 export function applyPartitionMetrics(view: PartitionView, figures: PackedPartitionMetrics): PartitionView {
   const at = (index: number): number | null => figures[index] ?? null;
-  return {
+  // The engine has already capped the followers, except in drill runs saved by earlier Highwater versions.
+  return capInSyncFollowers({
     ...view,
     logStartOffset: at(0),
     highWatermark: at(1),
@@ -29,5 +30,23 @@ export function applyPartitionMetrics(view: PartitionView, figures: PackedPartit
       const from = ownFigures + index * replicaFigures;
       return { ...replica, logEndOffset: at(from), highWatermark: at(from + 1), sizeBytes: at(from + 2) };
     }),
-  };
+  });
+}
+
+/**
+ * Limits the offsets of the in-sync followers to those of the leader. Brokers report at different moments, so a
+ * follower's report can be newer than its leader's, but a follower only has what it fetched from the leader. Replicas
+ * outside the ISR keep their offsets, because a diverged log can really be longer.
+ */
+export function capInSyncFollowers(view: PartitionView): PartitionView {
+  const cap = (offset: number | null, limit: number | null) =>
+    offset === null ? null : Math.min(offset, limit ?? offset);
+  const replicas = view.replicas.map((replica) => {
+    if (replica.state !== 'in-sync') return replica;
+    const logEndOffset = cap(replica.logEndOffset, view.logEndOffset);
+    const highWatermark = cap(replica.highWatermark, view.highWatermark);
+    const isSame = logEndOffset === replica.logEndOffset && highWatermark === replica.highWatermark;
+    return isSame ? replica : { ...replica, logEndOffset, highWatermark };
+  });
+  return { ...view, replicas };
 }

@@ -135,6 +135,7 @@ export type QuorumView = {
   readonly highWatermark: number | null;
   readonly nodes: readonly {
     readonly id: number;
+    /** The node's Raft role, or `unreachable` if it is frozen or, in an external cluster, has stopped fetching. */
     readonly role: string;
     readonly epoch: number;
     readonly votedFor: number | null;

@@ -5,6 +5,7 @@ import {
   replicaLag,
   isLeaderless,
   buildReplicaMatrixRows,
+  partitionTotalText,
   matrixStructureKey,
   partitionsWithoutPreferredLeader,
   emptyListTitle,
@@ -100,4 +101,8 @@ test('the empty-list message names the text filter and the health filter', () =>
   expect(emptyListTitle('topic', 'orders', 'all')).toBe('No topic matches “orders”');
   expect(emptyListTitle('partition', 'orders', 'offline')).toBe('Nothing without a leader matches “orders”');
   expect(emptyListTitle('partition', '', 'offline')).toBe('Every partition has a leader');
+});
+
+test('the partition total accounts for the hidden internal partitions, which the brokers also count', () => {
+  expect([partitionTotalText(6, 56), partitionTotalText(56, 56)]).toEqual(['6 + 50 internal', '56']);
 });

@@ -1,6 +1,7 @@
 // Computes the rows of the partition matrix and the health of partitions, topics and brokers.
 
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
+import { formatCount } from '../text/format.ts';
 import { sumKnownRates, type RateSum } from './rate-sum.ts';
 
 export type ReplicaMatrixRow =
@@ -21,6 +22,14 @@ export function emptyListTitle(kind: 'topic' | 'partition', filter: string, cond
   if (filter !== '')
     return `Nothing ${condition === 'offline' ? 'without a leader' : 'under-replicated'} matches “${filter}”`;
   return condition === 'offline' ? 'Every partition has a leader' : 'Every replica is in sync';
+}
+
+/**
+ * Formats the number of partitions for the "All" filter. It names the hidden internal ones, because the brokers' leader
+ * counts and the other filters include them.
+ */
+export function partitionTotalText(shown: number, total: number): string {
+  return shown === total ? formatCount(total) : `${formatCount(shown)} + ${formatCount(total - shown)} internal`;
 }
 
 export type MatrixRowOptions = {

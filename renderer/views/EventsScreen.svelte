@@ -205,7 +205,7 @@
             grow: true,
             text: (row) => describeJournalEvent(row.event),
           },
-          { id: 'source', label: 'Source', width: 92, quiet: true, spare: true, text: (row) => row.event.source },
+          { id: 'source', label: 'Recorded by', width: 100, quiet: true, spare: true, text: (row) => row.event.source },
           { id: 'cause', label: 'Cause', width: 128, quiet: true, spare: true, text: (row) => row.event.cause ?? '' },
         ] satisfies Column<Row>[]}
       >

@@ -24,6 +24,7 @@ import { fetchMinInSyncReplicas } from './min-in-sync-replicas.ts';
 import { GroupObserver } from './observed-groups.ts';
 import { ReassignmentObserver } from './observed-moves.ts';
 import type { ClusterObservation, PartitionOffsetRange, ObservedBroker } from './observation.ts';
+import { quorumRoleOf } from './quorum-role.ts';
 
 const latest = -1;
 const sizesOnDisk = 'sizes on disk';
@@ -228,12 +229,12 @@ export class ClusterObserver {
     if (!this.#client.serves(describeQuorumApi as Api)) return { ...nobody, leaderId: named(metadata.controllerId) };
     try {
       const { leaderId, epoch, highWatermark, replicas } = await describeQuorum(this.#controllerClient);
-      const nodes = replicas.map(({ id, isVoter, logEndOffset }) => ({
-        id,
-        role: id === leaderId ? 'leader' : isVoter ? 'follower' : 'observer',
+      const nodes = replicas.map((replica) => ({
+        id: replica.id,
+        role: quorumRoleOf(replica, leaderId, replicas),
         epoch,
         votedFor: null,
-        logEndOffset,
+        logEndOffset: replica.logEndOffset,
         deadlineInMs: null,
       }));
       return { leaderId: named(leaderId), epoch, highWatermark, nodes, isControllerSilent: false };

@@ -307,3 +307,44 @@ test('a partition’s min.insync.replicas comes from the leader’s report and i
   state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 12, 10), inSyncMin: 2 }] }), 2);
   expect(state.takeDelta()?.partitions).toMatchObject([{ topic: 'orders', partition: 0, inSyncMin: 2 }]);
 });
+
+const logEnds = () => state.view().partitions[0]?.replicas.map(({ logEndOffset }) => logEndOffset);
+
+test('an in-sync follower that reported later than its leader is not shown ahead of it', () => {
+  state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
+  expect(state.view().partitions[0]?.replicas[1]).toMatchObject({ logEndOffset: 12, highWatermark: 10 });
+  state.applyTelemetry(1, telemetry({ replicas: [replica('leader', 41, 40)] }), 1);
+  expect(logEnds()).toEqual([41, 40]);
+});
+
+test('an in-sync follower that reported earlier than its leader is not shown below the high watermark', () => {
+  state.applyTelemetry(1, telemetry({ replicas: [replica('leader', 41, 40)] }), 1);
+  expect(logEnds()).toEqual([41, 40]);
+  state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 50, 50), inSyncReplicas: [1] }] }), 1);
+  expect(logEnds()).toEqual([50, 10]);
+});
+
+test.each(['before', 'after'])('a killed leader has the records that its follower reported %s the kill', (when) => {
+  if (when === 'after') setProcess(1, 'killed');
+  state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
+  if (when === 'before') setProcess(1, 'killed');
+  expect(state.view().partitions[0]).toMatchObject({ logEndOffset: 40, highWatermark: 38 });
+  const partitions = topic.partitions.map((each) => ({ ...each, leader: 2, leaderEpoch: 4, inSyncReplicas: [2] }));
+  state.applyTelemetry(2, telemetry({ topics: [{ ...topic, partitions }] }), 1);
+  expect(logEnds()).toEqual([40, 40]);
+});
+
+test('the diverged tail of a replica outside the ISR stays visible', () => {
+  const partitions = topic.partitions.map((each) => ({ ...each, inSyncReplicas: [1] }));
+  state.applyTelemetry(2, telemetry({ topics: [{ ...topic, partitions }], replicas: [replica('follower', 70, 9)] }), 1);
+  expect(logEnds()).toEqual([12, 70]);
+});
+
+test('a frozen quorum node is unreachable, whatever role it last reported', () => {
+  const position = { epoch: 4, votedFor: null, logEndOffset: 5, highWatermark: 5, deadlineMs: 1200 };
+  state.applyTelemetry(2, telemetry({ quorum: { role: 'follower', leaderId: 1, ...position } }), 1);
+  setProcess(2, 'paused');
+  expect(state.view().quorum.nodes).toMatchObject([{ id: 2, role: 'unreachable', deadlineInMs: null }]);
+  setProcess(2, 'running');
+  expect(state.view().quorum.nodes).toMatchObject([{ id: 2, role: 'follower' }]);
+});

@@ -25,6 +25,7 @@ import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerStatus } from './known-broker.ts';
 import {
+  advanceSilentLeader,
   lastKnownHighWatermark,
   buildPartitionView,
   leaderHighWatermark,
@@ -161,6 +162,8 @@ export class ClusterViewState {
     else {
       broker.setProcess(facts, status);
       for (const key of broker.replicas.keys()) this.#changes.partitions.touch(key);
+      for (const partition of known(this.#partitions, broker.replicas.keys()))
+        advanceSilentLeader(partition, this.#brokers);
     }
     this.#changes.brokers.put(id);
     this.#quorumChanged = true;
@@ -241,8 +244,9 @@ export class ClusterViewState {
     if (broker.replicas.get(key)?.inSyncMin !== replica.inSyncMin) this.#changes.partitions.touch(key);
     broker.replicas.set(key, replica);
     this.#movedPartitions.add(key);
-    if (replica.role !== 'leader') return;
     const partition = this.#partitions.get(key);
+    if (partition !== undefined) advanceSilentLeader(partition, this.#brokers);
+    if (replica.role !== 'leader') return;
     partition?.rate.add(monotonicMs, { messages: replica.logEndOffset ?? undefined });
     if (partition !== undefined) partition.lastEnd = replica.highWatermark ?? partition.lastEnd;
     this.#flowing.add(key);

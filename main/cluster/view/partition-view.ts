@@ -1,7 +1,10 @@
-// Builds a partition's view. The assignment comes from metadata, and each replica's offsets from its own broker. Pure.
+// Builds a partition's view. The assignment comes from metadata, and each replica's offsets from its own broker.
+// Brokers report at different moments, so the offsets of in-sync followers are aligned with the leader's report. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
+import { capInSyncFollowers } from '../../contract/partition-metrics.ts';
 import type { PartitionView, ReplicaView } from '../../contract/views.ts';
+import type { ObservedReplica } from './cluster-report.ts';
 import type { CounterRates } from './counter-rates.ts';
 import type { KnownBroker } from './known-broker.ts';
 
@@ -20,7 +23,7 @@ type Brokers = ReadonlyMap<number, KnownBroker>;
 export function buildPartitionView({ key, topic, report, rate }: KnownPartition, brokers: Brokers): PartitionView {
   const leader = brokers.get(report.leader);
   const leaderReplica = leader?.replica(key, topic.topicId);
-  return {
+  return capInSyncFollowers({
     topic: topic.topic,
     partition: report.partition,
     leader: report.leader,
@@ -31,7 +34,7 @@ export function buildPartitionView({ key, topic, report, rate }: KnownPartition,
       return {
         brokerId: id,
         state: replicaState(id, report, brokers),
-        logEndOffset: replica?.logEndOffset ?? null,
+        logEndOffset: logEndOf(id, replica, leaderReplica),
         highWatermark: replica?.highWatermark ?? null,
         sizeBytes: replica?.sizeBytes ?? null,
       };
@@ -43,7 +46,34 @@ export function buildPartitionView({ key, topic, report, rate }: KnownPartition,
     highWatermark: leaderReplica?.highWatermark ?? null,
     logEndOffset: leaderReplica?.logEndOffset ?? null,
     messagesInPerSecond: messagesIn(leader, rate),
-  };
+  });
+}
+
+/** Every replica in the leader's ISR has the log up to the high watermark, even if its own report is older. */
+function logEndOf(
+  id: number,
+  replica: ObservedReplica | undefined,
+  leader: ObservedReplica | undefined,
+): number | null {
+  const end = replica?.logEndOffset ?? null;
+  const isInSync = leader?.inSyncReplicas?.includes(id) === true && leader.leaderEpoch === replica?.leaderEpoch;
+  return end !== null && isInSync ? Math.max(end, leader.highWatermark ?? 0) : end;
+}
+
+/**
+ * Advances the last report of a dead or frozen leader to the offsets that its followers have fetched from it since.
+ * The leader sends no newer report, so its successor would otherwise appear to have records that it never had.
+ */
+export function advanceSilentLeader({ key, topic, report }: KnownPartition, brokers: Brokers): void {
+  const leader = brokers.get(report.leader);
+  const last = leader?.replica(key, topic.topicId);
+  if (leader === undefined || leader.isWorking || last?.role !== 'leader') return;
+  const followers = report.inSyncReplicas
+    .flatMap((id) => brokers.get(id)?.replica(key, topic.topicId) ?? [])
+    .filter(({ role, leaderEpoch }) => role === 'follower' && leaderEpoch === last.leaderEpoch);
+  const highest = (of: 'logEndOffset' | 'highWatermark'): number | null =>
+    last[of] === null ? null : Math.max(last[of], ...followers.map((follower) => follower[of] ?? 0));
+  leader.replicas.set(key, { ...last, logEndOffset: highest('logEndOffset'), highWatermark: highest('highWatermark') });
 }
 
 /** The rate is 0 if the leader is frozen or dead, and unknown if it is an unreachable external broker. */

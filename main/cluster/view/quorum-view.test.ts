@@ -4,7 +4,7 @@ import { buildQuorumView } from './quorum-view.ts';
 
 function node(role: QuorumReport['role'], leaderId: number | null, epoch: number, isAlive = true) {
   const quorum = { role, leaderId, epoch, votedFor: null, logEndOffset: 5, highWatermark: 5, deadlineMs: 1200 };
-  return { quorum, isAlive };
+  return { quorum, isAlive, isWorking: isAlive };
 }
 
 test('the active controller is the leader of the highest epoch, provided that its process is up', () => {

@@ -4,7 +4,7 @@ import type { QuorumReport } from '../../broker/contract.ts';
 import type { QuorumView } from '../../contract/views.ts';
 import type { KnownBroker } from './known-broker.ts';
 
-type Brokers = ReadonlyMap<number, Pick<KnownBroker, 'quorum' | 'isAlive'>>;
+type Brokers = ReadonlyMap<number, Pick<KnownBroker, 'quorum' | 'isAlive' | 'isWorking'>>;
 
 /**
  * Returns the active controller: the leader of the highest quorum epoch that any node reports. Returns null if that
@@ -23,17 +23,18 @@ export function buildQuorumView(brokers: Brokers, monotonicMs: number): QuorumVi
   let epoch = 0;
   let highWatermark: number | null = null;
   const nodes = [];
-  for (const [id, { quorum }] of brokers) {
+  for (const [id, { quorum, isWorking }] of brokers) {
     if (quorum === null) continue;
     epoch = Math.max(epoch, quorum.epoch);
     if (quorum.highWatermark !== null) highWatermark = Math.max(highWatermark ?? 0, quorum.highWatermark);
     nodes.push({
       id,
-      role: quorum.role,
+      // A frozen node can't report, so its last role would otherwise be shown for as long as it is frozen.
+      role: isWorking ? quorum.role : 'unreachable',
       epoch: quorum.epoch,
       votedFor: quorum.votedFor,
       logEndOffset: quorum.logEndOffset,
-      deadlineInMs: quorum.deadlineMs === null ? null : Math.max(0, quorum.deadlineMs - monotonicMs),
+      deadlineInMs: quorum.deadlineMs === null || !isWorking ? null : Math.max(0, quorum.deadlineMs - monotonicMs),
     });
   }
   return { leaderId: activeControllerOf(brokers), epoch, highWatermark, nodes };

@@ -63,7 +63,7 @@
         format={(value) => formatByteRate(value)}
         series={[
           { label: 'In', colour: 'accent', values: samples.list.map((each) => each.bytesInPerSecond) },
-          { label: 'Out', colour: 'ok', dashed: true, values: samples.list.map((each) => each.bytesOutPerSecond) },
+          { label: 'Out', colour: 'epoch-1', dashed: true, values: samples.list.map((each) => each.bytesOutPerSecond) },
         ]}
       />
     </section>
@@ -77,7 +77,7 @@
         series={[
           {
             label: 'CPU',
-            colour: 'degraded',
+            colour: 'accent',
             fill: true,
             values: samples.list.map((each) => (each.cpuShare === null ? null : each.cpuShare * 100)),
           },
@@ -94,7 +94,7 @@
         series={[
           {
             label: 'Resident',
-            colour: 'frozen',
+            colour: 'accent',
             fill: true,
             values: samples.list.map((each) => each.residentBytes || null),
           },

@@ -36,7 +36,7 @@
 
 <aside aria-label="Chosen event">
   <PanelHead title={eventStyleOf(event.entry).label}>
-    {#snippet facts()}<span class="caption mono truncate">{event.id}</span>{/snippet}
+    {#snippet facts()}<span class="caption mono truncate">id {event.id}</span>{/snippet}
     {#snippet actions()}
       <CopyButton text={JSON.stringify(event, null, 2)} label="Copy as JSON" />
       <CloseButton label="Close details" onclick={onclose} />
@@ -59,7 +59,7 @@
               <button type="button" onclick={() => onjump(cause.id)}>
                 <span>{describeJournalEvent(cause)}</span>
                 <small
-                  >{formatDuration(Math.max(0, eventTimeMs(event) - eventTimeMs(cause)))} before · {cause.source}</small
+                  >{formatDuration(Math.max(0, eventTimeMs(event) - eventTimeMs(cause)))} before · recorded by {cause.source}</small
                 >
               </button>
             </li>
@@ -77,7 +77,7 @@
               <button type="button" onclick={() => onjump(effect.id)}>
                 <span>{describeJournalEvent(effect)}</span>
                 <small
-                  >{formatDuration(Math.max(0, eventTimeMs(effect) - eventTimeMs(event)))} after · {effect.source}</small
+                  >{formatDuration(Math.max(0, eventTimeMs(effect) - eventTimeMs(event)))} after · recorded by {effect.source}</small
                 >
               </button>
             </li>

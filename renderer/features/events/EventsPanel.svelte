@@ -26,6 +26,7 @@
   import EventDetails from './EventDetails.svelte';
   import { deferRendering } from '../../ui/defer-rendering.ts';
   import { observeSize } from '../../ui/observe-size.ts';
+  import { eventSubjectText } from './event-subject.ts';
 
   const { screen } = getPage();
   const model = getModel();
@@ -176,7 +177,7 @@
               <StateGlyph shape={look.shape} tone={look.tone} size={10} />
               <span class="label {reading.tone}">{reading.label}</span>
               {#if burst.events.length > 1}<span class="times">×{burst.events.length}</span>{/if}
-              <span class="source">{event.source}</span>
+              <span class="source">{eventSubjectText(burst.events)}</span>
               <span class="gap"></span>
               {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Since the fault before it (exact)"
                   >+{formatDuration(burst.sinceFaultMs)}</span

@@ -85,10 +85,10 @@
     syncKey="group"
     format={(value) => formatRate(value)}
     series={[
-      { label: 'Consumed /s', colour: 'ok', values: samples.list.map((sample) => sample.consumedPerSecond) },
+      { label: 'Consumed /s', colour: 'accent', values: samples.list.map((sample) => sample.consumedPerSecond) },
       {
         label: 'Produced /s',
-        colour: 'degraded',
+        colour: 'epoch-1',
         dashed: true,
         values: samples.list.map((sample) => sample.producedPerSecond),
       },

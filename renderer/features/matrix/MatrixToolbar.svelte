@@ -5,7 +5,12 @@
   import Network from '@lucide/svelte/icons/network';
   import Plus from '@lucide/svelte/icons/plus';
   import { getModel, getPage } from '../../state/context.ts';
-  import { type HealthFilter, parseHealthFilter, summarizePartitions } from '../../state/matrix-rows.ts';
+  import {
+    type HealthFilter,
+    parseHealthFilter,
+    partitionTotalText,
+    summarizePartitions,
+  } from '../../state/matrix-rows.ts';
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
@@ -29,11 +34,8 @@
       underReplicated += summary.underReplicated;
       offline += summary.offline;
     }
-    // The under-replicated and offline counts include hidden internal topics, so they can exceed the count for "All".
-    // When they do, "All" also shows the total that includes the internal topics.
-    const isLess = shown < Math.max(underReplicated, offline);
     return [
-      { value: 'all', label: 'All', count: formatCount(shown) + (isLess ? ` of ${formatCount(all)}` : '') },
+      { value: 'all', label: 'All', count: partitionTotalText(shown, all) },
       {
         value: 'under-replicated',
         label: 'Under-replicated',

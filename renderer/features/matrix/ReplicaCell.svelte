@@ -50,11 +50,8 @@
   const trailing = $derived(
     behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatCompactNumber(behind)}` : '',
   );
-  /**
-   * Whether the follower's reported log end offset exceeds the leader's. This can happen because brokers report at
-   * different times.
-   */
-  const isNewer = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
+  /** Only a replica outside the ISR can be ahead of the leader. */
+  const isAhead = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
   const tip = $derived(
     [
       `${partition.topic}-${partition.partition} on broker ${replica.brokerId}: ${look.word}${preferred ? ', preferred leader' : ''}`,
@@ -66,7 +63,9 @@
         ? ''
         : behind > 0
           ? `${formatCount(behind)} behind the leader`
-          : `Caught up with the leader${isNewer ? ' (the leader’s last report is older)' : ''}`,
+          : isAhead
+            ? 'Longer than the leader’s log: any diverged records will be truncated'
+            : 'Caught up with the leader',
       replica.sizeBytes === null ? '' : `${formatBytes(replica.sizeBytes)} on disk`,
       isElsewhere ? 'As reported to clients, at the last poll' : 'Sampled from the broker’s own report',
     ]

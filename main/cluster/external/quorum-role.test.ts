@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { quorumRoleOf } from './quorum-role.ts';
+
+function roles(...fetchTimes: (number | null)[]): string[] {
+  const replicas = fetchTimes.map((lastFetchMs, id) => ({ id, isVoter: true, lastFetchMs }));
+  return replicas.map((replica) => quorumRoleOf(replica, 0, replicas));
+}
+
+test('a voter that has stopped fetching, or never fetched, is not a follower', () => {
+  expect(roles(40_000, 39_600, 3000, null)).toEqual(['leader', 'follower', 'unreachable', 'unreachable']);
+});
+
+test('voters count as followers if the cluster reports no fetch times', () => {
+  expect(roles(null, null)).toEqual(['leader', 'follower']);
+});

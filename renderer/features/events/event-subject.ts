@@ -1,0 +1,21 @@
+// Names the broker that a row of events is about.
+
+import type { JournalEvent } from '../../../main/contract/views.ts';
+
+/** The kinds of events in which a broker reports on itself. */
+const ownEvents = /^(quorum|controller|coordinator|replica|log|node)\./;
+
+/**
+ * Returns `broker 3`, or an empty string unless the events concern exactly one broker. An event's source is often not
+ * its subject: the active controller records the fencing of another broker.
+ */
+export function eventSubjectText(events: readonly Pick<JournalEvent, 'source' | 'entry'>[]): string {
+  const subjects = new Set(
+    events.map(({ source, entry }) => {
+      if ('brokerId' in entry && entry.brokerId !== null) return `broker ${entry.brokerId}`;
+      return ownEvents.test(entry.kind) && source.startsWith('broker-') ? source.replace('-', ' ') : '';
+    }),
+  );
+  const [subject = ''] = subjects;
+  return subjects.size === 1 ? subject : '';
+}
