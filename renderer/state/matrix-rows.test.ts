@@ -104,5 +104,5 @@ test('the empty-list message names the text filter and the health filter', () =>
 });
 
 test('the partition total accounts for the hidden internal partitions, which the brokers also count', () => {
-  expect([partitionTotalText(6, 56), partitionTotalText(56, 56)]).toEqual(['6 + 50 internal', '56']);
+  expect([partitionTotalText(6, 56), partitionTotalText(56, 56)]).toEqual(['6 of 56', '56']);
 });

@@ -25,11 +25,11 @@ export function emptyListTitle(kind: 'topic' | 'partition', filter: string, cond
 }
 
 /**
- * Formats the number of partitions for the "All" filter. It names the hidden internal ones, because the brokers' leader
- * counts and the other filters include them.
+ * Formats the number of partitions for the "All" filter. While internal topics are hidden, it adds the total, because
+ * the brokers' leader counts and the other filters include them.
  */
 export function partitionTotalText(shown: number, total: number): string {
-  return shown === total ? formatCount(total) : `${formatCount(shown)} + ${formatCount(total - shown)} internal`;
+  return shown === total ? formatCount(total) : `${formatCount(shown)} of ${formatCount(total)}`;
 }
 
 export type MatrixRowOptions = {

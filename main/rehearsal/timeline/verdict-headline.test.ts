@@ -34,7 +34,7 @@ test('an outage is amber and names the new leader', () => {
   const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
   const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
-    'Passed | [ok: No acknowledged record was lost], and [degraded: writes were blocked for 39.5 s while leadership moved to broker 2].',
+    'Passed | [ok: No acknowledged record was lost], and [degraded: writes were blocked for 39.5 s before broker 2 took over].',
   );
 });
 
@@ -54,6 +54,6 @@ test('an incident leads with its cause and its effect on the clients', () => {
   const times = { brokeAtMs: 0, feltAtMs: 100, wellAtMs: 8100, onCall: { diagnosedAtMs: 5000 } };
   const incident = { cause: 'broker-hangs', at: ['3'], ...times } as unknown as IncidentReport;
   expect(headline({ incident })).toBe(
-    'Found and fixed | Broker 3 is hung, and [degraded: the clients were affected for 8.0 s].',
+    'Found and fixed | Broker 3 is hung, and [degraded: the clients needed 8.1 s to recover].',
   );
 });

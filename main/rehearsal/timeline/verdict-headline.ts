@@ -87,7 +87,7 @@ const harmsMax = 3;
 
 function describeHarms({ measures, producers, expectations }: DrillVerdict): readonly Clause[] {
   const clauses = harms.flatMap(([harm, tone, text]) =>
-    Object.entries(measures).flatMap(([name, count]): Clause[] => {
+    Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
       if (measure !== harm || client === undefined || count === null || count <= 0) return [];
       // Every restart repeats some work, so mention it only if the drill is about that.
@@ -95,10 +95,13 @@ function describeHarms({ measures, producers, expectations }: DrillVerdict): rea
       const acks = producers.find(({ producer }) => producer === client)?.acks;
       const subject =
         acks === undefined ? `“${client}”` : `producer “${client}”${harm === 'lost' ? ` (acks=${acks})` : ''}`;
-      return [{ text: `${subject} ${text(count)}`, tone }];
+      return [{ client, subject, predicate: text(count), tone }];
     }),
   );
-  return clauses.slice(0, harmsMax);
+  return clauses.slice(0, harmsMax).map(({ client, subject, predicate, tone }, index) => ({
+    text: `${clauses[index - 1]?.client === client ? 'it' : subject} ${predicate}`,
+    tone,
+  }));
 }
 
 function describeSafety({ measures, producers }: DrillVerdict): Clause {
@@ -134,7 +137,7 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
           of === gap?.partition && leader >= 0 && decidedAtMs >= gap.fromMs && decidedAtMs <= gap.toMs,
       )
       .map(({ leader }) => `broker ${leader}`);
-    const failover = leaders.length === 0 ? '' : ` while leadership moved to ${leaders.at(-1) ?? ''}`;
+    const failover = leaders.length === 0 ? '' : ` before ${leaders.at(-1) ?? ''} took over`;
     return degraded(`writes were blocked for ${formatDuration(blockedMs)}${failover}`);
   }
   const unreadMs = value('readsUnavailableMs');
@@ -148,5 +151,5 @@ function describeIncident(report: IncidentReport): readonly Clause[] {
   const what: Clause = { text: formatCauseOrRepair(incidentCauses[cause], at), tone: 'muted' };
   if (!areClientsHealthy(report)) return [what, { text: 'the clients did not recover', tone: 'lost' }];
   if (feltAtMs === null || wellAtMs === null) return [what, { text: 'the clients were not affected', tone: 'ok' }];
-  return [what, { text: `the clients were affected for ${formatDuration(wellAtMs - feltAtMs)}`, tone: 'degraded' }];
+  return [what, { text: `the clients needed ${formatDuration(wellAtMs - brokeAtMs)} to recover`, tone: 'degraded' }];
 }

@@ -1,5 +1,6 @@
 <!-- A live run of the key-skew lab: measured load and lag, a form to apply the fix mid-run, and the time to drain. -->
 <script lang="ts">
+  import { epochTones } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { layoutsEqual, computeKeyLoad, computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
@@ -77,7 +78,6 @@
     });
   });
   const names = $derived([...new Set(run.samples.flatMap(({ lagByMember }) => Object.keys(lagByMember)))]);
-  const colours = ['lost', 'accent', 'ok', 'degraded', 'frozen', 'epoch-3', 'epoch-4'];
   const brokerColours = ['accent', 'epoch-3', 'text-2'];
   const wholeSeconds = $derived(Math.max(30_000, run.samples.at(-1)?.atMs ?? 0));
 
@@ -147,7 +147,7 @@
         times={run.samples.map(({ atMs }) => atMs)}
         series={names.map((name, index) => ({
           label: name,
-          colour: colours[index % colours.length] ?? 'accent',
+          colour: epochTones[index % epochTones.length] ?? 'accent',
           fill: index === 0,
           values: run.samples.map(({ lagByMember }) => lagByMember[name] ?? null),
         }))}
