@@ -41,7 +41,7 @@ type WithSubcommands<Name extends string> = Pick<CommandDefinition, 'task' | 'su
 /** Builds the table entry of a command such as `topic list | create`. Parse its arguments with `parseSubcommand`. */
 export function withSubcommands<Name extends string>(
   command: WithSubcommands<Name>,
-): CommandDefinition & WithSubcommands<Name> {
+): Omit<CommandDefinition, 'subcommands'> & WithSubcommands<Name> {
   const subcommands = Object.entries<Subcommand>(command.subcommands);
   const options = Object.entries(command.options).map(([name, option]) => {
     const owners = subcommandsWithOption(command, name);

@@ -2,6 +2,7 @@
 // parser accepts exactly the options that the help lists.
 
 import type { CommandDefinition } from './command-definition.ts';
+import { connectorCommand } from './connector-command.ts';
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
 import { data, json, registry, targetOptions } from './shared-options.ts';
@@ -161,6 +162,7 @@ export const commands = {
       json,
     },
   },
+  connector: connectorCommand,
   doctor: {
     task: 'inspect',
     summary: 'diagnose a connection',

@@ -19,6 +19,7 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   quorum: () => import('./commands/quorum.ts'),
   certs: () => import('./commands/certs.ts'),
   generate: () => import('./commands/generate.ts'),
+  connector: () => import('./commands/connector.ts'),
   doctor: () => import('./commands/doctor.ts'),
   drill: () => import('./commands/drill.ts'),
   mcp: () => import('./commands/mcp.ts'),

@@ -3,9 +3,12 @@
 
 import * as v from 'valibot';
 import type { ConnectAccess, ConnectSecrets, ConnectSettings } from '../contract/connect-views.ts';
+import { usesTls, type ConnectionSecrets, type ExternalSettings } from '../contract/connection-views.ts';
 import { connectAccessSchema } from '../contract/endpoints/workspaces.ts';
 import { canReuseRegistrySecrets } from '../contract/registry-settings.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
+import { normalizeClientTls } from '../cluster/external/connection-settings.ts';
+import type { HttpTls } from '../runtime/node/node-http.ts';
 import type { Disk } from '../runtime/runtime.ts';
 
 const pathIn = (directory: string): string => `${directory}/highwater/connect.json`;
@@ -31,6 +34,12 @@ export function writeConnectAccess(disk: Disk, directory: string, access: Connec
   if (access === null) return disk.remove(pathIn(directory));
   disk.makeDirectory(`${directory}/highwater`);
   disk.writeFileAtomic(pathIn(directory), new TextEncoder().encode(JSON.stringify(access)));
+}
+
+/** Returns the certificates of a Kafka connection, which Connect uses unless it has its own. */
+export function clusterTlsOf(settings: ExternalSettings, { privateKey }: ConnectionSecrets): HttpTls | null {
+  const { protocol, authority, certificate } = settings;
+  return usesTls(protocol) ? normalizeClientTls({ authority, certificate, privateKey }) : null;
 }
 
 /**

@@ -26,7 +26,7 @@ export function parseOffsets(body: string): readonly ConnectorOffset[] {
 export const maskOffsets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
   offsets.map(({ partition, offset }) => ({ partition: maskEmbeddedSecrets(partition), offset }));
 
-/** A masked partition is replaced with the one in `current` that it stands for. Throws ClusterError. */
+/** A masked partition is replaced with its original in `current`. Throws ClusterError. */
 export function serializeOffsets(offsets: readonly ConnectorOffset[], current: readonly ConnectorOffset[]): string {
   const items = offsets.map(({ partition: given, offset }) => {
     const matches = current.filter((each) => maskEmbeddedSecrets(each.partition) === given);

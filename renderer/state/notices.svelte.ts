@@ -39,7 +39,7 @@ export class Notices {
     this.#add({
       tone: 'refused',
       // After a timeout the action may still have succeeded.
-      title: `${refusal.code === 'TIMED_OUT' ? 'Outcome unknown' : what}${code}`,
+      title: `${['TIMED_OUT', 'OUTCOME_UNKNOWN'].includes(refusal.code) ? 'Outcome unknown' : what}${code}`,
       detail: refusal.advice === null ? refusal.message : `${refusal.message} ${refusal.advice}`,
       action: null,
       subject: null,

@@ -36,6 +36,8 @@ export type ScreenDefinition = {
   readonly task: (typeof sidebarSections)[number]['id'];
   /** If set, the screen is unavailable for external clusters and this text explains why. */
   readonly needsLocal?: string;
+  /** If true, the sidebar lists the screen only for a cluster that has a Kafka Connect address. */
+  readonly needsConnect?: boolean;
   readonly parts?: readonly ScreenSection[];
 };
 
@@ -91,6 +93,15 @@ const screenList = [
     key: 'g',
     digit: 5,
     task: 'manage',
+  },
+  {
+    name: 'connectors',
+    label: 'Connectors',
+    hint: 'Kafka Connect: state, configs and offsets',
+    words: 'debezium source sink tasks workers dead letter',
+    key: 'o',
+    task: 'manage',
+    needsConnect: true,
   },
   {
     name: 'brokers',

@@ -14,7 +14,10 @@ export type DroppedProject = { readonly fileName: string; readonly text: string;
 export type WorkspaceDialog =
   | { readonly kind: 'project'; readonly project: DroppedProject }
   | { readonly kind: 'create' | 'connect' | 'import' }
-  | { readonly kind: 'edit' | 'duplicate' | 'stop' | 'reset' | 'delete'; readonly workspace: WorkspaceView };
+  | {
+      readonly kind: 'edit' | 'duplicate' | 'stop' | 'reset' | 'delete' | 'kafka-connect';
+      readonly workspace: WorkspaceView;
+    };
 
 export class WorkspaceActions {
   dialog = $state.raw<WorkspaceDialog | null>(null);

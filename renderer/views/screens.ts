@@ -20,6 +20,7 @@ const views: Readonly<Record<ScreenName, ScreenView>> = {
   messages: { load: () => view(import('./MessagesScreen.svelte')) },
   schemas: { load: () => view(import('./SchemasScreen.svelte')) },
   groups: { load: () => view(import('./GroupsScreen.svelte')) },
+  connectors: { load: () => view(import('./ConnectorsScreen.svelte')) },
   brokers: { load: () => view(import('./BrokersScreen.svelte')) },
   access: { load: () => view(import('./AccessScreen.svelte')) },
   learn: { constants: ['drill.list'], load: () => view(import('./LearnScreen.svelte')) },

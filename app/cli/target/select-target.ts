@@ -27,7 +27,12 @@ export type Target = {
   readonly unusedSettings?: readonly string[];
 } & (
   | { readonly kind: 'local'; readonly dataDir: string }
-  | { readonly kind: 'external'; readonly connection: SavedConnection }
+  | {
+      readonly kind: 'external';
+      readonly connection: SavedConnection;
+      /** The directory of a connection that is saved in the app. */
+      readonly dataDir?: string;
+    }
 );
 
 const selectors = ['cluster', 'data', 'bootstrap', 'config-file'] as const;
@@ -86,7 +91,7 @@ export function savedTarget(name: string): Target {
 function targetOf(saved: SavedCluster, selector: string): Target {
   const { name, settings, path } = saved;
   if (settings.kind === 'local') return { kind: 'local', name, selector, dataDir: path };
-  return { kind: 'external', name, selector, connection: { settings, secrets: saved.readSecrets() } };
+  return { kind: 'external', name, selector, dataDir: path, connection: { settings, secrets: saved.readSecrets() } };
 }
 
 export type TargetConnection = SavedConnection & {

@@ -4,11 +4,14 @@ import type { ConnectAccess, ConnectCheck } from '../../contract/connect-views.t
 import type { InputOf } from '../../contract/contract.ts';
 import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { normalizeClientTls } from '../../cluster/external/connection-settings.ts';
-import { ConnectClient, type ConnectOptions } from '../../connect/connect-client.ts';
-import { readConnectAccess, resolveConnectAccess, writeConnectAccess } from '../../connect/connect-file.ts';
+import { ConnectClient } from '../../connect/connect-client.ts';
+import {
+  clusterTlsOf,
+  readConnectAccess,
+  resolveConnectAccess,
+  writeConnectAccess,
+} from '../../connect/connect-file.ts';
 import { testConnect } from '../../connect/test-connect.ts';
-import { usesTls } from '../../contract/connection-views.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { StoredWorkspace, WorkspaceStore } from './workspace-store.ts';
 
@@ -42,7 +45,9 @@ export class ConnectSettingsStore {
   test({ id, settings, secrets }: InputOf<'workspaces.testConnect'>): Promise<readonly ConnectCheck[]> {
     const workspace = this.#store.get(id);
     const access = resolveConnectAccess(settings, secrets, this.#read(workspace.path));
-    return testConnect({ ...access, clusterTls: this.#clusterTls(workspace), clock: this.#runtime.clock });
+    const clusterTls =
+      workspace.settings.kind === 'local' ? null : clusterTlsOf(workspace.settings, this.#store.secretsOf(id));
+    return testConnect({ ...access, clusterTls, clock: this.#runtime.clock });
   }
 
   /** Returns the settings for an export or a duplicate. Throws ClusterError if they are damaged. */
@@ -54,12 +59,6 @@ export class ConnectSettingsStore {
 
   write(id: string, access: ConnectAccess | null): void {
     writeConnectAccess(this.#runtime.disk, this.#store.get(id).path, access);
-  }
-
-  #clusterTls({ id, settings }: StoredWorkspace): ConnectOptions['clusterTls'] {
-    if (settings.kind === 'local' || !usesTls(settings.protocol)) return null;
-    const { authority, certificate } = settings;
-    return normalizeClientTls({ authority, certificate, privateKey: this.#store.secretsOf(id).privateKey });
   }
 
   /** A damaged file is read as empty settings. The Connectors screen then reports it, and saving replaces it. */

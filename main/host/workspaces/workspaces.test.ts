@@ -284,3 +284,23 @@ test('writing a preference fails without changes if it exceeds the size limit or
   expect(() => write('a', '2')).toThrow("/highwater/preferences.json can't be read");
   expect(Buffer.from(runtime.disk.readFile('/highwater/preferences.json')).toString()).toBe('{"entr');
 });
+
+test('a Connect password is not listed, is exported only on request, and is not sent to a new address', async () => {
+  const { handlers } = open();
+  const { id } = await handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: {} } });
+  const settings = { url: 'https://connect.example', login: 'basic', user: 'ann', readOnly: false } as const;
+  await handlers['workspaces.setConnect']({ id, settings, secrets: { password: 'hush' } });
+  await handlers['workspaces.setConnect']({ id, settings: { ...settings, readOnly: true }, secrets: {} });
+  const connectOf = async (of: string) =>
+    (await handlers['workspaces.list']({})).workspaces.find((each) => each.id === of)?.connect;
+  const saved = { settings: { ...settings, readOnly: true }, secrets: ['password'] };
+  expect(await connectOf(id)).toEqual(saved);
+  expect((await handlers['workspaces.export']({ id })).text).not.toContain('hush');
+
+  const { text } = await handlers['workspaces.export']({ id, withSecrets: true });
+  expect(await connectOf((await handlers['workspaces.import']({ text, name: 'copy' })).id)).toEqual(saved);
+  const moved = { id, settings: { ...settings, url: 'https://other.example' }, secrets: {} };
+  expect(() => handlers['workspaces.setConnect'](moved)).toThrow('the saved password is for https://connect.example');
+  await handlers['workspaces.setConnect']({ id, settings: null, secrets: {} });
+  expect(await connectOf(id)).toBeUndefined();
+});

@@ -9,11 +9,11 @@
   import { sidebarSections } from '../../state/screen-list.ts';
   import { screens } from './screens.ts';
 
-  const { drills, preferences, screen, router } = getPage();
+  const { drills, preferences, screen, router, workspaces } = getPage();
   const themeNames = { system: 'system', dark: 'dark', light: 'light' } as const;
 
   /** One entry per screen, plus the screen sections that are marked `inSidebar`. */
-  const entries = screens.flatMap(({ name, label, hint, key, icon, task, parts = [] }) => [
+  const allEntries = screens.flatMap(({ name, label, hint, key, icon, task, parts = [] }) => [
     {
       id: name,
       screen: name,
@@ -35,6 +35,9 @@
         task,
       })),
   ]);
+  const hasConnect = $derived(workspaces.find(router.route.workspace)?.connect !== undefined);
+  const hidden = $derived(screens.filter(({ needsConnect }) => needsConnect && !hasConnect).map(({ name }) => name));
+  const entries = $derived(allEntries.filter((entry) => !hidden.includes(entry.screen)));
   let width = $state(innerWidth);
   /** Must match the breakpoint in the styles below. */
   const hasLabels = $derived(width > 1180);

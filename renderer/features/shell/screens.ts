@@ -5,6 +5,7 @@ import Activity from '@lucide/svelte/icons/activity';
 import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
 import Boxes from '@lucide/svelte/icons/boxes';
 import Braces from '@lucide/svelte/icons/braces';
+import Cable from '@lucide/svelte/icons/cable';
 import Crown from '@lucide/svelte/icons/crown';
 import Flask from '@lucide/svelte/icons/flask-conical';
 import Flame from '@lucide/svelte/icons/flame';
@@ -28,6 +29,7 @@ export const screenIcons: Readonly<Record<ScreenName, Icon>> = {
   messages: Mail,
   schemas: Braces,
   groups: Users,
+  connectors: Cable,
   brokers: Server,
   access: KeyRound,
   learn: GraduationCap,

@@ -103,6 +103,9 @@
       ...(dataDir === null ? [] : [{ key: 'Directory', value: dataDir, mono: true }]),
     ];
   });
+  const connect = $derived<KeyValue[]>(
+    workspace.connect ? [{ key: 'Kafka Connect', value: workspace.connect.settings.url, mono: true }] : [],
+  );
 </script>
 
 <section aria-label="Workspace {workspace.name}">
@@ -154,7 +157,7 @@
     {/if}
     <div>
       <h3>Settings</h3>
-      <KeyValueList entries={made} keyWidth={110} />
+      <KeyValueList entries={[...made, ...connect]} keyWidth={110} />
     </div>
   </div>
 </section>

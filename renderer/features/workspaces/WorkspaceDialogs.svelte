@@ -4,6 +4,7 @@
   import ConnectionForm from './ConnectionForm.svelte';
   import DuplicateDialog from './DuplicateDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
+  import KafkaConnectDialog from './KafkaConnectDialog.svelte';
   import LossDialog from './LossDialog.svelte';
   import ProjectDialog from './ProjectDialog.svelte';
   import WorkspaceForm from './WorkspaceForm.svelte';
@@ -20,6 +21,8 @@
   <ConnectionForm workspace={dialog.workspace} />
 {:else if dialog?.kind === 'edit'}
   <WorkspaceForm workspace={dialog.workspace} />
+{:else if dialog?.kind === 'kafka-connect'}
+  <KafkaConnectDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'import'}
   <ImportDialog />
 {:else if dialog?.kind === 'project'}

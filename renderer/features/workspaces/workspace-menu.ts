@@ -1,5 +1,6 @@
 // Builds the action menu of a workspace.
 
+import Cable from '@lucide/svelte/icons/cable';
 import Copy from '@lucide/svelte/icons/copy';
 import Download from '@lucide/svelte/icons/download';
 import KeyRound from '@lucide/svelte/icons/key-round';
@@ -41,6 +42,12 @@ export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceA
       blocked: blocked('edit'),
       run: () => actions.open({ kind: 'edit', workspace }),
     },
+    {
+      kind: 'action',
+      label: 'Kafka Connect…',
+      icon: Cable,
+      run: () => actions.open({ kind: 'kafka-connect', workspace }),
+    },
     { kind: 'action', label: 'Duplicate…', icon: Copy, run: () => actions.open({ kind: 'duplicate', workspace }) },
     { kind: 'action', label: 'Export as a file', icon: Download, run: () => void actions.export(workspace) },
     ...(!hasSecrets(workspace)
@@ -74,6 +81,7 @@ export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceA
   ];
 }
 
-function hasSecrets({ secrets, settings }: WorkspaceView): boolean {
+function hasSecrets({ secrets, settings, connect }: WorkspaceView): boolean {
+  if (connect !== undefined && connect.secrets.length > 0) return true;
   return secrets.length > 0 || (settings.kind === 'local' && Object.keys(settings.configs).some(isSecretSetting));
 }

@@ -5,6 +5,8 @@
 import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { TestCluster } from '../../support/cluster.ts';
+import { RecordedWorker } from '../../support/connect/recorded-worker.ts';
+import { ContractClient } from '../../support/contract-client.ts';
 import { createTopic, connectDurableProducer } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
@@ -37,8 +39,10 @@ export class JourneyCluster {
   /** A third-party client, logged in as a user. */
   readonly kafka: Kafka;
   readonly admin: Admin;
+  readonly connectWorker: RecordedWorker;
 
-  private constructor(cluster: TestCluster) {
+  private constructor(cluster: TestCluster, connectWorker: RecordedWorker) {
+    this.connectWorker = connectWorker;
     this.cluster = cluster;
     const brokers = (cluster.ready.securedBootstrap ?? '').split(',');
     this.kafka = new Kafka({ brokers, sasl: { mechanism: 'scram-sha-256', ...login }, logLevel: logLevel.NOTHING });
@@ -48,7 +52,7 @@ export class JourneyCluster {
   static async start(): Promise<JourneyCluster> {
     const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
     const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
-    return new JourneyCluster(await TestCluster.start(...app, ...features));
+    return new JourneyCluster(await TestCluster.start(...app, ...features), await RecordedWorker.start());
   }
 
   get url(): string {
@@ -99,10 +103,28 @@ export class JourneyCluster {
     await form.getByLabel('Schema registry').fill(schemaRegistryUrl ?? '');
     await form.getByRole('button', { name: 'Add cluster' }).click();
     await expect(clusters.row('Remote')).toContainText('Connected');
+    await this.#addConnectWorker();
+  }
+
+  /** Gives both clusters a Connect address. The sink `json` reads `customers` as the group `audit`. */
+  async #addConnectWorker(): Promise<void> {
+    this.connectWorker.kafkaClusterId = this.cluster.ready.clusterId;
+    Object.assign(this.connectWorker.connector('json').info.config, {
+      topics: 'customers',
+      'consumer.override.group.id': 'audit',
+      'errors.deadletterqueue.topic.name': 'accounts',
+    });
+    const client = await ContractClient.connect(this.url);
+    const settings = { url: this.connectWorker.url, login: 'none', user: '', readOnly: false } as const;
+    for (const { id } of (await client.request('workspaces.list', {})).workspaces) {
+      await client.request('workspaces.setConnect', { id, settings, secrets: {} });
+    }
+    client.close();
   }
 
   async stop(): Promise<void> {
     await this.admin.disconnect();
+    await this.connectWorker.stop();
     await this.cluster.down();
   }
 }

@@ -4,6 +4,8 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { navigateToHash } from '../../support/go-in-page.ts';
+import { recordedPassword } from '../../support/connect/recorded-worker.ts';
+import { ConnectorsPage } from '../pages/connectors-page.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
 import { customers, JourneyCluster } from './journey-cluster.ts';
 import { PageErrorWatcher } from './page-watch.ts';
@@ -44,6 +46,7 @@ const detailAddresses = [
   'topics/customers/0',
   'schemas/customers-value',
   'groups/audit',
+  'connectors/json',
   'brokers/1',
 ];
 
@@ -216,6 +219,25 @@ for (const [kind, prefix] of [
       await expect(next).toHaveURL(/accounts\?from=latest&text=open$/);
       await expect.poll(() => column(next.getByRole('grid'), 'state')).toEqual(['open']);
       await next.close();
+    });
+
+    test('a connector shows its root cause and links, and an edit keeps its password', async ({ page, journey }) => {
+      const connectors = new ConnectorsPage(page);
+      await open(page, journey, 'connectors');
+      await expect(connectors.row('db')).toContainText(/Degraded.*no table orders/);
+      const links = connectors.row('json').getByRole('link');
+      await expect(links.filter({ hasText: '51' })).toHaveAttribute('href', `${prefix}groups/audit`);
+      await expect(links.last()).toHaveAttribute('href', `${prefix}messages/accounts`);
+
+      await connectors.open('db');
+      await connectors.click('Edit…');
+      await connectors.field('topic').fill(kind);
+      await expect(connectors.field('Config as JSON')).toContainText('"db.password": "[hidden]"');
+      await connectors.submit('Save config');
+      expect(journey.connectWorker.connector('db').info.config).toMatchObject({
+        topic: kind,
+        'db.password': recordedPassword,
+      });
     });
 
     test('records of both schema versions are decoded', async ({ page, journey }) => {

@@ -1,0 +1,52 @@
+// The entry of `highwater connector` in the command table.
+
+import { withSubcommands } from './command-definition.ts';
+import { flagOption, valueOption } from './parse-options.ts';
+import { confirmOptions, json, loginOptions, targetOptions } from './shared-options.ts';
+
+const confirmed = Object.keys(confirmOptions);
+
+export const connectorCommand = withSubcommands({
+  task: 'inspect',
+  summary: 'manage Kafka Connect',
+  subcommands: {
+    list: { description: 'Lists the connectors, each with one state derived from its tasks and their workers.' },
+    describe: {
+      operands: 'NAME',
+      description: 'Shows the state, root cause, tasks, topics and config. Passwords are hidden.',
+      options: ['trace'],
+    },
+    create: {
+      operands: 'FILE [NAME]',
+      description: 'Validates a JSON config and creates the connector. The FILE "-" is standard input.',
+      options: ['stopped', 'dry-run'],
+    },
+    pause: { operands: 'NAME', description: 'Pauses the tasks. A production cluster asks first.', options: confirmed },
+    resume: { operands: 'NAME', description: 'Resumes a paused or stopped connector.' },
+    stop: {
+      operands: 'NAME',
+      description: 'Shuts the tasks down. A production cluster asks first.',
+      options: confirmed,
+    },
+    restart: { operands: 'NAME', description: 'Restarts what has failed.', options: ['all', 'task'] },
+    delete: { operands: 'NAME', description: 'Deletes a connector.', options: ['with-offsets', ...confirmed] },
+  },
+  options: {
+    trace: flagOption('also prints the stack traces'),
+    stopped: flagOption('creates it without starting it'),
+    all: flagOption('restarts the connector and all its tasks'),
+    task: valueOption('N', 'restarts only this task'),
+    'with-offsets': flagOption('also removes its offsets, which a new connector of that name would use'),
+    ...confirmOptions,
+    json,
+    cluster: targetOptions.cluster,
+    data: targetOptions.data,
+    connect: valueOption('URL[,…]', 'addresses of the workers, instead of those saved for a cluster'),
+    user: loginOptions.user,
+    'password-file': loginOptions['password-file'],
+    'token-file': valueOption('FILE', 'file with a bearer token'),
+    ca: loginOptions.ca,
+    cert: loginOptions.cert,
+    key: loginOptions.key,
+  },
+});

@@ -1,0 +1,88 @@
+// Decides which Kafka Connect workers `highwater connector` addresses: those at --connect, or those saved for a
+// cluster. It never connects to Kafka, so it also works while the brokers are down.
+
+import { readFileSync } from 'node:fs';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { clusterTlsOf, readConnectAccess } from '../../../main/connect/connect-file.ts';
+import { createConnectHandlers } from '../../../main/connect/connect-handlers.ts';
+import type { ConnectHandlers } from '../../../main/connect/open-connect.ts';
+import type { ConnectAccess } from '../../../main/contract/connect-views.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
+import { textOfFile } from '../../../main/serde/file-text.ts';
+import { stringOption } from '../options.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { UsageError } from '../usage.ts';
+import { parseLoginOptions } from './login-options.ts';
+import { selectTarget } from './select-target.ts';
+
+export type ConnectTarget = {
+  /** The cluster's name or the workers' addresses, for previews and results. */
+  readonly name: string;
+  readonly isReadOnly: boolean;
+  readonly isProduction: boolean;
+  readonly handlers: ConnectHandlers;
+};
+
+const workerLoginOptions = ['user', 'password-file', 'token-file', 'ca', 'cert', 'key'];
+
+/** Throws UsageError or ClusterError. */
+export function selectConnectTarget(parsed: ParsedArguments): ConnectTarget {
+  const { clock, disk } = nodeRuntime();
+  const address = stringOption(parsed, 'connect');
+  if (address !== undefined) {
+    const other = ['cluster', 'data'].find((name) => name in parsed.values);
+    if (other !== undefined) throw new UsageError(`--connect and --${other} exclude each other`);
+    const access = accessFromOptions(parsed, address);
+    const handlers = createConnectHandlers(() => access, { clock, clusterTls: null });
+    return { name: access.settings.url, isReadOnly: false, isProduction: false, handlers };
+  }
+  const login = workerLoginOptions.find((name) => name in parsed.values);
+  if (login !== undefined) throw new UsageError(`--${login} needs --connect URL`);
+  const target = selectTarget(parsed);
+  const connection = target.kind === 'external' ? target.connection : null;
+  const access = target.dataDir === undefined ? null : readConnectAccess(disk, target.dataDir);
+  if (access === null) {
+    const advice = 'pass --connect URL, or add the address in the app with “Kafka Connect…” in the cluster’s menu';
+    throw new ClusterError('NO_CONNECT', `${target.name} has no Kafka Connect address`, advice);
+  }
+  const clusterTls = connection && clusterTlsOf(connection.settings, connection.secrets);
+  return {
+    name: target.name,
+    isReadOnly: access.settings.readOnly || connection?.settings.readOnly === true,
+    isProduction: connection?.settings.environment === 'production',
+    handlers: createConnectHandlers(() => access, { clock, clusterTls }),
+  };
+}
+
+function accessFromOptions(parsed: ParsedArguments, address: string): ConnectAccess {
+  const inUrl = splitUrlCredentials(address);
+  const { settings, secrets } = parseLoginOptions(parsed, '', 'key');
+  const user = settings.user || inUrl.user;
+  const tokenFile = stringOption(parsed, 'token-file');
+  if (tokenFile !== undefined && user !== '') throw new UsageError('--token-file and a user exclude each other');
+  if (user === '' && 'password-file' in parsed.values) throw new UsageError('--password-file needs --user');
+  return {
+    settings: {
+      url: inUrl.url,
+      login: tokenFile === undefined ? (user === '' ? 'none' : 'basic') : 'bearer',
+      user,
+      readOnly: false,
+      tls: { authority: settings.authority, certificate: settings.certificate },
+    },
+    secrets: {
+      password: tokenFile === undefined ? (secrets.password ?? inUrl.password) : readTextFile(tokenFile).trim(),
+      privateKey: secrets.privateKey,
+    },
+  };
+}
+
+/** Throws UsageError if the file cannot be read. */
+export function readTextFile(path: string): string {
+  try {
+    return textOfFile(readFileSync(path));
+  } catch (error) {
+    throw new UsageError(errorMessage(error));
+  }
+}

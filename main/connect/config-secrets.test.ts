@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { createRedactor, hasSecretName, maskConfig, restoreMasks } from './config-secrets.ts';
+import { maskOffsets, serializeOffsets } from './connector-offsets.ts';
+
+test.each([
+  ['database.password', 's3cr3t-value', '[hidden]'],
+  ['aws.secret.access.key', 's3cr3t-value', '[hidden]'],
+  ['value.converter.basic.auth.user.info', 'ann:s3cr3t-value', '[hidden]'],
+  ['consumer.override.sasl.jaas.config', 'M required password="s3cr3t-value";', '[hidden]'],
+  ['service.apiKey', 's3cr3t-value', '[hidden]'],
+  [
+    'connection.url',
+    'jdbc:postgresql://db/shop?password=s3cr3t-value&ssl=true',
+    'jdbc:postgresql://db/shop?password=[hidden]&ssl=true',
+  ],
+  ['connection.url', 'jdbc:sqlserver://db;password={s3cr3t-value;x};a=b', 'jdbc:sqlserver://db;password=[hidden];a=b'],
+  ['connection.url', 'jdbc:oracle:thin:ann/s3cr3t-value@db:1521/shop', 'jdbc:oracle:thin:ann/[hidden]@db:1521/shop'],
+  ['connection.uri', 'mongodb://ann:s3cr3t-value@x@db:27017/shop', 'mongodb://ann:[hidden]@db:27017/shop'],
+  [
+    'headers',
+    'Accept:text/plain|Authorization: Bearer s3cr3t-value',
+    'Accept:text/plain|Authorization: Bearer [hidden]',
+  ],
+  ['options', '{"user":"ann","password":"s3cr3t-value"}', '{"user":"ann","password":"[hidden]"}'],
+])('%s=%s is masked, restored, and removed from text', (key, value, masked) => {
+  const config = { [key]: value };
+  expect(maskConfig(config, hasSecretName)).toEqual({ [key]: masked });
+  expect(restoreMasks({ [key]: masked }, config)).toEqual(config);
+  expect(createRedactor(config, hasSecretName)(`cannot use ${value}`)).not.toContain('s3cr3t');
+});
+
+test('placeholders and ordinary values stay readable', () => {
+  const config = {
+    'database.password': '${file:/secrets/db.properties:password}',
+    'connection.url': 'jdbc:mysql://db:3306/shop?password=${env:DB_PASSWORD}',
+    'key.converter': 'org.apache.kafka.connect.json.JsonConverter',
+    'message.key.columns': 'id',
+  };
+  expect(maskConfig(config, hasSecretName)).toEqual(config);
+});
+
+test('a value that was edited around its mask is rejected', () => {
+  const stored = { url: 'mongodb://ann:hush@db/shop' };
+  expect(() => restoreMasks({ url: 'mongodb://ann:[hidden]@other/shop' }, stored)).toThrow('url contains a mask');
+});
+
+test('a short password is removed only as a whole word', () => {
+  expect(createRedactor({ password: 'ab' }, hasSecretName)('table rejects ab')).toBe('table rejects [hidden]');
+});
+
+test('a password in a source partition is masked, and restored when the offset is changed', () => {
+  const current = [{ partition: '{"ns":"mongodb://ann:hush@db/shop"}', offset: '{"n":1}' }];
+  const masked = maskOffsets(current);
+  expect(masked[0]?.partition).not.toContain('hush');
+  expect(serializeOffsets(masked, current)).toContain('ann:hush@db');
+  expect(() => serializeOffsets(masked, [])).toThrow('contains a mask');
+});

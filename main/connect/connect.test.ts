@@ -1,0 +1,275 @@
+// Tests the `connect.*` endpoints against workers that replay recorded responses.
+
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { getTestCertificates } from '../../tests/support/certificates.ts';
+import { RecordedWorker, recordedPassword, type RecordedStatus } from '../../tests/support/connect/recorded-worker.ts';
+import { recorded } from '../../tests/support/connect/recordings.ts';
+import type { ConnectAccess, ConnectSettings } from '../contract/connect-views.ts';
+import { nodeRuntime } from '../runtime/node/node-runtime.ts';
+import { createConnectHandlers } from './connect-handlers.ts';
+import { testConnect } from './test-connect.ts';
+
+let worker: RecordedWorker;
+let other: RecordedWorker;
+beforeEach(async () => {
+  [worker, other] = await Promise.all([RecordedWorker.start(), RecordedWorker.start()]);
+});
+afterEach(() => Promise.all([worker.stop(), other.stop()]));
+
+const environment = { clock: nodeRuntime().clock, clusterTls: null };
+const accessTo = (settings: Partial<ConnectSettings> = {}, password: string | null = null): ConnectAccess => ({
+  settings: { url: `${worker.url},${other.url}`, login: 'none', user: '', readOnly: false, ...settings },
+  secrets: { password, privateKey: null },
+});
+const open = (access = accessTo()) => createConnectHandlers(() => access, environment);
+const describeConnector = (name: string) => open()['connect.describe']({ name });
+const source = { 'connector.class': 'demo.DemoSource', topic: 'rows' };
+
+describe('state', () => {
+  test('the list is sorted, and no connector is running merely because Connect says so', async () => {
+    const { connectors } = await open()['connect.list']({});
+    expect(connectors.map(({ name, state }) => `${name}: ${state}`)).toEqual([
+      'a/b c%ü: idle',
+      'db: degraded',
+      'down: failed',
+      'fw: running',
+      'idle: idle',
+      'json: running',
+      'snk: stopped',
+      'src: stopped',
+    ]);
+    expect(connectors[5]).toMatchObject({ topics: ['lines'], groupId: 'connect-json', deadLetterTopic: 'dead' });
+  });
+
+  test.each([
+    ['connector runs, task failed', 'degraded', 'IllegalStateException: no table orders'],
+    ['paused with a failed task', 'degraded', 'IllegalStateException: no table orders'],
+    ['connector failed', 'failed', 'ConnectException: Connection refused'],
+    ['a record that the converter cannot read', 'failed', "JsonParseException: Unrecognized token 'line'"],
+    ['10 s after /health was 200 again: not yet settled', 'unassigned', 'No worker runs'],
+  ])('"%s" is %s, with its root cause', async (note, state, reason) => {
+    worker.connector('db').status = recorded<RecordedStatus>(note).body;
+    worker.connector('db').info.tasks = [];
+    const { connector } = await describeConnector('db');
+    expect(connector.state).toBe(state);
+    expect(connector.reason?.slice(0, reason.length)).toBe(reason);
+  });
+
+  test('RUNNING is unknown while no worker passes its health check', async () => {
+    for (const each of [worker, other]) each.override('GET /health', recorded('Kafka is down', '/health'));
+    const { connector, workers } = await describeConnector('fw');
+    expect(connector.state).toBe('unknown');
+    expect(workers[0]?.problem).toContain('flushing updates to the status topic');
+  });
+
+  test('RUNNING is unknown for a task on a dead worker', async () => {
+    for (const task of other.connector('fw').status.tasks) task.worker_id = new URL(worker.url).host;
+    await worker.stop();
+    const { connectors, workers } = await open()['connect.list']({});
+    expect(workers.map(({ health }) => health)).toEqual(['unreachable', 'healthy']);
+    expect(connectors.filter(({ state }) => state === 'unknown').map(({ name }) => name)).toEqual(['fw']);
+  });
+
+  test('a worker without a health endpoint is trusted', async () => {
+    worker.override('GET /health', recorded('removed in 4.0'));
+    const { connector } = await open(accessTo({ url: worker.url }))['connect.describe']({ name: 'fw' });
+    expect(connector.state).toBe('running');
+  });
+
+  test('a connector without a status is starting rather than missing', async () => {
+    worker.override('GET /connectors', { status: 200, body: ['new'] });
+    expect((await describeConnector('new')).connector.state).toBe('starting');
+    await expect(describeConnector('db')).rejects.toMatchObject({ code: 'UNKNOWN_CONNECTOR' });
+  });
+
+  test('a failure to list is an error, not an empty list', async () => {
+    worker.override('GET /connectors?expand=status&expand=info', { status: 200, body: '<html>' });
+    await expect(open()['connect.list']({})).rejects.toMatchObject({ code: 'NOT_CONNECT' });
+    await Promise.all([worker.stop(), other.stop()]);
+    await expect(open()['connect.list']({})).rejects.toMatchObject({ code: 'CONNECT_UNREACHABLE' });
+  });
+});
+
+describe('errors', () => {
+  const restartRoute = 'POST /connectors/db/restart?includeTasks=true&onlyFailed=true';
+  const create = () => open()['connect.create']({ name: 'late', config: source, stopped: false });
+
+  test.each([
+    ['during rebalances', 'includeTasks=true'],
+    ['during rebalances', '/config'],
+    ['forwarding switched off', ''],
+    ['leader killed: a write', ''],
+  ])('a change is repeated after "%s" %s', async (note, path) => {
+    worker.override(restartRoute, recorded(note, path), 1);
+    expect(await open()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
+    expect(worker.changes).toHaveLength(2);
+  });
+
+  test('a change goes to the next worker if the first is starting or down', async () => {
+    worker.override('PUT /connectors/fw/pause', recorded('while the worker starts'));
+    await open()['connect.pause']({ name: 'fw' });
+    await worker.stop();
+    await open()['connect.resume']({ name: 'fw' });
+    expect(other.changes.map(({ route }) => route)).toEqual(['PUT /connectors/fw/pause', 'PUT /connectors/fw/resume']);
+  });
+
+  test.each([
+    ['a timeout', recorded('Kafka is down', 'late/config')],
+    ['a closed connection', 'hang up' as const],
+    ['a gateway timeout', { status: 504, body: '' }],
+  ])('after %s, the outcome is unknown and the change is not repeated', async (_, response) => {
+    worker.override('POST /connectors', response, 1);
+    await expect(create()).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+    expect([...worker.changes, ...other.changes]).toHaveLength(1);
+  });
+
+  test.each([
+    ['create twice', /^Connector src already exists$/],
+    ['create: invalid', /Value must be at least 1/],
+    ['create: unknown class', /^Failed to find any class .* Nope$/],
+    ['validate: no class in the body', /contains no connector type/],
+  ])('"%s" is reported and not repeated', async (note, message) => {
+    worker.override('POST /connectors', recorded(note));
+    await expect(create()).rejects.toThrow(message);
+    expect([...worker.changes, ...other.changes]).toHaveLength(1);
+  });
+
+  test.each(['a/b', '50%', '..', ' '])('the name "%s" is rejected before any request', async (name) => {
+    const refusal = { code: 'BAD_CONNECTOR_NAME' };
+    await expect(open()['connect.create']({ name, config: source, stopped: false })).rejects.toMatchObject(refusal);
+    await expect(open()['connect.delete']({ name, withOffsets: false })).rejects.toMatchObject(refusal);
+    expect(worker.requests).toEqual([]);
+  });
+
+  test('read-only settings allow reads and validation, and reject changes', async () => {
+    const handlers = open(accessTo({ readOnly: true }));
+    await handlers['connect.validate']({ config: source, existing: null });
+    await expect(handlers['connect.resume']({ name: 'snk' })).rejects.toMatchObject({ code: 'READ_ONLY' });
+    expect(worker.changes).toEqual([]);
+  });
+});
+
+describe('passwords', () => {
+  const validateRoute = 'PUT /connector-plugins/demo.DemoSource/config/validate';
+
+  test('a password appears in no config, trace or error', async () => {
+    Object.assign(worker.connector('db').status.tasks[1] ?? {}, { trace: `Login with ${recordedPassword} failed` });
+    const details = await describeConnector('db');
+    expect(details.config).toMatchObject({ 'db.password': '[hidden]', topic: 'rows' });
+    expect(details.connector.reason).toBe('Login with [hidden] failed');
+    expect(JSON.stringify([details, await open()['connect.list']({})])).not.toContain(recordedPassword);
+    worker.override('PATCH /connectors/db/config', { status: 400, body: { message: `bad ${recordedPassword}` } });
+    await expect(open()['connect.update']({ name: 'db', changes: { topic: 'x' } })).rejects.toThrow('bad [hidden]');
+  });
+
+  test('a key of type PASSWORD is hidden whatever its name, also in a transformation', async () => {
+    const body = [{ name: 'pin', type: 'PASSWORD' }];
+    for (const name of ['demo.DemoSource', 'Sign'])
+      worker.override(`GET /connector-plugins/${name}/config`, { status: 200, body });
+    const transform = { transforms: 's', 'transforms.s.type': 'Sign', 'transforms.s.target.type': 'string' };
+    worker.connector('db').info.config = { ...source, ...transform, pin: '1234', 'transforms.s.pin': '5678' };
+    const hidden = { pin: '[hidden]', 'transforms.s.pin': '[hidden]' };
+    expect((await describeConnector('db')).config).toEqual({ ...source, ...transform, ...hidden });
+  });
+
+  test('all of a plugin’s settings are hidden if its definitions cannot be read', async () => {
+    worker.override('GET /connector-plugins/demo.DemoSource/config', recorded('unknown plugin'));
+    const { config, maskingNote } = await describeConnector('db');
+    expect(config).toMatchObject({ fail: '[hidden]', topic: 'rows', 'tasks.max': '2' });
+    expect(maskingNote).toContain('demo.DemoSource');
+  });
+
+  test('an update sends only the changed keys, and never a mask', async () => {
+    const update = (changes: Record<string, string | null>) => open()['connect.update']({ name: 'db', changes });
+    await update({ topic: 'orders', fail: null });
+    for (const mask of ['[hidden]', 'x[hidden]', '********']) {
+      await expect(update({ 'db.password': mask })).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
+    }
+    const copy = open()['connect.create']({ name: 'copy', config: { ...source, a: '[hidden]' }, stopped: false });
+    await expect(copy).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
+    expect(worker.changes).toMatchObject([
+      { route: 'PATCH /connectors/db/config', body: '{"topic":"orders","fail":null}' },
+    ]);
+  });
+
+  test('an update keeps the password on a worker without PATCH', async () => {
+    worker.override('PATCH /connectors/db/config', recorded('wrong method'));
+    await open()['connect.update']({ name: 'db', changes: { topic: 'orders' } });
+    expect(worker.connector('db').info.config).toMatchObject({ topic: 'orders', 'db.password': recordedPassword });
+  });
+
+  test('validation uses the stored password in place of its mask', async () => {
+    const result = await open()['connect.validate']({
+      config: { ...source, 'db.password': '[hidden]' },
+      existing: 'db',
+    });
+    expect(worker.requests.at(-1)?.body).toContain(recordedPassword);
+    expect(JSON.stringify(result)).not.toContain(recordedPassword);
+  });
+
+  test('validation does not reveal what a placeholder resolves to', async () => {
+    const recording = recorded('validate: a provider is resolved and echoed');
+    worker.override(validateRoute, recording);
+    const result = await open()['connect.validate']({ config: recording.request.body ?? {}, existing: null });
+    expect(JSON.stringify(recording.body)).toContain('made-up-from-env');
+    expect(JSON.stringify(result)).not.toContain('made-up-from-env');
+
+    const invalid = recorded('validate: wrong types, a password, an unknown key');
+    worker.override(validateRoute, invalid);
+    const { fields } = await open()['connect.validate']({
+      config: { ...source, 'db.port': '${env:X}' },
+      existing: null,
+    });
+    expect(fields.find(({ name }) => name === 'db.port')?.errors).toEqual([
+      'The value that ${env:X} resolves to is not valid here.',
+    ]);
+  });
+
+  test('validation reports one error per wrong type, and misspelled keys', async () => {
+    const recording = recorded('validate: wrong types, a password, an unknown key');
+    worker.override(validateRoute, recording);
+    const config = { ...recording.request.body, 'tasks.maxx': '1', 'value.converter.schemas.enable': 'false' };
+    const { fields, unknownKeys } = await open()['connect.validate']({ config, existing: null });
+    expect(fields[0]?.name).toBe('topic');
+    expect(fields.find(({ name }) => name === 'tasks.max')?.errors).toEqual([expect.stringContaining('Not a number')]);
+    expect(unknownKeys.map(({ name }) => name)).toEqual(['tpoic', 'tasks.maxx']);
+    expect(unknownKeys[1]?.suggestion).toBe('tasks.max');
+  });
+});
+
+describe('offsets', () => {
+  test('numbers above 2^53 are read and written exactly', async () => {
+    const partition = '{"table":"t0"}';
+    expect(await open()['connect.offsets']({ name: 'db' })).toEqual([
+      { partition, offset: '{"lsn":9007199254740993}' },
+    ]);
+    await open()['connect.stop']({ name: 'db' });
+    await open()['connect.alterOffsets']({ name: 'db', offsets: [{ partition, offset: '{"lsn":9007199254740995}' }] });
+    expect(worker.changes.at(-1)?.body).toBe(
+      '{"offsets":[{"partition":{"table":"t0"},"offset":{"lsn":9007199254740995}}]}',
+    );
+  });
+
+  test('deleting with offsets stops the connector first, and keeps it if its offsets remain', async () => {
+    worker.override('DELETE /connectors/db/offsets', recorded('alter: the plugin refuses'), 1);
+    const remove = () => open()['connect.delete']({ name: 'db', withOffsets: true });
+    await expect(remove()).rejects.toThrow('db was stopped, but the next step failed');
+    expect(worker.connectors.has('db')).toBe(true);
+    await remove();
+    expect([worker.connectors.has('db'), worker.offsets.get('db')]).toEqual([false, '{"offsets":[]}']);
+  });
+});
+
+test('a worker with TLS and a login needs both, and the test names what is missing', async () => {
+  const { authority, broker } = await getTestCertificates();
+  await worker.stop();
+  worker = await RecordedWorker.start({ cert: broker.certificate, key: broker.privateKey });
+  worker.authorization = `Basic ${btoa('ann:hush')}`;
+  const tls = { authority: authority.certificate, certificate: null };
+  const messageOf = async (access: ConnectAccess) => (await testConnect({ ...access, ...environment }))[0]?.message;
+  expect(await messageOf(accessTo({ url: worker.url }))).toContain('add that authority to the worker’s certificates');
+  expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('refuses the login');
+  const access = accessTo({ url: worker.url, tls, login: 'basic', user: 'ann' }, 'hush');
+  expect(await messageOf(access)).toBe('Kafka Connect 4.3.1, 8 connectors');
+  expect((await open(access)['connect.list']({})).connectors).toHaveLength(8);
+});

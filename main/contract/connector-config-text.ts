@@ -1,0 +1,36 @@
+// Reads a connector's config from JSON, for the editor and for `highwater connector create`. Pure.
+
+import { jsonMembers } from '../serde/json/exact-json.ts';
+import type { ConnectorConfig } from './connect-views.ts';
+
+export type ParsedConnectorConfig = { readonly config: ConnectorConfig } | { readonly problem: string };
+
+/**
+ * Accepts both forms of Connect's REST API: a flat object, and `{"name": …, "config": {…}}`. Numbers and booleans become
+ * strings, as they do in Connect. A problem never quotes a value, which could be a password.
+ */
+export function parseConnectorConfig(text: string): ParsedConnectorConfig {
+  const outer = jsonMembers(text);
+  if (outer === null) return { problem: 'the config is not a valid JSON object' };
+  const wrapped = jsonMembers(outer.find(({ name }) => name === 'config')?.text ?? '');
+  const members = wrapped === null ? outer : [...outer.filter(({ name }) => name === 'name'), ...wrapped];
+  const config = new Map<string, string>();
+  for (const { name, text: json } of members) {
+    if (json === 'null') continue;
+    if (/^[[{]/.test(json)) return { problem: `${name} must be a string, a number or a boolean` };
+    const value = json.startsWith('"') ? String(JSON.parse(json)) : json;
+    if ((config.get(name) ?? value) !== value) return { problem: `${name} has two different values` };
+    config.set(name, value);
+  }
+  return { config: Object.fromEntries(config) };
+}
+
+const leadingKeys = ['name', 'connector.class'];
+
+/** Connect returns keys in the order of a hash table, so sort them, with the name and class first. */
+export function sortConnectorConfig(config: ConnectorConfig): ConnectorConfig {
+  const rank = (key: string): number => (leadingKeys.includes(key) ? leadingKeys.indexOf(key) : leadingKeys.length);
+  return Object.fromEntries(
+    Object.entries(config).toSorted(([a], [b]) => rank(a) - rank(b) || a.localeCompare(b, 'en')),
+  );
+}

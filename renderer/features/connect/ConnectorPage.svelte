@@ -1,0 +1,159 @@
+<!-- One connector: its state and actions, with tabs for its tasks, config and offsets. -->
+<script lang="ts">
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import { shortClassName, type ConnectorConfig } from '../../../main/contract/connect-views.ts';
+  import { sortConnectorConfig } from '../../../main/contract/connector-config-text.ts';
+  import { getPage } from '../../state/context.ts';
+  import Button from '../../ui/Button.svelte';
+  import CopyButton from '../../ui/CopyButton.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import FormWarning from '../../ui/FormWarning.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import Menu, { type MenuItem } from '../../ui/Menu.svelte';
+  import PageHead from '../../ui/PageHead.svelte';
+  import Tabs from '../../ui/Tabs.svelte';
+  import { ConnectorActions, hasFailure, readOnlyReason } from './connector-actions.ts';
+  import { asOutdated } from './connector-styles.ts';
+  import ConnectorEditor from './ConnectorEditor.svelte';
+  import ConnectorOffsets from './ConnectorOffsets.svelte';
+  import ConnectorOverview from './ConnectorOverview.svelte';
+  import ConnectorStateLabel from './ConnectorStateLabel.svelte';
+  import DeleteConnectorDialog from './DeleteConnectorDialog.svelte';
+  import { Polled } from './polled.svelte.ts';
+  import WorkerNotices from './WorkerNotices.svelte';
+
+  const { name }: { name: string } = $props();
+  const page = getPage();
+  const { cluster, router } = page;
+  const polled = new Polled(() => cluster.bridge.request('connect.describe', { name }));
+  const actions = new ConnectorActions(page, polled.refresh);
+
+  const isMissing = $derived(polled.refusal?.code === 'UNKNOWN_CONNECTOR');
+  const details = $derived.by(() => {
+    if (polled.value === null || isMissing) return null;
+    return polled.refusal ? { ...polled.value, connector: asOutdated(polled.value.connector) } : polled.value;
+  });
+  const config = $derived(details?.config ? sortConnectorConfig(details.config) : null);
+  const configText = $derived(JSON.stringify(config, null, 2));
+  const reported = $derived(details?.connector.instance?.state);
+  const isHalted = $derived(reported === 'PAUSED' || reported === 'STOPPED');
+  const blocked = $derived(readOnlyReason(page));
+
+  const tabs = [
+    { id: 'overview', label: 'Overview' },
+    { id: 'config', label: 'Config' },
+    { id: 'offsets', label: 'Offsets' },
+  ];
+  const tab = $derived(tabs.find(({ id }) => id === router.query('tab'))?.id ?? 'overview');
+  /** The config when the editor was opened, so that polls do not change what it compares with. */
+  let edited = $state.raw<ConnectorConfig | null>(null);
+  let isDeleting = $state(false);
+
+  const menu = $derived<MenuItem[]>([
+    {
+      kind: 'action',
+      label: 'Restart connector and tasks',
+      blocked,
+      run: () => void actions.restart(name, 'all'),
+    },
+    {
+      kind: 'action',
+      label: 'Stop',
+      hint: 'shuts its tasks down',
+      blocked: blocked ?? (reported === 'STOPPED' ? 'It is stopped' : null),
+      run: () => void actions.setState(name, 'stop'),
+    },
+    { kind: 'separator' },
+    { kind: 'action', label: 'Delete…', danger: true, blocked, run: () => (isDeleting = true) },
+  ]);
+</script>
+
+{#snippet action(label: string, run: () => unknown, look: 'plain' | 'primary' = 'plain')}
+  <Button size="small" {look} disabled={blocked !== null} tip={blocked ?? undefined} onclick={run}>{label}</Button>
+{/snippet}
+{#snippet headActions()}
+  {#if details}
+    {#if hasFailure(details.connector)}
+      {@render action(
+        reported === 'FAILED' ? 'Restart connector' : 'Restart failed tasks',
+        () => actions.restart(name, 'failed'),
+        'primary',
+      )}
+    {/if}
+    {@render action(isHalted ? 'Resume' : 'Pause', () => actions.setState(name, isHalted ? 'resume' : 'pause'))}
+    {#if config}{@render action('Edit…', () => (edited = config))}{/if}
+    <Menu items={menu} heading={name}>
+      {#snippet trigger({ props })}
+        <IconButton {...props} label="More for {name}"><Ellipsis size={16} /></IconButton>
+      {/snippet}
+    </Menu>
+  {/if}
+{/snippet}
+
+<PageHead title={name} crumbs={[{ label: 'Connectors', href: router.href('connectors') }]} actions={headActions}>
+  {#snippet facts()}
+    {#if details}
+      {@const { state: connectorState, className, type } = details.connector}
+      <span role="status" aria-label="State"><ConnectorStateLabel state={connectorState} /></span>
+      {#if className !== null}<span data-tip={className}>{shortClassName(className)}, {type}</span>{/if}
+    {/if}
+  {/snippet}
+</PageHead>
+{#if isMissing}
+  <EmptyState title="There is no connector {name}">
+    {#snippet actions()}<Button onclick={() => router.go('connectors')}>All connectors</Button>{/snippet}
+  </EmptyState>
+{:else}
+  <WorkerNotices connect={details} refusal={polled.refusal} onretry={polled.refresh} />
+{/if}
+{#if details}
+  <Tabs {tabs} current={tab} label="Connector" onchange={(id) => router.setQuery({ tab: id })}>
+    {#if tab === 'overview'}
+      <ConnectorOverview {details} {blocked} onrestart={(task) => void actions.restart(name, task)} />
+    {:else if tab === 'offsets'}
+      <ConnectorOffsets {details} {blocked} onstop={() => void actions.setState(name, 'stop')} />
+    {:else if config}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <section aria-label="Config" tabindex="0">
+        {#if details.maskingNote}<FormWarning>{details.maskingNote}</FormWarning>{/if}
+        <p>Passwords are hidden. <CopyButton text={configText} label="Copy the config" /></p>
+        <pre class="mono">{configText}</pre>
+      </section>
+    {:else}
+      <EmptyState title="The config appears when the connector has started" low />
+    {/if}
+  </Tabs>
+{:else if !polled.refusal}
+  <EmptyState title="Waiting for the workers…" low />
+{/if}
+{#if edited}
+  <ConnectorEditor existing={{ name, config: edited }} onclose={() => (edited = null)} onsaved={polled.refresh} />
+{/if}
+{#if isDeleting}<DeleteConnectorDialog {name} onclose={() => (isDeleting = false)} />{/if}
+
+<style>
+  section {
+    display: grid;
+    align-content: start;
+    gap: 8px;
+    padding: 12px 16px 24px;
+    overflow: auto;
+  }
+  p {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    color: var(--text-2);
+  }
+  pre {
+    margin: 0;
+    padding: 10px 12px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-control);
+    background: var(--surface-1);
+    font-size: var(--size-table);
+    line-height: 18px;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+</style>

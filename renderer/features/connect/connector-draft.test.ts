@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { ConnectorDraft } from './connector-draft.svelte.ts';
+
+const stored = { name: 'db', topic: 'rows', fail: 'task', 'db.password': '[hidden]' };
+
+test('the changes contain neither unchanged keys nor masks', () => {
+  const draft = new ConnectorDraft(stored);
+  draft.set('topic', 'orders');
+  draft.set('fail', '');
+  expect(draft.changes).toEqual({ topic: 'orders', fail: null });
+});
+
+test('a typed password is sent but not shown in the JSON, and emptying it keeps the stored one', () => {
+  const draft = new ConnectorDraft(stored);
+  draft.setSecret('db.password', 'new secret');
+  expect(draft.changes).toEqual({ 'db.password': 'new secret' });
+  expect(draft.text).not.toContain('new secret');
+  draft.setSecret('db.password', '');
+  expect(draft.changes).toEqual({});
+});
+
+test('a pasted creation request is flattened, and its numbers stay exact', () => {
+  const draft = new ConnectorDraft({});
+  draft.text = '{"name": "db", "config": {"id": 9007199254740993, "on": true}}';
+  expect(draft.config).toEqual({ name: 'db', id: '9007199254740993', on: 'true' });
+});
+
+test.each(['{"a": ', '[]', '{"a": {"b": 1}}', '{"a": 1, "a": 2}'])(
+  'the form does not overwrite the invalid JSON %s',
+  (text) => {
+    const draft = new ConnectorDraft(stored);
+    draft.text = text;
+    draft.set('topic', 'orders');
+    expect([draft.text, draft.config, draft.changes]).toEqual([text, null, {}]);
+    expect(draft.problem).not.toBeNull();
+  },
+);

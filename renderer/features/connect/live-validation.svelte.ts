@@ -1,0 +1,27 @@
+// Validates a config on a worker while the user types. Only one validation is in flight at a time, because a plugin's
+// validation can connect to a database and block a thread of the worker.
+
+import type { ConfigValidation, ConnectorConfig } from '../../../main/contract/connect-views.ts';
+import { RequestState } from '../../state/loaded.svelte.ts';
+
+const debounceMs = 400;
+
+export class LiveValidation extends RequestState<ConfigValidation> {
+  /** The config that `value` or `refusal` applies to. */
+  checked = $state.raw<ConnectorConfig | null>(null);
+
+  /** Must be called while a component is initialized. */
+  constructor(current: () => ConnectorConfig | null, validate: (config: ConnectorConfig) => Promise<ConfigValidation>) {
+    super();
+    $effect(() => {
+      const config = current();
+      if (config === null || config === this.checked || this.loading) return;
+      const forget = config['connector.class'] !== this.checked?.['connector.class'];
+      const timer = setTimeout(async () => {
+        await this.load(validate(config), { forget });
+        this.checked = config;
+      }, debounceMs);
+      return () => clearTimeout(timer);
+    });
+  }
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { sinkOffsetProblem, sourceOffsetChanges, sourceOffsetsText } from './offset-plan.ts';
+
+test('only edited source offsets are changed, with their exact numbers', () => {
+  const current = [
+    { partition: '{"table":"a"}', offset: '{"lsn":9007199254740993}' },
+    { partition: '{"table":"b"}', offset: '{"lsn":7}' },
+  ];
+  const text = sourceOffsetsText(current);
+  expect(sourceOffsetChanges(text, current)).toEqual({ changes: [] });
+  expect(sourceOffsetChanges(text.replace('993', '992'), current)).toEqual({
+    changes: [{ partition: '{"table":"a"}', offset: '{"lsn":9007199254740992}' }],
+  });
+  expect(sourceOffsetChanges('[{"partition": {}}]', current)).toHaveProperty('problem');
+});
+
+test('a sink offset must be a whole number within the log', () => {
+  const row = { topic: 'lines', partition: 0, offset: '3', logEndOffset: 10 };
+  expect(['', '0', '10'].map((typed) => sinkOffsetProblem(row, typed))).toEqual([null, null, null]);
+  expect(sinkOffsetProblem(row, '11')).toBe('The log ends at 10.');
+  expect(sinkOffsetProblem(row, '-1')).toContain('whole number');
+});

@@ -1,0 +1,78 @@
+// Turns edited offsets into the changes to send. Offsets stay JSON text, because numbers above 2^53 would be rounded.
+
+import type { ConnectorOffset } from '../../../main/contract/connect-views.ts';
+import { indentJson, jsonItems, jsonMembers } from '../../../main/serde/json/exact-json.ts';
+import { parseJson, printJson } from '../../../main/serde/json/json-tree.ts';
+import type { ClusterModel } from '../../state/cluster-model.ts';
+
+const memberOf = (text: string | null, name: string): string | null =>
+  jsonMembers(text ?? '')?.find((member) => member.name === name)?.text ?? null;
+
+export type SinkOffset = {
+  readonly topic: string;
+  readonly partition: number;
+  /** Empty if no offset is committed. */
+  readonly offset: string;
+  /** Null if the cluster does not report it. */
+  readonly logEndOffset: number | null;
+};
+
+/** Returns the committed offsets, and the other partitions of `topics`, whose offsets can be set for the first time. */
+export function sinkOffsets(
+  offsets: readonly ConnectorOffset[],
+  topics: readonly string[],
+  model: ClusterModel | null,
+): readonly SinkOffset[] {
+  const rows = new Map<string, SinkOffset>();
+  const add = (topic: string, partition: number, offset: string): void => {
+    const known = model?.partitions.get(topic)?.find((each) => each.partition === partition);
+    rows.set(`${topic}-${partition}`, { topic, partition, offset, logEndOffset: known?.logEndOffset ?? null });
+  };
+  for (const topic of topics) for (const { partition } of model?.partitions.get(topic) ?? []) add(topic, partition, '');
+  for (const { partition, offset } of offsets) {
+    const topic = String(JSON.parse(memberOf(partition, 'kafka_topic') ?? '""'));
+    add(topic, Number(memberOf(partition, 'kafka_partition')), memberOf(offset, 'kafka_offset') ?? '');
+  }
+  return [...rows.values()].toSorted((a, b) => a.topic.localeCompare(b.topic, 'en') || a.partition - b.partition);
+}
+
+/** Returns why a typed offset cannot be used, or null. Connect itself accepts an offset beyond the end of the log. */
+export function sinkOffsetProblem({ offset, logEndOffset }: SinkOffset, typed: string): string | null {
+  if (typed === '' || typed === offset) return null;
+  if (!/^(0|[1-9]\d{0,17})$/.test(typed)) return 'Enter a whole number, 0 or more.';
+  return logEndOffset !== null && Number(typed) > logEndOffset ? `The log ends at ${logEndOffset}.` : null;
+}
+
+export function sinkOffsetChange({ topic, partition }: SinkOffset, typed: string): ConnectorOffset {
+  return {
+    partition: JSON.stringify({ kafka_topic: topic, kafka_partition: partition }),
+    offset: typed === '' ? null : `{"kafka_offset":${typed}}`,
+  };
+}
+
+export function sourceOffsetsText(offsets: readonly ConnectorOffset[]): string {
+  const items = offsets.map(({ partition, offset }) => `{"partition":${partition},"offset":${offset ?? 'null'}}`);
+  return indentJson(`[${items.join(',')}]`);
+}
+
+/** Returns the entries of `text` that differ from `current`. A partition that is left out stays unchanged. */
+export function sourceOffsetChanges(
+  text: string,
+  current: readonly ConnectorOffset[],
+): { readonly changes: readonly ConnectorOffset[] } | { readonly problem: string } {
+  const items = jsonItems(text);
+  if (items === null) return { problem: 'The offsets are not a valid JSON array.' };
+  const changes: ConnectorOffset[] = [];
+  for (const [index, item] of items.entries()) {
+    const [partition, offset] = [memberOf(item, 'partition'), memberOf(item, 'offset')];
+    if (partition === null || offset === null || (offset !== 'null' && jsonMembers(offset) === null)) {
+      return { problem: `Entry ${index + 1} needs a "partition", and an "offset" that is an object or null.` };
+    }
+    const entry = { partition: compact(partition), offset: offset === 'null' ? null : compact(offset) };
+    const before = current.find((each) => each.partition === entry.partition)?.offset ?? null;
+    if (before !== entry.offset) changes.push(entry);
+  }
+  return { changes };
+}
+
+const compact = (text: string): string => printJson(parseJson(text));

@@ -1,0 +1,51 @@
+// Repeats a request while its component is mounted. Connect has no way to push changes.
+
+import { onMount } from 'svelte';
+import { getModel, getPage } from '../../state/context.ts';
+import { RequestState } from '../../state/loaded.svelte.ts';
+
+const intervalMs = { local: 2000, external: 5000, afterChange: 500 };
+/** Most changes take effect shortly after Connect has accepted them, so the next few polls are faster. */
+const pollsAfterChange = 8;
+
+export class Polled<Value> extends RequestState<Value> {
+  readonly #request: () => Promise<Value>;
+  readonly #intervalMs: number;
+  readonly #cluster = getPage().cluster;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #fastPolls = 0;
+  #isMounted = false;
+
+  /** Must be called while a component is initialized. */
+  constructor(request: () => Promise<Value>) {
+    super();
+    this.#request = request;
+    this.#intervalMs = getModel().current.facts.external === null ? intervalMs.local : intervalMs.external;
+    onMount(() => {
+      this.#isMounted = true;
+      void this.#poll();
+      return () => {
+        this.#isMounted = false;
+        clearTimeout(this.#timer);
+      };
+    });
+  }
+
+  /** Polls now, and more often for a few seconds. */
+  readonly refresh = (): void => {
+    this.#fastPolls = pollsAfterChange;
+    void this.#poll();
+  };
+
+  async #poll(): Promise<void> {
+    clearTimeout(this.#timer);
+    if (!this.#isMounted) return;
+    const isWatched = !document.hidden && !this.#cluster.paused;
+    if (isWatched || this.value === null || this.#fastPolls > 0) await this.load(this.#request());
+    // If a later request is in flight, it schedules the next poll.
+    if (this.loading || !this.#isMounted) return;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#poll(), this.#fastPolls > 0 ? intervalMs.afterChange : this.#intervalMs);
+    this.#fastPolls = Math.max(0, this.#fastPolls - 1);
+  }
+}

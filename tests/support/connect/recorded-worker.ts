@@ -1,0 +1,193 @@
+// A Kafka Connect worker for tests, built from recorded responses. It starts with the recorded connectors and applies
+// changes to them at once. `override` replaces a route's response, usually with a recorded error.
+
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { createServer as createTlsServer, type ServerOptions } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { recorded } from './recordings.ts';
+
+type Config = Record<string, string>;
+type Instance = { id?: number; state: string; worker_id: string; trace?: string };
+export type RecordedStatus = { connector: Instance; tasks: Instance[]; type: string };
+type Connector = { status: RecordedStatus; info: { config: Config; tasks: { task: number }[]; type: string } };
+type Definition = { name: string; required: boolean };
+/** A string body is sent as it is. `hang up` closes the connection without a response. */
+type Response = { readonly status: number; readonly body: unknown } | 'hang up';
+export type ReceivedRequest = {
+  readonly route: string;
+  readonly body: string;
+  readonly authorization?: string | undefined;
+};
+
+/** The password of the connector `db`. */
+export const recordedPassword = 'made-up-secret';
+
+const ok = (body: unknown, status = 200): Response => ({ status, body });
+
+export class RecordedWorker {
+  readonly connectors = new Map(Object.entries(recorded<Record<string, Connector>>('Kafka is down', 'info').body));
+  readonly requests: ReceivedRequest[] = [];
+  /** The body of each connector's offsets, as text, because it has numbers above 2^53. */
+  readonly offsets = new Map([
+    ['db', '{"offsets":[{"partition":{"table":"t0"},"offset":{"lsn":9007199254740993}}]}'],
+    ['snk', JSON.stringify(recorded('running', 'snk/offsets').body)],
+  ]);
+  kafkaClusterId: string | null = null;
+  /** If set, requests without this `Authorization` header get 401. */
+  authorization: string | null = null;
+  url = '';
+  readonly #overrides = new Map<string, { readonly response: Response; times: number }>();
+  readonly #server: Server;
+
+  private constructor(tls: ServerOptions | undefined) {
+    const serve = (request: IncomingMessage, response: ServerResponse) => void this.#serve(request, response);
+    this.#server = tls === undefined ? createServer(serve) : createTlsServer(tls, serve);
+    const db = this.connector('db');
+    db.status = recorded<RecordedStatus>('connector runs, task failed').body;
+    db.info.config = recorded<Config>('password in clear').body;
+  }
+
+  static async start(tls?: ServerOptions): Promise<RecordedWorker> {
+    const worker = new RecordedWorker(tls);
+    await once(worker.#server.listen(0, '127.0.0.1'), 'listening');
+    worker.url = `http${tls ? 's' : ''}://127.0.0.1:${(worker.#server.address() as AddressInfo).port}`;
+    return worker;
+  }
+
+  connector(name: string): Connector {
+    const connector = this.connectors.get(name);
+    if (connector === undefined) throw new Error(`there is no connector ${name}`);
+    return connector;
+  }
+
+  /** `route` is a method and a path, such as `GET /health`. */
+  override(route: string, response: Response, times = Infinity): void {
+    this.#overrides.set(route, { response, times });
+  }
+
+  /** The requests that can change something. */
+  get changes(): readonly ReceivedRequest[] {
+    return this.requests.filter(({ route }) => !route.startsWith('GET') && !route.endsWith('/validate'));
+  }
+
+  async stop(): Promise<void> {
+    if (!this.#server.listening) return;
+    this.#server.close().closeAllConnections();
+    await once(this.#server, 'close');
+  }
+
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { method = '', url = '', headers } = request;
+    const received = { route: `${method} ${url}`, body: await text(request), authorization: headers.authorization };
+    this.requests.push(received);
+    const override = this.#overrides.get(received.route);
+    const isDenied = this.authorization !== null && headers.authorization !== this.authorization;
+    const result = isDenied
+      ? ok('User cannot access the resource.', 401)
+      : override !== undefined && override.times-- > 0
+        ? override.response
+        : this.#respond(method, url, received.body);
+    if (result === 'hang up') return void request.socket.destroy();
+    response.writeHead(result.status).end(typeof result.body === 'string' ? result.body : JSON.stringify(result.body));
+  }
+
+  #respond(method: string, url: string, body: string): Response {
+    const [resource, name, ...rest] = url.slice(1).split('?')[0]?.split('/').map(decodeURIComponent) ?? [];
+    if (resource === '') return ok({ ...recorded<object>('who').body, kafka_cluster_id: this.kafkaClusterId });
+    if (resource === 'health') return recorded('ready');
+    if (resource === 'connector-plugins') return name === undefined ? recorded('plugins') : plugin(name, body);
+    if (resource !== 'connectors') return recorded('removed in 4.0');
+    if (name !== undefined) return this.#respondFor(name, `${method} ${rest.join('/')}`, url, body);
+    if (method === 'GET')
+      return ok(url.includes('expand') ? Object.fromEntries(this.connectors) : [...this.connectors.keys()]);
+    const created = JSON.parse(body) as { name: string; config: Config; initial_state?: string };
+    if (this.connectors.has(created.name)) return recorded('create twice');
+    const type = created.config['connector.class']?.includes('Sink') ? 'sink' : 'source';
+    const status = { connector: { state: '', worker_id: 'worker-1:8083' }, tasks: [], type };
+    this.connectors.set(created.name, { status, info: { config: created.config, tasks: [], type } });
+    setState(this.connector(created.name), created.initial_state ?? 'RUNNING');
+    return ok(this.connector(created.name).info, 201);
+  }
+
+  #respondFor(name: string, route: string, url: string, body: string): Response {
+    const connector = this.connectors.get(name);
+    if (connector === undefined) return recorded('unknown connector');
+    const { status, info } = connector;
+    switch (route) {
+      case 'GET status':
+        return ok(status);
+      case 'GET config':
+        return ok(info.config);
+      case 'GET topics':
+        return ok({ [name]: { topics: [] } });
+      case 'GET offsets':
+        return ok(this.offsets.get(name) ?? { offsets: [] });
+      case 'PUT config':
+      case 'PATCH config': {
+        const merged = { ...(route === 'PUT config' ? {} : info.config), ...(JSON.parse(body) as Config) };
+        info.config = Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== null));
+        return ok(info);
+      }
+      case 'PUT pause':
+      case 'PUT resume':
+      case 'PUT stop':
+        setState(connector, { 'PUT pause': 'PAUSED', 'PUT resume': 'RUNNING', 'PUT stop': 'STOPPED' }[route]);
+        return ok('', route === 'PUT stop' ? 204 : 202);
+      case 'POST restart':
+        return restart(status, new URLSearchParams(url.split('?')[1]));
+      case 'PATCH offsets':
+      case 'DELETE offsets':
+        if (status.connector.state !== 'STOPPED') return recorded('reset while running');
+        this.offsets.set(name, body || '{"offsets":[]}');
+        return recorded(body ? 'alter a sink' : 'reset a sink');
+      case 'DELETE ':
+        this.connectors.delete(name);
+        return ok('', 204);
+      default:
+        return /^POST tasks\/\d+\/restart$/.test(route) ? ok('', 204) : recorded('removed in 4.0');
+    }
+  }
+}
+
+/** A failed task stays failed under a pause. */
+function setState({ status, info }: Connector, state: string): void {
+  status.connector.state = state;
+  if (state === 'STOPPED') status.tasks = [];
+  else if (status.tasks.length === 0) status.tasks = [{ id: 0, state, worker_id: status.connector.worker_id }];
+  for (const task of status.tasks) if (task.state !== 'FAILED') task.state = state;
+  info.tasks = status.tasks.map(({ id = 0 }) => ({ task: id }));
+}
+
+function restart(status: RecordedStatus, query: URLSearchParams): Response {
+  const instances = [status.connector, ...(query.get('includeTasks') === 'true' ? status.tasks : [])];
+  const restarted = instances.filter(({ state }) => query.get('onlyFailed') !== 'true' || state === 'FAILED');
+  for (const instance of restarted) Object.assign(instance, { state: 'RESTARTING', trace: undefined });
+  const response = ok(JSON.stringify(status), 202);
+  for (const instance of restarted) instance.state = 'RUNNING';
+  return response;
+}
+
+/** Returns a plugin's recorded definitions or, if there is a body, validates it for missing settings. */
+function plugin(className: string, body: string): Response {
+  const notes: Config = {
+    'demo.DemoSource': 'settings with a password',
+    'org.apache.kafka.connect.file.FileStreamSinkConnector': 'settings of a plugin',
+  };
+  const note = notes[className];
+  if (note === undefined) return recorded('unknown plugin');
+  const definitions = recorded<Definition[]>(note).body;
+  if (body === '') return ok(definitions);
+  const config = JSON.parse(body) as Config;
+  const configs = definitions.map((definition) => {
+    const { name, required } = definition;
+    const errors =
+      required && !config[name] ? [`Missing required configuration "${name}" which has no default value.`] : [];
+    return { definition, value: { name, value: config[name] ?? null, recommended_values: [], errors, visible: true } };
+  });
+  return ok({
+    groups: recorded<{ groups: string[] }>('validate: a provider is resolved and echoed').body.groups,
+    configs,
+  });
+}

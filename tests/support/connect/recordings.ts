@@ -1,0 +1,24 @@
+// Responses recorded from two Kafka Connect 4.3.1 workers. Worker addresses are replaced and help texts are left out.
+// `demo.DemoSource` is a test connector that has a password and fails on request.
+
+import { readFileSync } from 'node:fs';
+
+export type Recording<Body = unknown> = {
+  readonly note: string;
+  readonly request: { readonly method: string; readonly path: string; readonly body?: Record<string, string> };
+  readonly status: number;
+  readonly body: Body;
+};
+
+const recordings = readFileSync(new URL('recorded-responses.jsonl', import.meta.url), 'utf8')
+  .trim()
+  .split('\n');
+
+/** Returns a new copy of the first recording that has this note, and whose path ends with `pathEnd`. */
+export function recorded<Body = unknown>(note: string, pathEnd = ''): Recording<Body> {
+  for (const line of recordings.filter((each) => each.includes(JSON.stringify(note)))) {
+    const recording = JSON.parse(line) as Recording<Body>;
+    if (recording.note === note && recording.request.path.endsWith(pathEnd)) return recording;
+  }
+  throw new Error(`no recording "${note}" for a path that ends with "${pathEnd}"`);
+}
