@@ -48,8 +48,11 @@ import { TopicLogConfigs } from './topic-log-configs.ts';
 import type { MissingLibrary } from '../wire/records/native-library.ts';
 
 export type RunningBroker = {
-  /** Performs a controlled shutdown: moves leadership away, flushes the logs and writes the clean-shutdown file. */
-  shutdown(): Promise<void>;
+  /**
+   * Performs a controlled shutdown: moves leadership away, flushes the logs and writes the clean-shutdown file.
+   * `onClosingLogs` is called when only the disk work is left.
+   */
+  shutdown(onClosingLogs?: () => void): Promise<void>;
   /**
    * Signals that the controller quorum has stopped permanently, so that a shutdown in progress stops waiting for the
    * controller's approval.
@@ -232,7 +235,7 @@ class BrokerNode implements RunningBroker {
     await this.#lifecycle.unfence();
   }
 
-  async shutdown(): Promise<void> {
+  async shutdown(onClosingLogs?: () => void): Promise<void> {
     if (this.#isStopping) return;
     this.#isStopping = true;
     this.#phase('stopping', this.#lifecycle.brokerEpoch);
@@ -250,6 +253,7 @@ class BrokerNode implements RunningBroker {
     await this.#servers.controller.close();
     await this.#metricsServer?.close();
     this.#quorum.close();
+    onClosingLogs?.();
     await this.#logs.settle();
     this.#logs.close(this.#lifecycle.brokerEpoch ?? -1);
     this.#requestWatch.stop();

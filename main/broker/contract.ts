@@ -242,6 +242,8 @@ export type BrokerReport =
   | { readonly type: 'phase'; readonly phase: BrokerPhase; readonly brokerEpoch: number | null }
   /** A fatal error, after which the process exits. `advice` suggests a fix to the user. */
   | { readonly type: 'failed'; readonly message: string; readonly advice: string }
+  /** A stopping broker is still closing its logs, and has completed more syncs since its last report. */
+  | { readonly type: 'closing-logs' }
   | { readonly type: 'faultsApplied'; readonly number: number }
   /** An injected `hold` fault has intercepted a matching request or response and is holding it back. */
   | {

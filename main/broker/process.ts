@@ -7,6 +7,7 @@ import { createFaultyRuntime } from '../runtime/faulty/faulty-runtime.ts';
 import { blockProcess } from '../runtime/node/block.ts';
 import { releaseMemoryWhenIdle } from '../runtime/node/idle-memory.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
+import { observeSyncProgress } from '../runtime/node/sync-progress.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
 import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative-freeze.ts';
 import { startBroker, type RunningBroker } from './broker.ts';
@@ -92,7 +93,8 @@ let isShuttingDown = false;
 async function shutdown(): Promise<void> {
   if (isShuttingDown) return;
   isShuttingDown = true;
-  await running?.shutdown();
+  // On a slow disk, closing the logs can take minutes. The supervisor waits as long as it hears of progress.
+  await running?.shutdown(() => observeSyncProgress(1000, () => channel.send({ type: 'closing-logs' })));
   process.exit(0);
 }
 

@@ -114,16 +114,30 @@ test('an unexpected exit is a failure unless the cluster is stopping', () => {
   expect(noted).toEqual(['process.started', 'process.exited', 'process.started', 'process.exited']);
 });
 
-test('a broker that does not stop in time is killed', async () => {
+test('a broker that does not stop in time is killed, and the forced stop is reported', async () => {
   const child = start();
-  const stopped = broker.stop(null);
+  const stopped = broker.stop(null).catch((error: unknown) => error);
   expect(child.told).toEqual(['shutdown']);
   await world.runFor(29_999);
   expect(child.signals).toEqual([]);
   await world.runFor(1);
-  await stopped;
+  expect(await stopped).toMatchObject({ code: 'BROKER_STOP_FORCED' });
   expect(child.signals).toEqual(['SIGKILL']);
+  expect(broker.status.problem).toContain('made no progress for 30 s');
   expect(failures).toEqual([]);
+});
+
+test('a broker that keeps closing logs on a slow disk is never killed', async () => {
+  const child = start();
+  const stopped = broker.stop(null);
+  for (let round = 0; round < 10; round++) {
+    await world.runFor(29_000);
+    child.say({ type: 'closing-logs' });
+  }
+  child.exit({ code: 0, signal: null });
+  await stopped;
+  expect(child.signals).toEqual([]);
+  expect(broker.status).toMatchObject({ process: 'stopped', problem: null });
 });
 
 test('late reports from a previous process are ignored', () => {

@@ -5,13 +5,13 @@ import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { PowerLoss } from '../../core/faults.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import type { ExitStatus, Processes } from '../../runtime/processes.ts';
-import type { Clock } from '../../runtime/runtime.ts';
+import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { BrokerStatus } from '../view/known-broker.ts';
 import { BrokerProcess, type ProcessState } from './broker-process.ts';
 import type { TopologyBroker } from './topology.ts';
 
-type AboutItself = 'listening' | 'phase' | 'failed' | 'powerLost';
+type AboutItself = 'listening' | 'phase' | 'failed' | 'powerLost' | 'closing-logs';
 export type ForwardedReport = Exclude<BrokerReport, { type: AboutItself }>;
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
@@ -41,6 +41,7 @@ export type SupervisedBrokerOptions = {
   readonly supervisor: SupervisorCallbacks;
 };
 
+/** How long a stopping broker may go without reporting progress before it is killed. */
 const stopTimeoutMs = 30_000;
 const powerLossTimeoutMs = 5000;
 
@@ -53,6 +54,7 @@ export class SupervisedBroker {
   #powerLost: { torn: boolean; lostFiles: number | null; lostBytes: number | null } | null = null;
   #startedWallMs: number | null = null;
   #phaseWaiters: (() => void)[] = [];
+  #onStopProgress: (() => void) | null = null;
 
   constructor(options: SupervisedBrokerOptions) {
     this.#options = options;
@@ -143,12 +145,21 @@ export class SupervisedBroker {
     }
   }
 
-  /** Performs a controlled shutdown, and kills the process if it does not exit in time. */
+  /**
+   * Performs a controlled shutdown. If the process stops making progress, kills it and rejects with ClusterError,
+   * unless its data is about to be deleted anyway.
+   */
   async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
     const process = this.#running();
     process.stop({ isDataKept });
     this.#note({ kind: 'process.stopping', brokerId: this.place.id, pid: process.pid }, cause);
-    await this.#ended(process, stopTimeoutMs);
+    const isForced = await this.#ended(process, stopTimeoutMs);
+    if (!isForced || !isDataKept) return;
+    const message = `broker ${this.place.id} was killed, because its shutdown made no progress for ${stopTimeoutMs / 1000} s`;
+    const advice = `its next start recovers its logs; see ${this.#options.logFile}`;
+    this.#failure = { message, advice };
+    this.#options.supervisor.changed();
+    throw new ClusterError('BROKER_STOP_FORCED', message, advice);
   }
 
   /** Signals a stopping broker not to wait for a controller, because the quorum has lost its majority. */
@@ -215,6 +226,8 @@ export class SupervisedBroker {
       case 'failed':
         this.#failure = { message: report.message, advice: report.advice };
         return supervisor.changed();
+      case 'closing-logs':
+        return this.#onStopProgress?.();
       case 'powerLost':
         if (this.#powerLost !== null) {
           this.#powerLost = { ...this.#powerLost, lostFiles: report.lostFiles, lostBytes: report.lostBytes };
@@ -249,11 +262,24 @@ export class SupervisedBroker {
     for (const wake of waiters) wake();
   }
 
-  async #ended(process: BrokerProcess, timeoutMs: number): Promise<void> {
+  /** Waits for the exit. Kills the process after `timeoutMs` without progress, and returns whether it had to. */
+  async #ended(process: BrokerProcess, timeoutMs: number): Promise<boolean> {
     const { clock } = this.#options;
-    const timer = clock.at(clock.monotonicMs() + timeoutMs, () => process.kill());
+    let isForced = false;
+    const startTimer = (): Timer =>
+      clock.at(clock.monotonicMs() + timeoutMs, () => {
+        isForced = true;
+        process.kill();
+      });
+    let timer = startTimer();
+    this.#onStopProgress = () => {
+      timer.cancel();
+      timer = startTimer();
+    };
     await process.exited;
+    this.#onStopProgress = null;
     timer.cancel();
+    return isForced;
   }
 
   /** Returns the live process, or throws ClusterError. */

@@ -144,20 +144,18 @@ export class Supervisor implements ClusterControl {
     return { readyMs };
   }
 
-  /** Shuts all brokers down concurrently, and kills any that do not exit in time. */
+  /** Shuts all brokers down concurrently, and rejects afterwards if one of them had to be killed. */
   async stopAll(): Promise<void> {
     this.#stopping = true;
     this.view.setFacts({ state: 'stopping' });
     this.#changed();
     await this.#faults.releaseMessages();
-    await Promise.all(
-      [...this.#brokers.values()].map(async (broker) => {
-        if (!broker.isAlive) return;
-        await broker.stop(null, { isDataKept: !this.#options.ephemeral });
-        this.#hurryTheRest();
-      }),
-    );
+    const isDataKept = !this.#options.ephemeral;
+    const running = [...this.#brokers.values()].filter((broker) => broker.isAlive);
+    const stops = running.map((broker) => broker.stop(null, { isDataKept }).finally(() => this.#hurryTheRest()));
+    await Promise.allSettled(stops);
     await this.#options.freePorts.close();
+    await Promise.all(stops);
   }
 
   /** Once the quorum has lost its majority, signals the remaining brokers to stop waiting for a controller. */

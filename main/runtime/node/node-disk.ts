@@ -25,6 +25,7 @@ import { dirname } from 'node:path';
 import { DiskError, type Disk, type OpenMode } from '../runtime.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
 import { systemSyncBatcher } from './sync-batcher.ts';
+import { noteCompletedSync } from './sync-progress.ts';
 import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
 import { takeLock } from './lock-file.ts';
 import { makeDirectories } from './make-directories.ts';
@@ -123,6 +124,7 @@ function syncDirectory(path: string): void {
   const descriptor = openSync(path, constants.O_RDONLY);
   try {
     fsyncSync(descriptor);
+    noteCompletedSync();
   } catch (error) {
     if (!hasNoDirectorySync(error)) throw error;
   } finally {
@@ -135,6 +137,7 @@ async function settleDirectory(path: string): Promise<void> {
   const directory = await open(path, constants.O_RDONLY);
   try {
     await systemSyncBatcher.sync(directory.fd, fsync);
+    noteCompletedSync();
   } catch (error) {
     if (!hasNoDirectorySync(error)) throw error;
   } finally {

@@ -14,6 +14,7 @@ import type { File } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 import { toDiskError } from './disk-errors.ts';
 import { systemSyncBatcher } from './sync-batcher.ts';
+import { noteCompletedSync } from './sync-progress.ts';
 
 /** IOV_MAX on Linux and macOS. */
 const chunkCountMax = 1024;
@@ -88,12 +89,14 @@ export class NodeFile implements File {
 
   syncNow(): void {
     this.#run('sync', fdatasyncSync);
+    noteCompletedSync();
   }
 
   async sync(): Promise<void> {
     const descriptor = this.#open('sync');
     try {
       await this.#inSync.during(this, () => systemSyncBatcher.sync(descriptor, fdatasync));
+      noteCompletedSync();
     } catch (error) {
       if (!this.#isGivenUp) throw toDiskError(error, this.path, 'sync');
     }

@@ -1,0 +1,17 @@
+// Announces each completed file or directory sync of this process, so that a slow disk can be told from a hung one.
+
+let listener: (() => void) | null = null;
+
+/** Calls `onProgress` after completed syncs from now on, at most once per `intervalMs`. */
+export function observeSyncProgress(intervalMs: number, onProgress: () => void): void {
+  let reportedMs = performance.now();
+  listener = () => {
+    if (performance.now() - reportedMs < intervalMs) return;
+    reportedMs = performance.now();
+    onProgress();
+  };
+}
+
+export function noteCompletedSync(): void {
+  listener?.();
+}
