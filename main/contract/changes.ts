@@ -130,6 +130,7 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'broker.add': 'change',
   'broker.remove': 'change',
   'broker.cancelMoves': 'change',
+  'cluster.enableRegistry': 'change',
   'fault.add': 'change',
   'fault.clear': 'change',
   'fault.drop': 'change',

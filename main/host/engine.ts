@@ -36,6 +36,7 @@ import { KeyLab } from '../rehearsal/labs/key-lab.ts';
 import { nodePrograms } from '../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
+import { pause } from '../runtime/pause.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
 import { createStartupTopics, type StartupTopics } from '../cluster/topics/first-topics.ts';
 import type { ProjectStart } from './project/project-launch.ts';
@@ -59,6 +60,11 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> 
 
 /** Prefix of a drill's topics and groups on a cluster that also has the user's topics. */
 const sharedDrillPrefix = 'drill-';
+/**
+ * How long a start waits for the preferred leaders, so that the first clients rarely see a leader change. A slower
+ * election continues in the background.
+ */
+const electionWaitMs = 250;
 
 export class Engine implements HostedCluster {
   readonly supervisor: Supervisor;
@@ -83,6 +89,7 @@ export class Engine implements HostedCluster {
   #projectReport: ProjectReport | null = null;
   #control: Listener | null = null;
   #schemaRegistry: SchemaRegistry | null = null;
+  #enablingRegistry: Promise<void> | null = null;
   #uiUrl: string | null = null;
 
   constructor(
@@ -214,7 +221,11 @@ export class Engine implements HostedCluster {
     // Write the pids of the newly spawned broker processes to running.json.
     this.#writeRunning();
     this.#screens.start();
-    const [started] = await Promise.all([starting, this.#provideSchemaRegistry(starting)]);
+    const [started] = await Promise.all([
+      starting,
+      this.#provideSchemaRegistry(starting),
+      starting.then(() => this.#restoreLeaders()),
+    ]);
     await ensureScramUsers(this.#runtime, this.supervisor.topology, this.#renewedUsers);
     await this.#applyProject();
     await createStartupTopics(this.#runtime, this.#endpoints, this.#firstTopics);
@@ -269,6 +280,25 @@ export class Engine implements HostedCluster {
   /** The result of applying the project file. Null without one, and until the start completes. */
   get projectReport(): ProjectReport | null {
     return this.#projectReport;
+  }
+
+  /** Starts a schema registry on the running cluster. Does nothing if there is one. Throws ClusterError. */
+  async #enableSchemaRegistry(): Promise<void> {
+    const { supervisor } = this;
+    if (this.view().schemaRegistryUrl) return;
+    if (supervisor.topology.schemaRegistryPort === undefined) await supervisor.addRegistryPorts();
+    try {
+      await this.#provideSchemaRegistry(Promise.resolve());
+    } catch (error) {
+      await this.#schemaRegistry?.close();
+      this.#schemaRegistry = null;
+      throw error;
+    }
+    supervisor.publishRegistry();
+  }
+
+  async #restoreLeaders(): Promise<void> {
+    await Promise.race([this.supervisor.restorePreferredLeaders(), pause(this.#runtime.clock, electionWaitMs)]);
   }
 
   startWorkload(messagesPerSecond: number): Promise<void> {
@@ -341,6 +371,10 @@ export class Engine implements HostedCluster {
         'broker.restart': async ({ brokerId }) => {
           await supervisor.stop(brokerId);
           return done(this.#started(supervisor.start(brokerId)));
+        },
+        'cluster.enableRegistry': () => {
+          this.#enablingRegistry ??= this.#enableSchemaRegistry().finally(() => (this.#enablingRegistry = null));
+          return done(this.#enablingRegistry);
         },
         'workload.start': ({ messagesPerSecond }) => done(this.#workload.start(messagesPerSecond)),
         'workload.stop': () => done(this.#workload.stop()),

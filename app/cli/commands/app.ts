@@ -52,6 +52,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
     if (parsed.values['no-cluster'] === true) {
       // Leave the home cluster stopped, so that it can be started from the workspace list.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
+      void workspaces.resume({ onlyExternal: true });
       forgetEntry = open('#/workspaces');
       console.log(
         asJson
@@ -63,6 +64,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
     }
     const started = workspaces.startHome();
     workspaces.setUiUrl(ui.url);
+    void workspaces.resume();
     forgetEntry = open();
     if (!asJson) console.log(`Highwater is at ${ui.url}`);
     const ready = await Promise.race([started, end.whenRequested.then(() => null)]);

@@ -17,9 +17,8 @@ import {
   loopbackHost,
   assignBrokerPorts,
   assignExternalPorts,
-  assignRegistryPort,
+  assignRegistryPorts,
   assignSecuredPorts,
-  type PortSources,
 } from './port-assignment.ts';
 import { brokersMax, logDirsMax, type Topology, type TopologyBroker } from './topology.ts';
 
@@ -144,7 +143,7 @@ async function decideTopology(
   const configs = { ...stored?.configs, ...options.configs };
   const hasRegistry = options.schemaRegistry ?? stored?.schemaRegistryPort !== undefined;
   const registry = hasRegistry
-    ? await decideRegistry(surroundings, options, stored, { brokers, secured, configs })
+    ? await assignRegistryPorts(surroundings, options, stored, { brokers, secured, configs })
     : {};
   return {
     formatVersion: 1,
@@ -163,33 +162,6 @@ async function decideTopology(
 function withRacks(brokers: TopologyBroker[], racks: LaunchOptions['racks'] = []): TopologyBroker[] {
   if (racks.length === 0) return brokers;
   return brokers.map((broker, index) => ({ ...broker, rack: racks[index % racks.length] ?? null }));
-}
-
-/**
- * Assigns the schema registry's ports. If the cluster has a secured listener, the registry gets a secured port too. The
- * exception is a cluster with user-supplied TLS certificates, which the registry cannot serve.
- */
-async function decideRegistry(
-  surroundings: PortSources,
-  { port, schemaRegistryPort: requested }: LaunchOptions,
-  stored: Topology | null,
-  { brokers, secured, configs }: Pick<Topology, 'brokers' | 'secured' | 'configs'>,
-): Promise<Pick<Topology, 'schemaRegistryPort' | 'securedSchemaRegistryPort'>> {
-  const picksFree = port === 0;
-  const known = port === undefined ? stored : null;
-  const schemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
-    picksFree,
-    known: requested ?? known?.schemaRegistryPort,
-  });
-  if (secured === undefined || (secured.tls !== undefined && !usesGeneratedCertificates(secured, configs))) {
-    return { schemaRegistryPort };
-  }
-  const securedSchemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
-    picksFree,
-    known: known?.securedSchemaRegistryPort,
-    plain: schemaRegistryPort,
-  });
-  return { schemaRegistryPort, securedSchemaRegistryPort };
 }
 
 function decideAccess(

@@ -2,6 +2,7 @@
 
 import { NetworkError, type Network } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
+import { usesGeneratedCertificates } from '../security/secured-access.ts';
 import type { FreePortAllocator } from './free-ports.ts';
 import {
   brokersMax,
@@ -153,6 +154,33 @@ export async function assignRegistryPort(
   const port = taken ?? known ?? beside;
   await requireFree(network, port, 'port of the schema registry');
   return port;
+}
+
+/**
+ * Assigns the schema registry's ports. If the cluster has a secured listener, the registry gets a secured port too. The
+ * exception is a cluster with user-supplied TLS certificates, which the registry cannot serve.
+ */
+export async function assignRegistryPorts(
+  surroundings: PortSources,
+  { port, schemaRegistryPort: requested }: { readonly port?: number; readonly schemaRegistryPort?: number },
+  stored: Topology | null,
+  { brokers, secured, configs }: Pick<Topology, 'brokers' | 'secured' | 'configs'>,
+): Promise<Pick<Topology, 'schemaRegistryPort' | 'securedSchemaRegistryPort'>> {
+  const picksFree = port === 0;
+  const known = port === undefined ? stored : null;
+  const schemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
+    picksFree,
+    known: requested ?? known?.schemaRegistryPort,
+  });
+  if (secured === undefined || (secured.tls !== undefined && !usesGeneratedCertificates(secured, configs))) {
+    return { schemaRegistryPort };
+  }
+  const securedSchemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
+    picksFree,
+    known: known?.securedSchemaRegistryPort,
+    plain: schemaRegistryPort,
+  });
+  return { schemaRegistryPort, securedSchemaRegistryPort };
 }
 
 /** Adds the ports of the listener for containers and other machines, which reach this host as `advertise`. */

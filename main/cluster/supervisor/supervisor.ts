@@ -15,11 +15,12 @@ import type { ClusterControl } from './cluster-control.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
+import { PreferredLeaderElection } from './preferred-leaders.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
 import type { FreePortAllocator } from './free-ports.ts';
-import { assignAddedBrokerPorts } from './port-assignment.ts';
+import { assignAddedBrokerPorts, assignRegistryPorts } from './port-assignment.ts';
 import {
   buildBrokerProperties,
   clientBootstrapServers,
@@ -74,6 +75,7 @@ export class Supervisor implements ClusterControl {
   readonly #faults: FaultControl;
   requestListener: RequestListener | null = null;
   #topology: Topology;
+  #election: PreferredLeaderElection | null = null;
   #sequence = 0;
   #stopping = false;
   #wasReady = false;
@@ -144,9 +146,22 @@ export class Supervisor implements ClusterControl {
     return { readyMs };
   }
 
+  /**
+   * Starts electing the preferred leaders, unless the cluster's configuration turns leader balancing off. Resolves when
+   * the election ends. Any fault, broker action or drill ends it early, so that leaders never move in the middle of one.
+   */
+  async restorePreferredLeaders(): Promise<void> {
+    const { host, brokers, configs } = this.#topology;
+    if (this.#stopping || configs['auto.leader.rebalance.enable']?.trim().toLowerCase() === 'false') return;
+    const bootstrap = brokers.map(({ port }) => ({ host, port }));
+    this.#election = new PreferredLeaderElection(this.#options.runtime, bootstrap);
+    await this.#election.finished;
+  }
+
   /** Shuts all brokers down concurrently, and rejects afterwards if one of them had to be killed. */
   async stopAll(): Promise<void> {
     this.#stopping = true;
+    this.#election?.cancel();
     this.view.setFacts({ state: 'stopping' });
     this.#changed();
     await this.#faults.releaseMessages();
@@ -210,6 +225,28 @@ export class Supervisor implements ClusterControl {
     this.view.removeBroker(brokerId);
     this.#options.directory.removeBroker(brokerId);
     this.#assess();
+    this.#changed();
+  }
+
+  /** Assigns and stores the ports of a schema registry that is enabled while the cluster runs. Throws ClusterError. */
+  async addRegistryPorts(): Promise<void> {
+    const { runtime, freePorts, directory, ephemeral } = this.#options;
+    const sources = { network: runtime.network, free: freePorts };
+    const assign = (picksFree: boolean) =>
+      assignRegistryPorts(sources, picksFree ? { port: 0 } : {}, null, this.#topology);
+    // Prefer the usual ports beside the brokers', which are reserved for a persistent cluster.
+    const ports = await assign(ephemeral).catch(() => assign(true));
+    this.#requireNotStopping();
+    this.#topology = { ...this.#topology, ...ports };
+    directory.writeTopology(this.#topology);
+  }
+
+  /** Shows the schema registry's addresses in the cluster view. */
+  publishRegistry(): void {
+    this.view.setFacts({
+      schemaRegistryUrl: schemaRegistryUrlOf(this.#topology),
+      securedSchemaRegistryUrl: securedSchemaRegistryUrlOf(this.#topology),
+    });
     this.#changed();
   }
 
@@ -312,6 +349,7 @@ export class Supervisor implements ClusterControl {
   /** Adds an event of the supervisor (or of the workload it hosts) to the journal. */
   record(entry: JournalEntry, cause: EventId | string | null = null): EventId {
     const { clock } = this.#options.runtime;
+    if (/^(?:process|fault|drill)\./.test(entry.kind)) this.#election?.cancel();
     const sequence = ++this.#sequence;
     const source = entry.kind.startsWith('client.') ? 'workload' : 'supervisor';
     const event: JournalEvent = {

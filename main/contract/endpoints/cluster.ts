@@ -38,6 +38,8 @@ export const clusterInputs = {
   'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */
   'broker.cancelMoves': nothing,
+  /** Starts a schema registry on a running local cluster. The cluster keeps it at later starts. */
+  'cluster.enableRegistry': nothing,
   'topic.create': v.object({
     topic: v.pipe(v.string(), v.minLength(1), v.maxLength(249)),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000)),
@@ -70,6 +72,7 @@ export type ClusterOutputs = {
   'broker.add': { readonly brokerId: number };
   'broker.remove': null;
   'broker.cancelMoves': null;
+  'cluster.enableRegistry': null;
   'topic.create': { readonly topicId: string };
   'topics.delete': {
     /** Topics that were not deleted, with the reason. */

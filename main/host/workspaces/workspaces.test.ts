@@ -43,17 +43,19 @@ function open(opening: () => Promise<HostedCluster> | null = () => null, isEphem
     stop: () => Promise.resolve(),
   } as unknown as HostedCluster;
   const root = '/highwater';
-  const app = new Workspaces({
-    runtime,
-    processes,
-    root,
-    isRootEphemeral: isEphemeral,
-    home: { dataDir: `${root}/home`, ephemeral: isEphemeral, cluster, reopen: () => Promise.resolve(cluster) },
-    open: () => opening() ?? Promise.resolve(cluster),
-    checkConfigs: () => [],
-  });
+  const launch = () =>
+    new Workspaces({
+      runtime,
+      processes,
+      root,
+      isRootEphemeral: isEphemeral,
+      home: { dataDir: `${root}/home`, ephemeral: isEphemeral, cluster, reopen: () => Promise.resolve(cluster) },
+      open: () => opening() ?? Promise.resolve(cluster),
+      checkConfigs: () => [],
+    });
+  const app = launch();
   const store = new WorkspaceStore({ root, runtime, processes, home: null });
-  return { app, handlers: app.handlers, store, world, runtime };
+  return { app, launch, handlers: app.handlers, store, world, runtime };
 }
 
 test('secret configs are hidden in lists and exports, and survive an update that sends the placeholder', async () => {
@@ -303,4 +305,37 @@ test('a Connect password is not listed, is exported only on request, and is not 
   expect(() => handlers['workspaces.setConnect'](moved)).toThrow('the saved password is for https://connect.example');
   await handlers['workspaces.setConnect']({ id, settings: null, secrets: {} });
   expect(await connectOf(id)).toBeUndefined();
+});
+
+test('the next launch resumes the clusters that were running at exit, but not those that the user stopped', async () => {
+  const { app, launch, handlers } = open();
+  const connection: ExternalWorkspace = { ...secured, protocol: 'PLAINTEXT' };
+  for (const [name, settings] of [
+    ['kept', local],
+    ['stopped', local],
+    ['theirs', connection],
+  ] as const) {
+    await handlers['workspaces.start'](await handlers['workspaces.create']({ name, settings }));
+  }
+  await handlers['workspaces.stop']({ id: 'stopped' });
+  await app.close();
+
+  const resumedBy = async (options: { onlyExternal: boolean }) => {
+    const next = launch();
+    await next.resume(options);
+    const started = next.list().workspaces.filter(({ state }) => state !== 'stopped');
+    await next.close();
+    return started.map(({ id }) => id).toSorted();
+  };
+  expect(await resumedBy({ onlyExternal: true })).toEqual(['theirs']);
+  expect(await resumedBy({ onlyExternal: false })).toEqual(['kept', 'theirs']);
+});
+
+test('damaged preferences do not keep a cluster from starting', async () => {
+  const { app, handlers, runtime } = open();
+  const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
+  runtime.disk.writeFileAtomic('/highwater/preferences.json', Buffer.from('{"entr'));
+  await app.resume();
+  await handlers['workspaces.start']({ id });
+  expect(app.list().workspaces.find((each) => each.id === id)?.state).toMatch(/starting|running/);
 });

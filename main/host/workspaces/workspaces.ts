@@ -56,6 +56,8 @@ const loadProjects = () => import('../project/dropped-project.ts');
 const figuresIntervalMs = 1000;
 /** Changes to the workspace list that occur within this time are published together. */
 const coalesceMs = 50;
+/** The app preference that marks a workspace as running. Quitting leaves it set, so that the next start resumes it. */
+const runningEntry = (id: string): string => `running:${id}`;
 /** The status of a workspace that has not been started since the app opened. */
 const notHosted = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
 
@@ -96,6 +98,31 @@ export class Workspaces implements AppApi {
     const cluster = home.cluster ?? (await this.#options.home.reopen());
     if (home.cluster === null) home.attach(cluster, 'starting');
     return home.run(cluster);
+  }
+
+  /**
+   * Starts the workspaces that were running when the app last exited. It never rejects: a workspace that cannot start
+   * shows its problem in the list. `api` lets a shell start them through its own wrapper of the endpoints.
+   */
+  async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
+    const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {
+      if (id === this.homeId || runBy !== null || (onlyExternal && settings.kind !== 'external')) return false;
+      return this.appPreference(runningEntry(id)) !== null;
+    });
+    await Promise.allSettled(resumed.map(async ({ id }) => api.handlers['workspaces.start']({ id })));
+  }
+
+  /** Returns the stored text of an app-wide preference, or null if it is not set or the file is damaged. */
+  appPreference(name: string): string | null {
+    const stored = unlessRefused(() => this.#preferences.read(this.#preferenceLocation('app')));
+    return stored?.entries.find(([each]) => each === name)?.[1] ?? null;
+  }
+
+  #rememberRunning(id: string, isRunning: boolean): void {
+    // The home cluster is started by the command that opens the app.
+    if (id === this.homeId && isRunning) return;
+    const location = this.#preferenceLocation('app');
+    unlessRefused(() => this.#preferences.write(location, runningEntry(id), isRunning ? 'true' : null));
   }
 
   setUiUrl(url: string): void {
@@ -173,11 +200,13 @@ export class Workspaces implements AppApi {
       'workspaces.testConnect': (input) => this.#connect.test(input),
       'workspaces.start': async ({ id }) => {
         await this.#start(id);
+        if (this.#hosted.get(id)?.state !== 'stopped') this.#rememberRunning(id, true);
         return null;
       },
       'workspaces.stop': async ({ id }) => {
         store.get(id);
         await this.#workspace(id).stop();
+        this.#rememberRunning(id, false);
         return null;
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
@@ -200,6 +229,7 @@ export class Workspaces implements AppApi {
         const preferences = this.#preferenceLocation({ workspace: id });
         store.remove(id);
         this.#preferences.forget(preferences);
+        this.#rememberRunning(id, false);
         this.#hosted.delete(id);
         return told(null);
       },
@@ -292,6 +322,7 @@ export class Workspaces implements AppApi {
   }
 
   async #start(id: string): Promise<void> {
+    if (this.#isClosed) throw new ClusterError('WORKSPACE_BUSY', 'the app is shutting down');
     const workspace = this.#store.get(id);
     const hosted = this.#workspace(id);
     if (hosted.state === 'starting' || hosted.state === 'running') return;
@@ -407,6 +438,19 @@ function withValues(settings: WorkspaceSettings, before: WorkspaceSettings | nul
     throw new ClusterError('HIDDEN_VALUE', `${name} has no value that is known here`, 'enter its value');
   });
   return { ...settings, configs };
+}
+
+/**
+ * Returns null if the preferences are damaged or full. The page reports that problem itself, and it must not keep a
+ * cluster from starting or stopping.
+ */
+function unlessRefused<Result>(access: () => Result): Result | null {
+  try {
+    return access();
+  } catch (error) {
+    if (error instanceof ClusterError) return null;
+    throw error;
+  }
 }
 
 function runElsewhere({ name }: StoredWorkspace, pid: number): ClusterError {

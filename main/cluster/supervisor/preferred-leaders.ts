@@ -1,0 +1,87 @@
+// Elects the preferred leaders after a full restart. The last broker to stop is the only in-sync replica of its
+// partitions, so it leads all of them at the next start, and Kafka's controller corrects that only every five minutes.
+// The supervisor requests the election earlier, as an operator would with `kafka-leader-election`.
+
+import { pause } from '../../runtime/pause.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
+import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
+import { ClusterClient } from '../client/cluster-client.ts';
+import { ClusterError } from '../cluster-error.ts';
+
+const preferredElection = 0;
+const requestTimeoutMs = 5_000;
+/** A replica that takes longer to rejoin the ISR is left to the controller's periodic check. */
+const givesUpAfterMs = 30_000;
+const firstPollMs = 20;
+const pollMsMax = 1_000;
+
+type DisplacedPartition = {
+  readonly key: string;
+  readonly topic: string;
+  readonly partition: number;
+  readonly isPreferredInSync: boolean;
+};
+
+export class PreferredLeaderElection {
+  /** Resolves when the preferred leaders lead, or when the election has timed out or was cancelled. */
+  readonly finished: Promise<void>;
+  readonly #runtime: Runtime;
+  readonly #client: ClusterClient;
+  #isCancelled = false;
+
+  constructor(runtime: Runtime, bootstrap: readonly NodeEndpoint[]) {
+    this.#runtime = runtime;
+    this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-supervisor' });
+    this.finished = this.#run().finally(() => this.#client.close());
+  }
+
+  /** Sends no further requests. */
+  cancel(): void {
+    this.#isCancelled = true;
+    this.#client.close();
+  }
+
+  async #run(): Promise<void> {
+    const { clock } = this.#runtime;
+    const deadlineMs = clock.monotonicMs() + givesUpAfterMs;
+    // Only partitions that the restart displaced are elected, so the set never grows after the first poll.
+    let pending: ReadonlySet<string> | null = null;
+    for (let pollMs = firstPollMs; !this.#isCancelled && clock.monotonicMs() < deadlineMs; pollMs *= 1.3) {
+      try {
+        const displaced = await this.#displacedPartitions(pending);
+        if (displaced.length === 0 || this.#isCancelled) return;
+        pending = new Set(displaced.map(({ key }) => key));
+        await this.#elect(displaced.filter(({ isPreferredInSync }) => isPreferredInSync));
+      } catch (error) {
+        // After a failed request or a refused election, the partition is still displaced at the next poll.
+        if (!(error instanceof ClusterError) && !this.#isCancelled) throw error;
+      }
+      if (!this.#isCancelled) await pause(clock, Math.min(pollMs, pollMsMax));
+    }
+  }
+
+  async #displacedPartitions(among: ReadonlySet<string> | null): Promise<readonly DisplacedPartition[]> {
+    const { topics } = await this.#client.metadata(requestTimeoutMs);
+    return topics.flatMap(({ name, topicId, partitions }) =>
+      partitions.flatMap(({ partitionIndex: partition, leaderId, replicaNodes: [preferred], isrNodes }) => {
+        const key = `${topicId} ${partition}`;
+        if (name === null || preferred === undefined || leaderId === preferred || among?.has(key) === false) return [];
+        return [{ key, topic: name, partition, isPreferredInSync: isrNodes.includes(preferred) }];
+      }),
+    );
+  }
+
+  async #elect(displaced: readonly DisplacedPartition[]): Promise<void> {
+    if (displaced.length === 0) return;
+    const byTopic = new Map<string, number[]>();
+    for (const { topic, partition } of displaced) {
+      const partitions = byTopic.get(topic) ?? [];
+      partitions.push(partition);
+      byTopic.set(topic, partitions);
+    }
+    const topicPartitions = [...byTopic].map(([topic, partitions]) => ({ topic, partitions }));
+    const request = { electionType: preferredElection, topicPartitions, timeoutMs: requestTimeoutMs };
+    await this.#client.sendToController(electLeadersApi, request, requestTimeoutMs);
+  }
+}

@@ -1,0 +1,39 @@
+// Tests the state of a real cluster after all of its brokers were stopped and started again.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { Engine } from '../../main/host/engine.ts';
+import { eventually } from '../support/cluster.ts';
+
+const brokerScript = resolve('dist/broker/process.js');
+
+test('a restarted cluster has its preferred leaders, and keeps a schema registry that was enabled while it ran', async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'highwater-restart-'));
+  const options = { dataDir, port: 0, brokerScript };
+  let engine = await Engine.prepare({
+    ...options,
+    firstTopics: { topics: [{ name: 'orders', partitions: 6, replicationFactor: 3 }] },
+  });
+  onTestFinished(async () => {
+    await engine.stop();
+    rmSync(dataDir, { recursive: true });
+  });
+  const subjects = async () => (await fetch(`${engine.view().schemaRegistryUrl}/subjects`)).json();
+  await engine.start();
+  const enable = async () => engine.api().handlers['cluster.enableRegistry']({});
+  await Promise.all([enable(), enable()]);
+  expect(await subjects()).toEqual([]);
+  // The controlled shutdown leaves broker 3 without leaderships, whatever the order in which the others stop.
+  await engine.supervisor.stop(3);
+  await engine.stop();
+
+  engine = await Engine.prepare(options);
+  await engine.start();
+  await eventually('every partition is led by its preferred leader', () => {
+    const orders = engine.view().partitions.filter(({ topic }) => topic === 'orders');
+    return orders.length === 6 && orders.every(({ leader, replicas }) => leader === replicas[0]?.brokerId);
+  });
+  expect(await subjects()).toEqual([]);
+});
