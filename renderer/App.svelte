@@ -2,11 +2,14 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { AppState } from './state/context.ts';
+  import { rememberRoute } from './state/reopen-route.svelte.ts';
   import WorkspaceShell from './WorkspaceShell.svelte';
 
   const { owners }: { owners: AppState } = $props();
-  const { preferences, router, workspaces } = untrack(() => owners);
+  const { appPreferences, kept, preferences, router, workspaces } = untrack(() => owners);
   preferences.apply();
+  kept.remember(appPreferences);
+  rememberRoute(router, appPreferences, workspaces);
   onMount(() => router.follow());
   onMount(() => workspaces.follow());
   const workspace = $derived(router.route.workspace);

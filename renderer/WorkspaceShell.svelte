@@ -13,6 +13,7 @@
   import { termExplainer } from './features/learn/terms-on-page.ts';
   import TermsDialog from './features/learn/TermsDialog.svelte';
   import Palette from './features/palette/Palette.svelte';
+  import ConnectClientDialog from './features/settings/ConnectClientDialog.svelte';
   import ClusterHeader from './features/shell/ClusterHeader.svelte';
   import KeysDialog from './features/shell/KeysDialog.svelte';
   import ConnectionBar from './features/shell/ConnectionBar.svelte';
@@ -66,7 +67,7 @@
     });
     const link = production.guard(linkForWorkspace(owners.link, workspace));
     const ownCluster = new ClusterState(link);
-    const ownActions = new ClusterActions(ownCluster.bridge, notices);
+    const ownActions = new ClusterActions(ownCluster.bridge, notices, () => owners.router.route.screen === 'cluster');
     const drills = new DrillFeed(link, owners.kept);
     const probes = new ProbeFeed(link);
     const generations = new GenerationRuns(ownCluster.bridge);
@@ -94,6 +95,12 @@
   const own = $derived(workspaces.find(workspace));
   /** Whether the cluster list is shown. That screen does not need a running cluster. */
   const ofAll = $derived(router.route.screen === 'workspaces');
+  const showsDrills = $derived(router.route.screen === 'drills' && cluster.model?.facts.external === null);
+  $effect(() => {
+    if (!showsDrills || !page.appPreferences.isLoaded) return;
+    // A failed check needs no notice here, because a draft is checked again before it runs.
+    untrack(() => void page.drills.drafts.checkRestored().catch(() => undefined));
+  });
   const isStopped = $derived(own !== null && own.figures === null);
 
   setModel({
@@ -199,6 +206,7 @@
 <WorkspaceDialogs />
 {#if cluster.model}
   <CreateTopicDialog />
+  <ConnectClientDialog />
   {#if screen.generateInto !== null}
     {#key screen.generateInto}<GenerateDialog topic={screen.generateInto} {workspace} />{/key}
   {/if}
@@ -217,14 +225,9 @@
 <style>
   .app {
     display: grid;
-    grid-template: 'rail page' minmax(0, 1fr) / 136px minmax(0, 1fr);
+    grid-template: 'rail page' minmax(0, 1fr) / var(--rail-width) minmax(0, 1fr);
     height: 100%;
     min-width: 960px;
-  }
-  @media (max-width: 1180px) {
-    .app {
-      grid-template-columns: 48px minmax(0, 1fr);
-    }
   }
   .page {
     grid-area: page;

@@ -40,6 +40,7 @@ mount(App, {
       link,
       kept: new UnsavedInput(),
       notices,
+      appPreferences: stored,
       preferences: new Preferences(stored),
       router: new Router(),
       schemas: new SavedSchemas(stored),

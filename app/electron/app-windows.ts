@@ -1,7 +1,7 @@
 // Manages the app's windows, one per workspace. A window's workspace is read from its page's URL, so when the user
 // switches workspaces inside a window, the main process needs no notification.
 
-import { readRoute, writeRoute } from '../../renderer/state/route.ts';
+import { readRoute, type Route, writeRoute } from '../../renderer/state/route.ts';
 import { AppWindow } from './app-window.ts';
 import type { ShellSettings } from './shell-settings.ts';
 
@@ -10,6 +10,8 @@ export type AppWindowsOptions = {
   readonly preload: string;
   /** The ID of the home workspace, which is used for URLs that name no workspace. */
   readonly homeId: string;
+  /** Returns the route that was open last, or null if there is none or its cluster no longer exists. */
+  lastRoute(): Route | null;
   /** Called when Windows shuts down or the user logs out. */
   onSessionEnd(): void;
 };
@@ -45,9 +47,12 @@ export class AppWindows {
 
   /**
    * Brings the current workspace's window (see `currentId`) to the front, and navigates to `hash` unless it is null.
+   * With neither a window nor a hash, it reopens the last screen.
    */
   showCurrent(hash: string | null = null): void {
-    this.show(this.currentId, hash);
+    const last = hash === null && this.#windows.size === 0 ? this.#options.lastRoute() : null;
+    if (last === null) this.show(this.currentId, hash);
+    else this.show(last.workspace ?? this.#options.homeId, writeRoute(last));
   }
 
   closeAll(): void {

@@ -71,12 +71,14 @@ async function start(): Promise<void> {
   serveRendererFiles(join(distDir, 'renderer'));
   // Load the login shell's variables only after the data directories are chosen, so that the directories never depend
   // on how fast the shell responds.
-  serveApiOverIpc(withUserEnvironment(workspaces, loadUserEnvironment()), isAppUrl);
+  const api = withUserEnvironment(workspaces, loadUserEnvironment());
+  serveApiOverIpc(api, isAppUrl);
   shell = new DesktopShell({ engine, workspaces, distDir });
   for (const open of early) open(shell);
   // Make sure that a window opens. If the app was launched with a file that is not a drill, only an error box has been
   // shown so far.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());
+  void workspaces.resume({ api });
   await startHomeCluster(workspaces, engine, options.demo);
 }
 

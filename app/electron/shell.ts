@@ -4,11 +4,13 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { app, dialog, Menu, Notification, powerMonitor, shell } from 'electron';
+import * as v from 'valibot';
 import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { textOfFile } from '../../main/serde/file-text.ts';
 import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
+import { lastRouteEntry, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { countRunningBrokers, ClusterStatusTracker, statusText } from './cluster-watch.ts';
@@ -47,6 +49,13 @@ export class DesktopShell {
       settings,
       homeId,
       preload: join(distDir, 'electron', 'preload.cjs'),
+      lastRoute: () => {
+        const stored = v.safeParse(
+          v.pipe(v.string(), v.parseJson(), lastRouteSchema),
+          workspaces.appPreference(lastRouteEntry),
+        );
+        return routeToReopen(stored.success ? stored.output : null, workspaces.list().workspaces);
+      },
       onSessionEnd: () => this.#guard.quitUnattended(),
     });
     this.#watch = new ClusterStatusTracker(engine.view());

@@ -45,8 +45,11 @@ export function isExternalBroker({ logDir }: BrokerView): boolean {
 export class ClusterActions {
   readonly #bridge: Bridge;
   readonly #notices: Notifier;
+  readonly #showsFaults: () => boolean;
 
-  constructor(bridge: Bridge, notices: Notifier) {
+  /** `showsFaults` returns whether the current screen lists the active faults, with its own Heal button. */
+  constructor(bridge: Bridge, notices: Notifier, showsFaults = () => false) {
+    this.#showsFaults = showsFaults;
     this.#bridge = bridge;
     this.#notices = notices;
   }
@@ -88,7 +91,7 @@ export class ClusterActions {
     const added = await this.#requestOrNotify('fault.add', { fault }, 'The fault could not be added');
     if (added === undefined) return;
     const heal = { label: 'Heal it', run: () => void this.clearFault(added.id) };
-    this.#notices.done(`Fault: ${describeFault(fault)}.`, heal);
+    this.#notices.done(`Fault: ${describeFault(fault)}.`, this.#showsFaults() ? null : heal);
   }
 
   async clearFault(faultId: string): Promise<void> {
@@ -127,6 +130,10 @@ export class ClusterActions {
     if (answered === undefined) return;
     const start = { label: `Start broker ${brokerId}`, run: () => void this.broker('start', brokerId) };
     this.#notices.done(`Broker ${brokerId} lost power and everything it had not synced.`, start, `broker ${brokerId}`);
+  }
+
+  async enableRegistry(): Promise<void> {
+    await this.#requestOrNotify('cluster.enableRegistry', {}, 'The schema registry could not be enabled');
   }
 
   async startWorkload(messagesPerSecond: number): Promise<void> {

@@ -23,6 +23,7 @@ import type { WorkspacesState } from './workspaces.svelte.ts';
 export type AppState = {
   readonly link: EngineLink;
   readonly kept: UnsavedInput;
+  readonly appPreferences: PreferenceStore;
   readonly preferences: Preferences;
   readonly notices: Notices;
   readonly router: Router;

@@ -1,4 +1,4 @@
-// Edited drill files. They are kept until the page is closed, also while a drill runs or another cluster is shown.
+// Edited drill files. They are kept while a drill runs or another cluster is shown, and across restarts.
 
 import { drillCharactersMax } from '../../main/contract/drill-source.ts';
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
@@ -50,6 +50,14 @@ export class DrillDrafts {
     // Discard the validation result if the source was edited in the meantime. The newer source is validated separately.
     if (this.all.get(name)?.source === source) this.#set(name, draft);
     return draft;
+  }
+
+  /** Validates the drafts that were restored from the preferences, which store only the source. */
+  async checkRestored(): Promise<void> {
+    for (const [name, { summary, problems }] of this.all) {
+      const source = this.all.get(name)?.source;
+      if (source !== undefined && summary === null && problems.length === 0) await this.write(name, source);
+    }
   }
 
   forget(name: string): void {

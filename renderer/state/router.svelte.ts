@@ -38,6 +38,12 @@ export class Router {
     history.replaceState(null, '', writeRoute(this.route));
   }
 
+  /** Replaces the whole route without adding a history entry. Its query counts as untrusted, like that of a link. */
+  reopen(route: Route): void {
+    this.route = route;
+    history.replaceState(null, '', writeRoute(route));
+  }
+
   /** Updates query parameters without adding a history entry. A null or empty value removes the parameter. */
   setQuery(changes: Readonly<Record<string, string | null>>): void {
     const query: Record<string, string> = { ...this.route.query };

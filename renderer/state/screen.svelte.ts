@@ -18,6 +18,7 @@ export class ClusterUiState {
   keysOpen = $state(false);
   /** Whether the dialog that explains the current screen's terms is open. */
   termsOpen = $state(false);
+  connectClientOpen = $state(false);
   createTopicOpen = $state(false);
   /** The topic for which the Generate dialog is open. */
   generateInto = $state<string | null>(null);

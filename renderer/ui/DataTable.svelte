@@ -41,8 +41,10 @@
   import CutText from './CutText.svelte';
   import { deferRendering } from './defer-rendering.ts';
   import { getExtraRowHeight } from './extra-row-height.ts';
+  import type { MenuItem } from './Menu.svelte';
+  import RowMenu from './RowMenu.svelte';
   import { sortRows } from './sort-rows.ts';
-  import { overscanRows, scrollToRow, visibleRowWindow } from './window-of-rows.ts';
+  import { overscanRows, scrollToRow, type TablePlace, visibleRowWindow } from './window-of-rows.ts';
   import { observeSize } from './observe-size.ts';
 
   type Props = {
@@ -65,6 +67,12 @@
     keepPlace?: boolean;
     /** Called with the rendered rows whenever they change. */
     onview?: (rows: readonly Row[]) => void;
+    /** A position to scroll to once, as soon as its row exists. */
+    returnTo?: TablePlace | null;
+    /** Called when the table scrolls. The place is null at the top. */
+    onplace?: (place: TablePlace | null) => void;
+    /** The row's own actions in its context menu, which always offers to open and to copy the row. */
+    menu?: (row: Row) => readonly MenuItem[];
     empty?: Snippet;
   };
   let {
@@ -81,6 +89,9 @@
     rowHeight: leastHeight = 28,
     keepPlace = false,
     onview,
+    returnTo = null,
+    onplace,
+    menu,
     empty,
   }: Props = $props();
 
@@ -173,7 +184,7 @@
     scroller?.scrollTo({ top: 0 });
   }
 
-  let firstShown: { readonly key: string | number; readonly within: number } | null = null;
+  let firstShown: TablePlace | null = null;
   $effect.pre(() => {
     const list = sorted;
     if (!keepPlace || !scroller) return;
@@ -198,6 +209,7 @@
     const index = Math.floor(scrollTop / rowHeight);
     const row = sorted[index];
     firstShown = row === undefined ? null : { key: keyOf(row), within: scrollTop - index * rowHeight };
+    onplace?.(scrollTop > 0 ? firstShown : null);
   }
 
   // The last `selectedKey` that was scrolled into view. Each selection is revealed only once.
@@ -215,6 +227,36 @@
       if (top !== null || scrollTop < least) scroller?.scrollTo({ top: Math.max(top ?? 0, least) });
     });
   });
+
+  let hasReturned = false;
+  $effect(() => {
+    if (hasReturned || returnTo === null || !scroller) return;
+    const { key, within } = returnTo;
+    const index = sorted.findIndex((row) => keyOf(row) === key);
+    if (index < 0) return;
+    const top = index * rowHeight + within;
+    scroller.scrollTo({ top });
+    // The position is out of reach until enough rows follow it, so try again when more have loaded.
+    hasReturned = Math.abs(scroller.scrollTop - top) < 1;
+    scrollTop = scroller.scrollTop;
+    untrack(() => {
+      // The user may have scrolled away from the selected row, so do not reveal it.
+      revealed = selectedKey;
+      notePlace();
+    });
+  });
+
+  let rowMenu = $state<{ show(event: MouseEvent, row: Element, items: readonly MenuItem[]): void }>();
+  /** Handles a right click on a row, and the context menu key, which applies to the active row. */
+  function oncontextmenu(event: MouseEvent): void {
+    const { target, currentTarget } = event;
+    if (!(target instanceof Element)) return;
+    const element = target === currentTarget ? document.getElementById(rowId(active)) : target.closest('.body > .row');
+    const row = sorted[Number(element?.getAttribute('aria-rowindex')) - 2];
+    if (element === null || row === undefined) return;
+    const open: readonly MenuItem[] = onopen ? [{ kind: 'action', label: 'Open', run: () => onopen(row) }] : [];
+    rowMenu?.show(event, element, [...open, ...(menu?.(row) ?? [])]);
+  }
 
   function hold(): void {
     held = new Map(sorted.map((row, index) => [keyOf(row), index]));
@@ -304,7 +346,7 @@
   {@attach observeSize((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
   onscroll={(event) => {
     scrollTop = event.currentTarget.scrollTop;
-    if (keepPlace) notePlace();
+    if (keepPlace || onplace) notePlace();
   }}
 >
   <div
@@ -319,6 +361,7 @@
     style:--columns={template}
     style:min-width="{leastWidth}px"
     {onkeydown}
+    {oncontextmenu}
     onfocus={(event) => (focused = event.currentTarget.matches(':focus-visible'))}
     onblur={() => (focused = false)}
   >
@@ -402,6 +445,8 @@
   </div>
   {#if sorted.length === 0}<div class="empty" style:width="{viewWidth}px">{@render empty?.()}</div>{/if}
 </div>
+
+<RowMenu bind:this={rowMenu} />
 
 {#snippet arrow()}{#if sort?.descending}<ArrowDown size={12} />{:else}<ArrowUp size={12} />{/if}{/snippet}
 

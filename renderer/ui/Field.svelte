@@ -95,6 +95,9 @@
     padding: 2px 6px;
     font-size: var(--size-table);
   }
+  .field > :global(select:not([multiple], [size])) {
+    padding-right: 22px;
+  }
   .field > :global(textarea) {
     font-size: var(--size-table);
   }

@@ -3,6 +3,9 @@
 /** Overscan: rows rendered beyond each edge, so that fast scrolling shows no blank areas. */
 export const overscanRows = 6;
 
+/** A scroll position that survives added rows: the first visible row, and the pixels of it that are scrolled out. */
+export type TablePlace = { readonly key: string | number; readonly within: number };
+
 export type RowWindow = { readonly first: number; readonly end: number };
 
 export function visibleRowWindow(

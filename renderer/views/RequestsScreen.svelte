@@ -123,7 +123,7 @@
     spare: true,
   };
   const columns = $derived<readonly Column<RequestView>[]>([
-    { id: 'time', label: 'Time', width: 108, text: (row) => formatClock(row.wallMs) },
+    { id: 'time', label: 'Time', width: 116, text: (row) => formatClock(row.wallMs) },
     ...(filter.client === '' ? [clientColumn] : []),
     { id: 'broker', label: 'Broker', width: 56, align: 'end', text: (row) => `${row.brokerId}` },
     { id: 'api', label: 'Request', width: 150, cell: apiCell },

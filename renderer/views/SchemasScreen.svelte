@@ -7,10 +7,17 @@
   import EmptyState from '../ui/EmptyState.svelte';
   import PageHead from '../ui/PageHead.svelte';
 
-  const { router } = getPage();
+  const { actions: clusterActions, router } = getPage();
   const model = getModel();
   const isElsewhere = $derived(model.current.facts.external !== null);
   const subject = $derived(router.route.screen === 'schemas' ? router.route.path[0] : undefined);
+  let isEnabling = $state(false);
+
+  async function enable(): Promise<void> {
+    isEnabling = true;
+    await clusterActions.enableRegistry();
+    isEnabling = false;
+  }
 </script>
 
 <main>
@@ -20,10 +27,14 @@
       title={isElsewhere ? 'No schema registry is known for this cluster' : 'This cluster has no schema registry'}
     >
       {#if isElsewhere}Disconnect, name the registry in the settings of the connection, and connect again.
-      {:else}Stop the cluster, switch the schema registry on in its settings, and start it again. On the command line it
-        is
-        <span class="mono">highwater up --schema-registry</span>.{/if}
-      {#snippet actions()}<Button onclick={() => router.go('workspaces')}>All clusters</Button>{/snippet}
+      {:else}A registry stores Avro, Protobuf and JSON schemas for your clients. It starts without restarting the
+        brokers.{/if}
+      {#snippet actions()}
+        {#if isElsewhere}<Button onclick={() => router.go('workspaces')}>All clusters</Button>
+        {:else}<Button look="primary" disabled={isEnabling} onclick={() => void enable()}
+            >{isEnabling ? 'Enabling…' : 'Enable schema registry'}</Button
+          >{/if}
+      {/snippet}
     </EmptyState>
   {:else if subject === undefined}
     <SubjectList />

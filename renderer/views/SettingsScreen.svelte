@@ -136,7 +136,7 @@
     </section>
     <section aria-labelledby="settings-snippets">
       <h2 id="settings-snippets">Connect a client</h2>
-      <Snippets />
+      <Snippets chosen={(name) => router.query(name)} onchoose={(changes) => router.setQuery(changes)} />
     </section>
   </div>
 </main>

@@ -24,7 +24,7 @@ const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
   app: async ({ page, cluster }, use) => {
     const complaints: string[] = [];
     page.on('pageerror', (error) => complaints.push(error.message));
-    await page.goto(cluster.ready.uiUrl ?? '');
+    await page.goto(`${cluster.ready.uiUrl ?? ''}#/cluster`);
     await expect(page.getByRole('contentinfo')).toContainText('of 3 brokers up');
     await use(page);
     expect(complaints).toEqual([]);

@@ -61,7 +61,7 @@ test('the window shows the live cluster, with requests and pushes sent over IPC'
   await expect(cluster.leader(row)).not.toHaveText(figure ?? '');
 
   const leader = Number(/^Broker (\d+)/.exec((await cluster.leader(row).getAttribute('aria-label')) ?? '')?.[1]);
-  const pid = Number(/pid (\d+)/.exec((await cluster.brokerHead(leader).textContent()) ?? '')?.[1]);
+  const pid = await cluster.brokerPid(leader);
   expect(isAlive(pid)).toBe(true);
   await cluster.brokerAction(leader, 'Kill');
   await expect(cluster.brokerHead(leader)).toContainText('Killed');

@@ -22,7 +22,8 @@ test('a network cut added from a broker’s menu is listed until it is healed, a
   await expectAccessible(page, 'faults', 'section[aria-label="Active faults"]');
   await faults.getByRole('button', { name: 'Heal broker 2 ↔ other brokers cut' }).click();
   await expect(faults.getByRole('listitem')).toHaveText(['broker 1 ↔ everyone delayed by 200 ms ± 50 ms']);
-  await faults.getByRole('button', { name: 'Heal all faults' }).click();
+  await expect(page.getByRole('button', { name: /^Heal/ })).toHaveCount(1);
+  await faults.getByRole('button', { name: 'Heal broker 1' }).click();
   await expect(faults).toHaveCount(0);
   await expect(page.getByText('Fault healed: broker 2 ↔ other brokers cut.').first()).toBeVisible();
   await server.close();
@@ -56,7 +57,7 @@ test('the network matrix previews the effect of a preset and heals a single link
   await page.keyboard.press('Delete');
   await network.getByRole('button', { name: 'Apply' }).click();
   await expect(faults.getByRole('listitem')).toHaveText(['broker 1 ↔ broker 3 cut', 'broker 2 → broker 1 cut']);
-  await network.getByRole('button', { name: 'Heal all' }).click();
+  await faults.getByRole('button', { name: 'Heal all faults' }).click();
   await expect(faults).toHaveCount(0);
   await server.close();
 });

@@ -122,3 +122,24 @@ test('JSON is colored, matches are highlighted, and markup in a value stays text
   await expect(text.locator('.number')).toHaveText('1');
   await expectAccessibleInBothThemes(page, 'colored JSON', 'main');
 });
+
+test('returning to the Messages screen restores the scroll position and an unsent message @extended', async ({
+  page,
+  server,
+}) => {
+  for (let index = 0; index < 150; index++) produce(server, `payment-${index}.`);
+  await page.goto(`${server.url}#/messages/payments?from=oldest`);
+  const list = page.getByRole('grid').locator('..');
+  await expect(page.getByRole('row').nth(10)).toBeVisible();
+  await list.evaluate((element) => element.scrollTo({ top: 1_310 }));
+  await page.getByRole('button', { name: 'Produce' }).click();
+  const value = page.getByRole('dialog').getByRole('textbox', { name: 'Value' });
+  await value.fill('not sent yet');
+  await page.getByRole('button', { name: 'Close' }).first().click();
+
+  await screenLink(page, 'Topics').click();
+  await screenLink(page, 'Messages').click();
+  await expect.poll(() => list.evaluate((element) => element.scrollTop)).toBe(1_310);
+  await page.getByRole('button', { name: 'Produce' }).click();
+  await expect(value).toHaveText('not sent yet');
+});

@@ -47,7 +47,7 @@ test('killing a leader shows a new leader, a higher epoch and a smaller ISR, and
   const leaderName = (await cluster.leader(row).getAttribute('aria-label')) ?? '';
   const leader = Number(/^Broker (\d+)/.exec(leaderName)?.[1]);
   const epoch = await cluster.leaderEpoch(row);
-  const pid = Number(/pid (\d+)/.exec((await cluster.brokerHead(leader).textContent()) ?? '')?.[1]);
+  const pid = await cluster.brokerPid(leader);
   expect(isAlive(pid)).toBe(true);
 
   await cluster.brokerAction(leader, 'Kill');
@@ -69,7 +69,7 @@ test('killing a leader shows a new leader, a higher epoch and a smaller ISR, and
 
   await cluster.brokerAction(leader, 'Start');
   await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/, { timeout: 30_000 });
-  await expect(cluster.brokerHead(leader)).not.toContainText(`pid ${pid}`);
+  await expect.poll(() => cluster.brokerPid(leader)).not.toBe(pid);
   await expect(cluster.workload()).toContainText('0 failed');
   await admin.disconnect();
 });

@@ -38,7 +38,8 @@ test('a healthy cluster is shown with its address, brokers, leaders and groups',
   await expect(clusterPage.header()).toContainText('127.0.0.1:19092,127.0.0.1:19093,127.0.0.1:19094');
   await expect(clusterPage.header()).toContainText('ready in 812 ms');
   await expect(clusterPage.statusBar()).toContainText('3 of 3 brokers up');
-  await expect(clusterPage.brokerHead(1)).toContainText('pid');
+  await expect(clusterPage.brokerHead(1)).not.toContainText('pid');
+  expect(await clusterPage.brokerPid(1)).toBeGreaterThan(0);
   await expect(clusterPage.leader(clusterPage.partition('orders', 0))).toHaveCount(1);
   await expect(clusterPage.groups()).toContainText('demo-readers');
 });
@@ -191,12 +192,23 @@ test('the question mark key lists the keyboard shortcuts @extended', async ({ st
   await expect(clusterPage.dialog()).toBeHidden();
 });
 
-test('truncated text is shown in full in a tooltip @extended', async ({ start, clusterPage, page }) => {
+test('routine events unfold, and truncated text is shown in full in a tooltip @extended', async ({
+  start,
+  clusterPage,
+  page,
+}) => {
   await clusterPage.open((await start('healthy')).url);
-  await clusterPage.event('they stay fenced until').hover();
-  await expect(page.locator('[role=tooltip]')).toHaveText(
-    'Brokers 1, 2 and 3 registered; they stay fenced until they have caught up.',
-  );
+  await expect(clusterPage.event('they stay fenced until')).toHaveCount(0);
+  await clusterPage
+    .event(/Show \d+ routine events/)
+    .last()
+    .click();
+  await expect(clusterPage.event('they stay fenced until')).toBeVisible();
+
+  await page.setViewportSize({ width: 960, height: 720 });
+  const bootstrap = '127.0.0.1:19092,127.0.0.1:19093,127.0.0.1:19094';
+  await clusterPage.header().getByText(bootstrap).hover();
+  await expect(page.locator('[role=tooltip]')).toHaveText(bootstrap);
 });
 
 test('an open tooltip updates when the offsets that it shows change @extended', async ({

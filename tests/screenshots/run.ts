@@ -85,7 +85,7 @@ async function takeAll(
 async function take(some: readonly ScreenshotTarget[], url: string, theme: 'dark' | 'light'): Promise<void> {
   const context = await browser.newContext({ viewport: { width, height }, colorScheme: theme });
   const page = await context.newPage();
-  await page.goto(url);
+  await page.goto(`${url}#/cluster`);
   await page.getByRole('contentinfo').waitFor();
   await page.getByRole('button', { name: 'Not now' }).click();
   for (const { name, show, after } of some) {

@@ -148,7 +148,7 @@ export class Supervisor implements ClusterControl {
 
   /**
    * Starts electing the preferred leaders, unless the cluster's configuration turns leader balancing off. Resolves when
-   * the election ends. Any fault, broker action or drill ends it early, so that leaders never move in the middle of one.
+   * the election ends. Any fault, broker action or drill ends it early, so that it never moves leaders during one.
    */
   async restorePreferredLeaders(): Promise<void> {
     const { host, brokers, configs } = this.#topology;

@@ -2,7 +2,9 @@
   Creates ACL entries for a common use case, or allows or denies a single operation. The entries are previewed first.
 -->
 <script lang="ts">
+  import * as v from 'valibot';
   import { getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -11,7 +13,7 @@
   import { buildAclEntries, type AclPurpose, operationsByResource } from './acl-purposes.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: () => Promise<void> } = $props();
-  const { cluster, notices } = getPage();
+  const { cluster, notices, clusterPreferences } = getPage();
   const purposes: readonly { readonly id: AclPurpose; readonly label: string }[] = [
     { id: 'produce', label: 'Write to a topic' },
     { id: 'consume', label: 'Read a topic in a group' },
@@ -29,6 +31,36 @@
   let permission = $state<'allow' | 'deny'>('allow');
   let resourceType = $state<keyof typeof operationsByResource>('topic');
   let operation = $state<AclView['operation']>('Read');
+  const memory = rememberForm(clusterPreferences, 'acl', {
+    schema: v.object({
+      purpose: v.picklist(purposes.map(({ id }) => id)),
+      principal: v.string(),
+      host: v.string(),
+      topic: v.string(),
+      isPrefix: v.boolean(),
+      group: v.string(),
+      transactionalId: v.string(),
+      permission: v.picklist(['allow', 'deny']),
+      resourceType: v.picklist(kinds),
+      operation: v.picklist(Object.values(operationsByResource).flat()),
+    }),
+    read: () => ({
+      purpose,
+      principal,
+      host,
+      topic,
+      isPrefix,
+      group,
+      transactionalId,
+      permission,
+      resourceType,
+      operation,
+    }),
+    write: (saved) =>
+      ({ purpose, principal, host, topic, isPrefix, group, transactionalId, permission, resourceType, operation } =
+        saved),
+  });
+
   const isCluster = $derived(purpose === 'single' && resourceType === 'cluster');
   const acls = $derived(
     buildAclEntries({
@@ -65,7 +97,10 @@
   <DialogForm
     columns={2}
     onsubmit={save}
-    onclose={() => (open = false)}
+    onclose={() => {
+      open = false;
+      memory.discard();
+    }}
     submit={purpose === 'single' && permission === 'deny' ? 'Deny' : 'Allow'}
     submitting="Saving…"
     disabled={!isComplete}

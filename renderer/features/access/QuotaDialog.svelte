@@ -2,8 +2,10 @@
   Creates or edits the quota of a user, client id or IP address, or a default quota. An empty field means no limit.
 -->
 <script lang="ts">
+  import * as v from 'valibot';
   import type { QuotaEntityView, QuotaKey, QuotaView } from '../../../main/contract/endpoints/access.ts';
   import { getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -17,7 +19,7 @@
     onsaved: () => Promise<void>;
   };
   let { open = $bindable(), quota, onsaved }: Props = $props();
-  const { cluster, notices } = getPage();
+  const { cluster, notices, clusterPreferences } = getPage();
 
   type Who = 'client' | 'user' | 'both' | 'address';
   const whoWords: Readonly<Record<Who, string>> = {
@@ -32,11 +34,25 @@
   let ip = $state('');
   let values = $state<Partial<Record<QuotaKey, number | null>>>({});
 
-  $effect(() => {
-    if (!open) return;
-    values = { ...quota?.values };
-    [who, user, clientId, ip] = ['client', '', '', ''];
+  const memory = rememberForm(clusterPreferences, 'quota', {
+    schema: v.object({
+      who: v.picklist(['client', 'user', 'both', 'address']),
+      user: v.string(),
+      clientId: v.string(),
+      ip: v.string(),
+    }),
+    read: () => ({ who, user, clientId, ip }),
+    write: (saved) => ({ who, user, clientId, ip } = saved),
   });
+
+  $effect(() => {
+    if (open) values = { ...quota?.values };
+  });
+
+  function close(): void {
+    open = false;
+    if (quota === null) memory.discard();
+  }
 
   /**
    * An empty name selects the default quota, which applies to every user, client id or IP address that has no quota of
@@ -61,7 +77,7 @@
       values: Object.fromEntries(changed.map((key) => [key, values[key] ?? null])) as Record<QuotaKey, number | null>,
     });
     notices.done(`The quota of ${quotaEntityText(entity)} applies from now on.`);
-    open = false;
+    close();
     await onsaved();
   }
 </script>
@@ -70,7 +86,7 @@
   <DialogForm
     columns={2}
     onsubmit={save}
-    onclose={() => (open = false)}
+    onclose={close}
     submit="Save"
     submitting="Saving…"
     disabled={changed.length === 0}

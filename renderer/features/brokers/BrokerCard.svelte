@@ -85,9 +85,11 @@
       null
         ? 'not served'
         : `http://127.0.0.1:${broker.metricsPort}/metrics`}&#10;{broker.logDir}&#10;Broker epoch {broker.brokerEpoch ??
-        '—'}"
+        '—'}&#10;{broker.pid === null
+        ? 'No process'
+        : `pid ${broker.pid}, resident memory ${formatBytes(broker.residentBytes)}`}"
     >
-      <span class="mono">:{broker.port}</span><span>{broker.pid === null ? 'no process' : `pid ${broker.pid}`}</span>
+      <span class="mono">:{broker.port}</span>{#if running}<span>cpu {formatPercent(broker.cpuShare)}</span>{/if}
     </div>
   {/if}
   {#if standing === 'unreachable'}
@@ -114,14 +116,6 @@
     <Button size="small" onclick={() => void actions.broker('resume', broker.id)}>Resume broker {broker.id}</Button>
   {:else}
     <dl class:quiet={!running}>
-      <div data-tip="Share of one CPU core (sampled)">
-        <dt>cpu</dt>
-        <dd>{formatPercent(broker.cpuShare)}</dd>
-      </div>
-      <div data-tip="Resident memory of the process (sampled)">
-        <dt>rss</dt>
-        <dd>{formatBytes(broker.residentBytes)}</dd>
-      </div>
       <div data-tip="Produced to this broker: {formatRate(broker.messagesInPerSecond)} messages/s (sampled)">
         <dt>in</dt>
         <dd>{formatByteRate(broker.bytesInPerSecond)}</dd>
@@ -215,7 +209,7 @@
   }
   dl {
     display: grid;
-    grid-template-columns: 5fr 6fr;
+    grid-template-columns: minmax(0, 1fr);
     gap: 2px 8px;
     font-size: var(--size-caption);
     line-height: 14px;
@@ -227,6 +221,7 @@
     white-space: nowrap;
   }
   dt {
+    min-width: 18px;
     color: var(--text-3);
   }
   dd {

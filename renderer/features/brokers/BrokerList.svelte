@@ -19,6 +19,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { buildBrokerMenu } from './broker-menu.ts';
   import FleetProgress from './FleetProgress.svelte';
 
   const { actions: verbs, router, screen } = getPage();
@@ -43,7 +44,7 @@
   const ownOnly = new Set(['in', 'out', 'cpu', 'memory', 'pid']);
 
   const columns: readonly Column<BrokerView>[] = [
-    { id: 'name', label: 'Broker', width: 170, grow: true, cell: nameCell, sortBy: (broker) => broker.id },
+    { id: 'name', label: 'Broker', width: 154, grow: true, cell: nameCell, sortBy: (broker) => broker.id },
     { id: 'state', label: 'State', width: 100, cell: stateCell, sortBy: (broker) => brokerStatus(broker) },
     {
       id: 'address',
@@ -113,6 +114,7 @@
     },
     {
       id: 'memory',
+      spare: true,
       label: 'Memory',
       width: 84,
       align: 'end',
@@ -122,6 +124,7 @@
     },
     {
       id: 'pid',
+      spare: true,
       label: 'pid',
       width: 76,
       align: 'end',
@@ -176,6 +179,7 @@
   {rows}
   bind:sort
   keyOf={(broker) => broker.id}
+  menu={(broker) => buildBrokerMenu(broker, verbs, screen)}
   onopen={(broker) => router.go('brokers', [broker.id])}
   tone={(broker) => (['killed', 'crashed', 'absent', 'unreachable'].includes(brokerStatus(broker)) ? 'lost' : null)}
   columns={columns.filter(({ id }) => !external || !ownOnly.has(id))}

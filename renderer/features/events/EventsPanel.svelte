@@ -1,11 +1,13 @@
 <!--
   The journal as a list of sentences, newest first. A burst of related events takes one row, and selecting it shows its
-  details.
+  details. Runs of routine events are folded.
 -->
 <script lang="ts">
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import ListFilter from '@lucide/svelte/icons/list-filter';
-  import { tick, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { journalEventsKeptMax } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type EventBurst, groupIntoBursts } from '../../state/bursts.ts';
@@ -22,15 +24,12 @@
   import Panel from '../../ui/Panel.svelte';
   import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { overscanRows, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import EventDetails from './EventDetails.svelte';
-  import { deferRendering } from '../../ui/defer-rendering.ts';
-  import { observeSize } from '../../ui/observe-size.ts';
   import { eventSubjectText } from './event-subject.ts';
+  import { foldRoutineEvents } from './routine-folds.ts';
 
   const { screen } = getPage();
   const model = getModel();
-  const rowHeight = 44;
   const toneLooks: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
     bad: { shape: 'cross', tone: 'lost' },
     warn: { shape: 'half', tone: 'degraded' },
@@ -46,45 +45,52 @@
   );
   const selected = $derived(bursts[selectedIndex] ?? null);
 
-  let scroller = $state<HTMLElement>();
-  let scrollTop = $state(0);
-  let viewHeight = $state(innerHeight * 0.25);
-  let beyond = $state(0);
-  $effect(() => deferRendering(() => (beyond = overscanRows)));
-  let unseen = $state(0);
-  const visible = $derived(visibleRowWindow(scrollTop, viewHeight, rowHeight, bursts.length, beyond));
+  const readyWallMs = $derived(model.current.events.find(({ entry }) => entry.kind === 'cluster.ready')?.wallMs ?? 0);
+  /** Keys of bursts whose folds the user opened. The fold of the selected event is open too. */
+  let opened = $state.raw<ReadonlySet<string>>(new Set());
+  const rows = $derived(foldRoutineEvents(bursts, readyWallMs, selected ? new Set([...opened, selected.key]) : opened));
 
-  // New rows are prepended. If the user has scrolled down, keep the same rows in view and count the new rows. The
-  // scroll position is tracked from scroll events, because reading it from the DOM here would force a layout in the
-  // middle of an update.
+  // Rows wrap, so their heights differ and the list cannot be virtualized. It renders the newest rows, and more as the
+  // user scrolls. The browser's scroll anchoring keeps the visible rows in place when new ones are prepended.
+  const rowsPerPage = 30;
+  const loadsMoreWithinPx = 400;
+  let rowsWanted = $state(rowsPerPage);
+  const selectedRow = $derived(rows.findIndex(({ key }) => key === selected?.key));
+  const shown = $derived(rows.slice(0, Math.max(rowsWanted, selectedRow + rowsPerPage / 2)));
+  let scroller = $state<HTMLElement>();
+  let isScrolled = false;
+  let unseen = $state(0);
+
   let newestKey: string | null = null;
   $effect.pre(() => {
     const list = bursts;
     untrack(() => {
       const added = newestKey === null ? 0 : list.findIndex((burst) => burst.key === newestKey);
       newestKey = list[0]?.key ?? null;
-      if (added <= 0 || !scroller || scrollTop <= 1) return;
-      const to = scrollTop + added * rowHeight;
+      if (added <= 0 || !isScrolled) return;
       unseen += added;
-      void tick().then(() => scroller?.scrollTo({ top: to }));
+      rowsWanted += added;
     });
   });
 
+  const selectedKey = $derived(selected?.key);
   $effect(() => {
-    if (selectedIndex < 0 || !scroller) return;
-    const key = selected?.key;
-    if (key === untrack(() => shownKey)) return;
-    shownKey = key;
-    const top = selectedIndex * rowHeight;
-    const at = untrack(() => scrollTop);
-    if (top < at || top + rowHeight > at + viewHeight - rowHeight)
-      scroller.scrollTo({ top: Math.max(0, top - rowHeight) });
+    if (selectedKey !== undefined)
+      document.getElementById(`event-${selectedKey}`)?.scrollIntoView({ block: 'nearest' });
   });
-  let shownKey = $state<string | undefined>();
 
-  function onscroll(event: Event): void {
-    scrollTop = (event.currentTarget as HTMLElement).scrollTop;
-    if (scrollTop <= 1) unseen = 0;
+  function onscroll({ currentTarget: list }: { currentTarget: HTMLElement }): void {
+    isScrolled = list.scrollTop > 1;
+    if (!isScrolled) [unseen, rowsWanted] = [0, rowsPerPage];
+    else if (list.scrollHeight - list.scrollTop - list.clientHeight < loadsMoreWithinPx) {
+      rowsWanted = shown.length + rowsPerPage;
+    }
+  }
+
+  function toggleFold(fold: readonly EventBurst[], isOpen: boolean): void {
+    const keys = new Set(fold.map(({ key }) => key));
+    opened = new Set(isOpen ? [...opened].filter((key) => !keys.has(key)) : [...opened, ...keys]);
+    if (isOpen && selected && keys.has(selected.key)) screen.selectedEvent = null;
   }
 
   function select(burst: EventBurst | undefined): void {
@@ -147,17 +153,28 @@
       role="listbox"
       aria-label="Events, newest first"
       tabindex="0"
-      aria-activedescendant={selected && selectedIndex >= visible.first && selectedIndex < visible.end
-        ? `event-${selected.key}`
-        : undefined}
+      aria-activedescendant={selected ? `event-${selected.key}` : undefined}
       bind:this={scroller}
-      {@attach observeSize((view) => (viewHeight = view.height))}
       {onscroll}
       onkeydown={move}
     >
-      <div role="presentation" class="space" style:height="{bursts.length * rowHeight}px">
-        {#each bursts.slice(visible.first, visible.end) as burst, offset (burst.key)}
-          {@const index = visible.first + offset}
+      {#each shown as row (row.key)}
+        {#if row.kind === 'fold'}
+          {@const Chevron = row.isOpen ? ChevronDown : ChevronRight}
+          <!-- The arrow keys open a fold by selecting its events. -->
+          <!-- svelte-ignore a11y_click_events_have_key_events -->
+          <div
+            role="option"
+            tabindex="-1"
+            aria-selected="false"
+            class="fold"
+            onclick={() => toggleFold(row.bursts, row.isOpen)}
+          >
+            <Chevron size={12} />{row.isOpen ? 'Hide' : 'Show'}
+            {formatCount(row.bursts.length)} routine events
+          </div>
+        {:else}
+          {@const { burst } = row}
           {@const event = burst.events[0]}
           {@const reading = eventStyleOf(event.entry)}
           {@const look = toneLooks[reading.tone]}
@@ -166,12 +183,10 @@
             role="option"
             tabindex="-1"
             id="event-{burst.key}"
-            aria-selected={index === selectedIndex}
-            aria-setsize={bursts.length}
-            aria-posinset={index + 1}
+            aria-selected={burst === selected}
             class="event"
-            style:transform="translateY({index * rowHeight}px)"
-            onclick={() => (screen.selectedEvent = index === selectedIndex ? null : event.id)}
+            class:folded={row.isInFold}
+            onclick={() => (screen.selectedEvent = burst === selected ? null : event.id)}
           >
             <div class="meta">
               <StateGlyph shape={look.shape} tone={look.tone} size={10} />
@@ -184,10 +199,10 @@
                 >{/if}
               <time datetime={new Date(event.wallMs).toISOString()}>{formatTimestamp(event.wallMs)}</time>
             </div>
-            <div class="sentence truncate">{describeEventBurst(burst)}</div>
+            <div class="sentence">{describeEventBurst(burst)}</div>
           </div>
-        {/each}
-      </div>
+        {/if}
+      {/each}
     </div>
     {#if bursts.length === 0}
       <p class="empty">{allShown ? 'Nothing has happened yet.' : 'No event of the chosen kinds.'}</p>
@@ -225,22 +240,30 @@
     position: absolute;
     inset: 0;
     overflow-y: auto;
-    overflow-anchor: none;
   }
   .list:focus-visible {
     outline-offset: -2px;
   }
-  .space {
-    position: relative;
-  }
   .event {
-    position: absolute;
-    inset: 0 0 auto 0;
-    height: 44px;
-    padding: 5px 12px 0;
+    padding: 5px 12px 6px;
     border-bottom: 1px solid var(--line);
-    contain: strict;
+    contain: content;
   }
+  .event.folded {
+    box-shadow: inset 2px 0 0 var(--line-strong);
+  }
+  .fold {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    height: 24px;
+    padding: 0 12px 0 11px;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-caption);
+    color: var(--text-3);
+    user-select: none;
+  }
+  .fold:hover,
   .event:hover {
     background: var(--surface-2);
   }
@@ -250,8 +273,9 @@
   }
   .meta {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 6px;
+    gap: 0 6px;
     font-size: var(--size-caption);
     line-height: 15px;
     color: var(--text-3);
@@ -287,9 +311,10 @@
     flex: 1;
   }
   .sentence {
-    padding-left: 16px;
+    padding: 1px 0 0 16px;
     font-size: var(--size-table);
-    line-height: 18px;
+    line-height: 16px;
+    overflow-wrap: anywhere;
   }
   .unseen {
     position: absolute;

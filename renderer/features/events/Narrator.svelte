@@ -1,4 +1,4 @@
-<!-- A one-line banner with the cluster's current state and the latest significant event. -->
+<!-- A banner with the cluster's current state and the latest significant event. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { eventTimeMs } from '../../state/bursts.ts';
@@ -18,10 +18,10 @@
 
 <div class="narrator {headline.tone}">
   <span class="mark" aria-hidden="true"></span>
-  <strong class="truncate" aria-hidden="true">{headline.sentence}</strong>
+  <strong aria-hidden="true">{headline.sentence}</strong>
   <span class="visually-hidden" role="status">{headline.spoken ?? headline.sentence}</span>
   {#if narration}
-    <p class="truncate" aria-live="polite">{narration.sentence}</p>
+    <p aria-live="polite">{narration.sentence}</p>
     <span class="caption age" data-tip={formatTimestamp(narration.event.wallMs)}>{formatAge(ageMs)}</span>
     <Button
       look="quiet"
@@ -37,7 +37,7 @@
     display: flex;
     align-items: center;
     gap: 10px;
-    height: 36px;
+    min-height: 36px;
     flex: none;
     padding: 0 8px 0 0;
     background: var(--surface-1);
@@ -61,12 +61,15 @@
     flex: 0 1 auto;
     min-width: 0;
     font-size: var(--size-headline);
-    line-height: 20px;
+    line-height: 17px;
     font-weight: 500;
   }
   p {
     flex: 1 1 0;
-    min-width: 0;
+    min-width: 20%;
+    padding: 2px 0;
+    line-height: 15px;
+    overflow-wrap: anywhere;
     font-size: var(--size-table);
     color: var(--text-2);
     text-align: right;

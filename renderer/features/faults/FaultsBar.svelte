@@ -11,6 +11,7 @@
   const { actions } = getPage();
   const model = getModel();
   const faults = $derived(model.current.facts.faults);
+  const only = $derived(faults.length === 1 ? faults[0] : undefined);
 </script>
 
 {#if faults.length > 0}
@@ -22,11 +23,21 @@
         <li data-tip="{id}, since {formatTimestamp(active.sinceWallMs)}">
           <StateGlyph shape="triangle" tone="lost" size={10} />
           <span>{text}</span>
-          <IconButton label="Heal {text}" onclick={() => void actions.clearFault(id)}><X size={12} /></IconButton>
+          {#if only === undefined}<IconButton label="Heal {text}" onclick={() => void actions.clearFault(id)}
+              ><X size={12} /></IconButton
+            >{/if}
         </li>
       {/each}
     </ul>
-    <Button size="small" onclick={() => void actions.clearFaults()}>Heal all faults</Button>
+    {#if only === undefined}
+      <Button size="small" onclick={() => void actions.clearFaults()}>Heal all faults</Button>
+    {:else}
+      <Button
+        size="small"
+        aria-label="Heal {describeActiveFault(only)}"
+        onclick={() => void actions.clearFault(only.id)}>Heal</Button
+      >
+    {/if}
   </section>
 {/if}
 
@@ -61,5 +72,8 @@
     font-size: var(--size-table);
     font-weight: 500;
     white-space: nowrap;
+  }
+  li:only-child {
+    padding-right: 8px;
   }
 </style>

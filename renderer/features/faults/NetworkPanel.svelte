@@ -59,8 +59,13 @@
   const outlook = $derived(
     describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt, minInSync), minInSync),
   );
+  const noFaultsPreset = {
+    label: 'No network faults',
+    hint: 'resets every link',
+    draft: new Map<string, LinkCondition>(),
+  };
   const presetItems = $derived(
-    buildNetworkPresets(model.current).map(({ label, hint, draft: wanted }) => ({
+    [...buildNetworkPresets(model.current), noFaultsPreset].map(({ label, hint, draft: wanted }) => ({
       kind: 'action' as const,
       label,
       hint,
@@ -142,11 +147,6 @@
     const plan = planFaults(faults, draft, ids);
     if (await actions.replaceFaults(plan.clear, plan.add)) draft = new Map();
   }
-  async function healAll(): Promise<void> {
-    draft = new Map();
-    const own = faults.filter(({ fault }) => isNetworkFault(fault)).map(({ id }) => id);
-    await actions.replaceFaults(own, []);
-  }
 </script>
 
 <section class="network" aria-label="Network">
@@ -164,7 +164,6 @@
       </Menu>
       <Button size="small" disabled={changed.length === 0} onclick={() => (draft = new Map())}>Discard</Button>
       <Button size="small" look="primary" disabled={changed.length === 0} onclick={() => void apply()}>Apply</Button>
-      <Button size="small" disabled={networkFaults === 0} onclick={() => void healAll()}>Heal all</Button>
       <CloseButton label="Close the network" onclick={() => router.setQuery({ network: null })} />
     {/snippet}
   </PanelHead>
@@ -182,10 +181,10 @@
     <div class="editor" role="group" aria-label="Chosen links">
       <div class="verbs">
         <Button size="small" tip="Space" disabled={chosen.length === 0} onclick={toggle}
-          >{first.isCut ? 'Heal the cut' : 'Cut'}</Button
+          >{first.isCut ? 'Reconnect' : 'Cut'}</Button
         >
         <Button size="small" tip="Delete" disabled={chosen.length === 0} onclick={() => change(() => faultFreeLink)}
-          >Heal</Button
+          >Reset</Button
         >
         <Switch label="Both ways" checked={bothWays} onchange={(on) => (bothWays = on)} />
       </div>

@@ -1,9 +1,11 @@
 <!-- Starts generating messages into a topic from its schema or a template, with a chosen rate and key distribution. -->
 <script lang="ts">
+  import * as v from 'valibot';
   import { untrack } from 'svelte';
   import type { MessagePlan } from '../../../main/serde/generator/message-generator.ts';
-  import type { KeySkew } from '../../../main/serde/generator/key-skews.ts';
+  import { type KeySkew, keySkews } from '../../../main/serde/generator/key-skews.ts';
   import { getModel, getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import CodeEditor from '../../ui/CodeEditor.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -18,7 +20,7 @@
   import { GenerateForm } from './generate-form.svelte.ts';
 
   const { topic, workspace }: { topic: string; workspace: string | null } = $props();
-  const { cluster, generations, screen, workspaces } = getPage();
+  const { cluster, generations, screen, workspaces, clusterPreferences } = getPage();
   const model = getModel();
   const form = new GenerateForm(cluster.bridge);
   // The component is recreated for each topic.
@@ -32,6 +34,24 @@
   let perSecond = $state<number | null>(100);
   let seconds = $state<number | null>(null);
   let seed = $state('1');
+
+  // The input is kept after a start, because the same load is often generated again.
+  const memory = rememberForm(
+    clusterPreferences,
+    untrack(() => `generate:${topic}`),
+    {
+      schema: v.object({
+        keyCount: v.nullable(v.number()),
+        skew: v.picklist(keySkews),
+        perSecond: v.nullable(v.number()),
+        seconds: v.nullable(v.number()),
+        seed: v.string(),
+        template: v.string(),
+      }),
+      read: () => ({ keyCount, skew, perSecond, seconds, seed, template: form.template }),
+      write: (saved) => ({ keyCount, skew, perSecond, seconds, seed, template: form.template } = saved),
+    },
+  );
 
   const close = (): void => void (screen.generateInto = null);
 
@@ -47,7 +67,10 @@
 <Dialog bind:open={() => true, close} title="Generate messages into {topic}" width={760}>
   <DialogForm
     onsubmit={start}
-    onclose={close}
+    onclose={() => {
+      memory.discard();
+      close();
+    }}
     submit="Start"
     submitting="Starting…"
     disabled={form.plan === null}

@@ -49,7 +49,6 @@
   }
   p {
     flex: 1;
-    font-variant-numeric: tabular-nums;
   }
   b {
     font-weight: 600;

@@ -49,6 +49,9 @@
   {rows}
   bind:sort
   keyOf={(group) => group.groupId}
+  menu={({ groupId }) => [
+    { kind: 'action', label: 'Reset offsets…', run: () => router.go('groups', [groupId], { reset: 'open' }) },
+  ]}
   onopen={(group) => router.go('groups', [group.groupId])}
   columns={[
     { id: 'name', label: 'Group', width: 240, grow: true, cell: nameCell, sortBy: (group) => group.groupId },

@@ -80,7 +80,6 @@
   text {
     font-size: var(--size-caption);
     fill: var(--text-3);
-    font-variant-numeric: tabular-nums;
   }
   .grid {
     stroke: var(--line);
@@ -115,7 +114,6 @@
   table {
     margin-top: 4px;
     border-collapse: collapse;
-    font-variant-numeric: tabular-nums;
   }
   th,
   td {

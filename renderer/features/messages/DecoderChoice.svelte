@@ -43,6 +43,6 @@
     color: var(--text-3);
   }
   select {
-    width: 82px;
+    width: 76px;
   }
 </style>

@@ -1,6 +1,6 @@
 <!-- Browses the messages of one topic, with a start position, filters, the message list and a details panel. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import Factory from '@lucide/svelte/icons/factory';
   import Download from '@lucide/svelte/icons/download';
   import Send from '@lucide/svelte/icons/send';
@@ -15,6 +15,7 @@
   import PageHead from '../../ui/PageHead.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
+  import type { TablePlace } from '../../ui/window-of-rows.ts';
   import CompareDialog from './CompareDialog.svelte';
   import DecoderChoice from './DecoderChoice.svelte';
   import ExportDialog from './ExportDialog.svelte';
@@ -36,6 +37,7 @@
   import QueriesMenu from './browsing/QueriesMenu.svelte';
   import TopicFields from './browsing/TopicFields.svelte';
   import ReadNotices from './ReadNotices.svelte';
+  import { unfinishedWorkOf } from './unfinished-work.ts';
   import { loadFullMessage } from './full-messages.ts';
 
   const { topic }: { topic: string } = $props();
@@ -112,13 +114,25 @@
   untrack(() => feed.recall(question));
   /** Compare the query by value: restarting it drops live rows, ends a pause and restarts a search. */
   const serializedQuestion = $derived(JSON.stringify(question));
+
+  // The component is recreated for each topic.
+  const work = untrack(() => unfinishedWorkOf(screen, topic));
+  /** The position at which the user left this list. A live view always returns to the newest messages. */
+  const left = untrack(() => (begin !== 'live' && work.scrolled?.query === serializedQuestion ? work.scrolled : null));
+  let lastSeen: MessageView | undefined;
+  let place: TablePlace | null = null;
+  onDestroy(() => {
+    const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
+    // Use the feed's query, because the URL already belongs to the next screen.
+    work.scrolled = place && { query: JSON.stringify(feed.question), place, lastShown };
+  });
   $effect(() => {
     void [serializedQuestion, again];
     const asked = untrack(() => question);
     // Debounce typing, but apply other changes immediately.
     const typing = untrack(() => feed.question !== null && feed.question.text !== asked.text);
     const timer = setTimeout(
-      () => void feed.ask(asked, feed.question === null ? selectedPosition() : null),
+      () => void feed.ask(asked, ...(feed.question === null ? [selectedPosition(), left?.lastShown ?? null] : [])),
       typing ? askAfterMs : 0,
     );
     return () => clearTimeout(timer);
@@ -181,7 +195,7 @@
   let produceOpen = $state(false);
   let draft = $state.raw<RecordDraft>(emptyDraft(null));
   function produceNew(): void {
-    draft = emptyDraft(partition);
+    draft = work.draft ?? emptyDraft(partition);
     produceOpen = true;
   }
   /** Loads the full messages, since the list holds only previews. */
@@ -290,7 +304,9 @@
       {marked}
       {newestFirst}
       onmark={mark}
-      onview={([first]) => (firstSeen = first)}
+      onview={(shown) => ([firstSeen, lastSeen] = [shown[0], shown.at(-1)])}
+      returnTo={left?.query === serializedQuestion ? left.place : null}
+      onplace={(scrolledTo) => (place = scrolledTo)}
     >
       {#snippet empty()}
         <NoMessages

@@ -11,6 +11,7 @@
   import { isToday } from '../../text/date-time.ts';
   import { formatClock, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
+  import type { TablePlace } from '../../ui/window-of-rows.ts';
   import { BrowsingPreferences } from './browsing/browser-memory.ts';
   import FieldCell from './browsing/FieldCell.svelte';
   import MessageCell from './MessageCell.svelte';
@@ -23,9 +24,11 @@
     newestFirst: boolean;
     onmark: (message: MessageView) => void;
     onview: (visible: readonly MessageView[]) => void;
+    returnTo: TablePlace | null;
+    onplace: (place: TablePlace | null) => void;
     empty: Snippet;
   };
-  const { topic, rows, marked, newestFirst, onmark, onview, empty }: Props = $props();
+  const { topic, rows, marked, newestFirst, onmark, onview, returnTo, onplace, empty }: Props = $props();
   const { router, clusterPreferences } = getPage();
   const fields = $derived(new BrowsingPreferences(clusterPreferences).columns(topic));
 
@@ -96,6 +99,8 @@
   selectedKey={router.query('message') || null}
   {onview}
   {onmark}
+  {returnTo}
+  {onplace}
   onselect={(row) => router.setQuery({ message: keyOf(row) })}
   {empty}
 />

@@ -42,10 +42,11 @@
     type PartDraft,
     type RecordDraft,
   } from './record-draft.ts';
+  import { unfinishedWorkOf } from './unfinished-work.ts';
 
   type Props = { open: boolean; topic: string; partitionCount: number; draft: RecordDraft; onproduced: () => void };
   let { open = $bindable(), topic, partitionCount, draft, onproduced }: Props = $props();
-  const { cluster, schemas } = getPage();
+  const { cluster, schemas, screen } = getPage();
   const model = getModel();
 
   let form = $state<RecordDraft>(emptyDraft(null));
@@ -63,8 +64,18 @@
     chosePlain = { key: false, value: false };
     // Read the cluster model without tracking it. It changes constantly, and each change would reset the form.
     untrack(() => {
+      textsAtRest = texts;
       if (model.current.facts.schemaRegistryUrl) void findSchemas();
     });
+  });
+
+  const texts = $derived(
+    JSON.stringify([form.key.text, form.value.text, form.headers.map(({ key, value }) => [key, value.text])]),
+  );
+  /** The texts when the form was opened or last sent. Other text is unsent, and the next opening restores it. */
+  let textsAtRest = '';
+  $effect(() => {
+    if (open && texts !== textsAtRest) unfinishedWorkOf(screen, topic).draft = form;
   });
 
   let subjects = $state.raw<readonly SubjectView[]>([]);
@@ -223,6 +234,7 @@
 
   async function produce(): Promise<void> {
     done = null;
+    const sent = texts;
     const named = { key: encodePart(form.key), value: encodePart(form.value) };
     const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : base64Of(bytes));
     const answer = await cluster.bridge.request('messages.produce', {
@@ -239,6 +251,8 @@
       answer.baseOffset === null
         ? `Sent to partition ${answer.partition}. With acks=0 brokers do not confirm it.`
         : `Partition ${answer.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(answer.baseOffset)}${count > 1 ? ` to ${formatCount(answer.baseOffset + count - 1)}` : ''}, in ${formatDuration(answer.tookMs)}.`;
+    textsAtRest = sent;
+    if (texts === sent) unfinishedWorkOf(screen, topic).draft = null;
     onproduced();
   }
 </script>

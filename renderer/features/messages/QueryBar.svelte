@@ -161,7 +161,8 @@
   form {
     display: flex;
     flex: 1;
-    min-width: 120px;
+    /* Fits the placeholder and the history button. In a narrower window, the toolbar wraps instead. */
+    min-width: 184px;
   }
   .where {
     flex: 1;

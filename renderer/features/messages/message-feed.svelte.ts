@@ -113,8 +113,11 @@ export class MessageFeed {
     if (begin !== null) this.bounds = begin.bounds;
   }
 
-  /** Starts a query. A search that only extends further back continues from where it ended. */
-  async ask(question: FeedQuery, selected: Position | null = null): Promise<void> {
+  /**
+   * Starts a query. A search that only extends further back continues from where it ended.
+   * A forward read continues until it includes the `wanted` messages.
+   */
+  async ask(question: FeedQuery, ...wanted: readonly (Position | null)[]): Promise<void> {
     const number = ++this.#number;
     const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
     this.question = question;
@@ -160,7 +163,9 @@ export class MessageFeed {
     else if (question.from.kind === 'latest') await this.#scanLatest(number, question);
     else {
       await this.more();
-      if (selected !== null && number === this.#number) await this.#moreUntil(selected);
+      for (const position of wanted) {
+        if (position !== null && number === this.#number) await this.#moreUntil(position);
+      }
     }
   }
 

@@ -178,7 +178,7 @@
     aborted: 'removed: aborted',
   };
   const segmentColumns: readonly Column<SegmentRetention>[] = [
-    { id: 'base', label: 'Segment', width: 92, mono: true, text: ({ segment }) => `${segment.baseOffset}` },
+    { id: 'base', label: 'Segment', width: 84, mono: true, text: ({ segment }) => `${segment.baseOffset}` },
     { id: 'bytes', label: 'Size', width: 78, align: 'end', text: ({ segment }) => formatBytes(segment.logBytes) },
     {
       id: 'records',
@@ -194,7 +194,7 @@
       quiet: true,
       text: ({ segment }) => formatDateTime(segment.largestTimestamp ?? segment.modifiedMs),
     },
-    { id: 'fate', label: 'Retention', width: 160, grow: true, text: retentionOf },
+    { id: 'fate', label: 'Retention', width: 124, grow: true, text: retentionOf },
   ];
   function retentionOf({ segment, expiresAtMs, isOverSize }: SegmentRetention): string {
     if (isOverSize) return `at the next check, ${segment.isActive ? 'closed first' : 'by size'}`;
@@ -203,8 +203,8 @@
     return `${until(expiresAtMs)}${segment.isActive ? ', closed first' : ''}`;
   }
   const recordColumns = $derived<readonly Column<CompactionRecord>[]>([
-    { id: 'offset', label: 'Offset', width: 84, align: 'end', text: (row) => formatCount(row.offset) },
-    { id: 'key', label: 'Key', width: 120, grow: true, mono: true, text: (row) => row.key ?? 'null' },
+    { id: 'offset', label: 'Offset', width: 76, align: 'end', text: (row) => formatCount(row.offset) },
+    { id: 'key', label: 'Key', width: 100, grow: true, mono: true, text: (row) => row.key ?? 'null' },
     {
       id: 'value',
       label: 'Value',

@@ -305,7 +305,7 @@
     color: var(--lost-text);
   }
   .directory {
-    max-width: 260px;
+    max-width: 480px;
   }
   .refused {
     padding: 16px;

@@ -1,11 +1,13 @@
 <!-- The form that starts a probe: the program's command, its topics and the delivery guarantee to test. -->
 <script lang="ts">
+  import * as v from 'valibot';
   import Play from '@lucide/svelte/icons/play';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { deliveryGuarantees, type DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
   import { splitCommand } from './command-line.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { guaranteeLabels, parseEnvironmentVariables } from './probe-words.ts';
   import Button from '../../ui/Button.svelte';
   import ChoiceField from '../../ui/ChoiceField.svelte';
@@ -13,7 +15,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
 
-  const { cluster } = getPage();
+  const { cluster, clusterPreferences } = getPage();
 
   let command = $state('');
   let from = $state('');
@@ -29,6 +31,24 @@
   let wasSent = $state(false);
   let sending = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
+
+  // The environment is not remembered, because it commonly holds credentials.
+  rememberForm(clusterPreferences, 'probe', {
+    schema: v.object({
+      command: v.string(),
+      from: v.string(),
+      to: v.string(),
+      directory: v.string(),
+      match: v.string(),
+      check: v.string(),
+      record: v.string(),
+      promise: v.picklist(deliveryGuarantees),
+      minutes: v.nullable(v.number()),
+      partitions: v.nullable(v.number()),
+    }),
+    read: () => ({ command, from, to, directory, match, check, record, promise, minutes, partitions }),
+    write: (saved) => ({ command, from, to, directory, match, check, record, promise, minutes, partitions } = saved),
+  });
 
   const words = $derived(splitCommand(command));
   const checkWords = $derived(splitCommand(check));

@@ -198,7 +198,7 @@
     vertical-align: top;
     border-bottom: 1px solid var(--line);
     /* Eight preset columns must fit on a laptop screen. */
-    min-width: 129px;
+    min-width: 118px;
   }
   thead th {
     position: sticky;

@@ -233,7 +233,6 @@
     padding: 8px 16px 16px;
     overflow: auto;
     font-size: var(--size-table);
-    font-variant-numeric: tabular-nums;
   }
   .body:focus-visible {
     outline-offset: -2px;

@@ -3,11 +3,19 @@
   submitted.
 -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import * as v from 'valibot';
   import type { Refusal } from '../../../main/contract/contract.ts';
-  import type { SchemaCheckResult, SchemaKind, SchemaVersionView } from '../../../main/contract/endpoints/schemas.ts';
+  import {
+    schemaKinds,
+    type SchemaCheckResult,
+    type SchemaKind,
+    type SchemaVersionView,
+  } from '../../../main/contract/endpoints/schemas.ts';
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { schemaKindLabels, parseSchemaReferences } from '../../text/schema-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import CodeEditor from '../../ui/CodeEditor.svelte';
@@ -25,7 +33,7 @@
     onregistered: (subject: string) => void;
   };
   const { subject, latest, onclose, onregistered }: Props = $props();
-  const { cluster, notices } = getPage();
+  const { cluster, notices, clusterPreferences } = getPage();
 
   // The component is recreated each time the dialog opens, so initial values suffice.
   // svelte-ignore state_referenced_locally
@@ -42,6 +50,27 @@
   /** The error of the compatibility check request, or null. */
   let unchecked = $state.raw<Refusal | null>(null);
   let checkedAgain = $state(0);
+
+  // A draft belongs to the version that it was edited from, so that it never hides a newer version.
+  const memory = rememberForm(
+    clusterPreferences,
+    untrack(() => `registerSchema:${latest?.version ?? 0}:${subject ?? ''}`),
+    {
+      schema: v.object({
+        name: v.string(),
+        kind: v.picklist(schemaKinds),
+        text: v.string(),
+        referenceText: v.string(),
+      }),
+      read: () => ({ name, kind, text, referenceText }),
+      write: (saved) => ({ name, kind, text, referenceText } = saved),
+    },
+  );
+
+  function close(): void {
+    memory.discard();
+    onclose();
+  }
 
   const references = $derived(parseSchemaReferences(referenceText));
   const input = $derived(
@@ -78,7 +107,7 @@
     if (sent === null) return;
     const { id, version } = await cluster.bridge.request('schemas.register', sent);
     notices.done(`${sent.subject} has version ${version} now, with schema id ${id}.`);
-    onclose();
+    close();
     onregistered(sent.subject);
   }
 </script>
@@ -90,7 +119,7 @@
 >
   <DialogForm
     onsubmit={register}
-    {onclose}
+    onclose={close}
     submit={subject === null ? 'Register schema' : 'Register version'}
     submitting="Registering…"
     disabled={!isReady}

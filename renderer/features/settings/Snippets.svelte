@@ -1,47 +1,64 @@
-<!-- Shows client code for this cluster, for a selected library, preset and topic. -->
+<!-- Shows producer or consumer code for this cluster, for a selected library, preset and topic. -->
 <script lang="ts">
   import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
+  import { generateConsumerSnippet } from './consumer-snippets.ts';
   import { registrySnippetOptions } from './registry-snippets.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
 
-  const { cluster, router } = getPage();
+  type Props = {
+    /** Returns the current value of a choice, such as `language`, or an empty string for its default. */
+    chosen: (name: string) => string;
+    onchoose: (changes: Readonly<Record<string, string>>) => void;
+  };
+  const { chosen, onchoose }: Props = $props();
+  const { cluster } = getPage();
   const model = getModel();
   const presets = new RequestState(cluster.responses.last('producers.presets', {}));
   $effect(() => void presets.load(cluster.responses.request('producers.presets', {})));
 
-  const language = $derived(snippetLanguages.find(({ id }) => id === router.query('language')) ?? snippetLanguages[0]);
-  const preset = $derived(presets.value?.find(({ name }) => name === router.query('preset')) ?? presets.value?.[0]);
+  const language = $derived(snippetLanguages.find(({ id }) => id === chosen('language')) ?? snippetLanguages[0]);
+  const preset = $derived(presets.value?.find(({ name }) => name === chosen('preset')) ?? presets.value?.[0]);
   const topics = $derived(model.current.topics.filter((topic) => !topic.internal).map(({ topic }) => topic));
-  const topic = $derived(topics.find((each) => each === router.query('topic')) ?? topics[0] ?? 'orders');
+  const topic = $derived(topics.find((each) => each === chosen('topic')) ?? topics[0] ?? 'orders');
   const facts = $derived(model.current.facts);
   /** Offer no listener choice for an external cluster, or for a local one whose plaintext port is closed. */
   const isOnly = $derived(facts.external !== null || facts.secured?.isOnlyWay === true);
-  const secured = $derived(isOnly || router.query('listener') === 'secured' ? facts.secured : null);
-  const code = $derived(
-    preset && language
-      ? generateClientSnippet(language.id, {
-          bootstrap: secured?.bootstrap ?? facts.bootstrap,
-          topic,
-          preset,
-          security: secured === null ? null : defaultClientSecurity(secured),
-          registry: registrySnippetOptions(facts, secured),
-        })
-      : '',
-  );
+  const secured = $derived(isOnly || chosen('listener') === 'secured' ? facts.secured : null);
+  const role = $derived(chosen('role') === 'consumer' ? 'consumer' : 'producer');
+  const code = $derived.by(() => {
+    if (language === undefined) return '';
+    const options = {
+      bootstrap: secured?.bootstrap ?? facts.bootstrap,
+      topic,
+      security: secured === null ? null : defaultClientSecurity(secured),
+      registry: registrySnippetOptions(facts, secured),
+    };
+    if (role === 'consumer') return generateConsumerSnippet(language.id, options);
+    return preset ? generateClientSnippet(language.id, { ...options, preset }) : '';
+  });
 </script>
 
 <div class="controls">
   <Segmented
+    label="Role"
+    value={role}
+    choices={[
+      { value: 'producer', label: 'Producer' },
+      { value: 'consumer', label: 'Consumer' },
+    ]}
+    onchange={(next) => onchoose({ role: next === 'consumer' ? next : '' })}
+  />
+  <Segmented
     label="Client"
     value={language?.id ?? 'java'}
     choices={snippetLanguages.map(({ id, label }) => ({ value: id, label }))}
-    onchange={(id) => router.setQuery({ language: id })}
+    onchange={(id) => onchoose({ language: id })}
   />
   {#if facts.secured !== null && !isOnly}
     <Segmented
@@ -51,25 +68,27 @@
         { value: 'plaintext', label: 'PLAINTEXT' },
         { value: 'secured', label: facts.secured.protocol },
       ]}
-      onchange={(listener) => router.setQuery({ listener: listener === 'secured' ? listener : '' })}
+      onchange={(listener) => onchoose({ listener: listener === 'secured' ? listener : '' })}
     />
   {/if}
-  <Field label="Preset" inline>
-    {#snippet control(props)}
-      <select
-        {...props}
-        value={preset?.name ?? ''}
-        onchange={(event) => router.setQuery({ preset: event.currentTarget.value })}
-      >
-        {#each presets.value ?? [] as each (each.name)}
-          <option value={each.name}>{each.title}{each.isSafe ? '' : ' (unsafe)'}</option>
-        {/each}
-      </select>
-    {/snippet}
-  </Field>
+  {#if role === 'producer'}
+    <Field label="Preset" inline>
+      {#snippet control(props)}
+        <select
+          {...props}
+          value={preset?.name ?? ''}
+          onchange={(event) => onchoose({ preset: event.currentTarget.value })}
+        >
+          {#each presets.value ?? [] as each (each.name)}
+            <option value={each.name}>{each.title}{each.isSafe ? '' : ' (unsafe)'}</option>
+          {/each}
+        </select>
+      {/snippet}
+    </Field>
+  {/if}
   <Field label="Topic" inline>
     {#snippet control(props)}
-      <select {...props} value={topic} onchange={(event) => router.setQuery({ topic: event.currentTarget.value })}>
+      <select {...props} value={topic} onchange={(event) => onchoose({ topic: event.currentTarget.value })}>
         {#each topics as each (each)}<option value={each}>{each}</option>{:else}<option value="orders">orders</option
           >{/each}
       </select>
@@ -111,7 +130,7 @@
   pre {
     margin: 0;
     padding: 12px;
-    max-height: 440px;
+    max-height: var(--code-height, 440px);
     overflow: auto;
     font: 400 var(--size-table) / 18px var(--font-mono);
     font-feature-settings: normal;

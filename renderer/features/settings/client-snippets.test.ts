@@ -3,6 +3,7 @@ import type { ClientLogin } from '../../../main/contract/client-logins.ts';
 import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
 import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
 import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
+import { generateConsumerSnippet } from './consumer-snippets.ts';
 import { registrySnippetOptions } from './registry-snippets.ts';
 
 const preset = (settings: Record<string, string>): ProducerPresetView => ({
@@ -30,6 +31,16 @@ const subject = {
   security: null,
   registry: null,
 };
+
+it('every consumer snippet has the address, a group, the topic and the login', () => {
+  const login = { mechanism: 'PLAIN', user: 'alice' } as const;
+  const security = { protocol: 'SASL_PLAINTEXT', login, authorityFile: null, clientFile: null } as const;
+  for (const { id } of snippetLanguages) {
+    const code = generateConsumerSnippet(id, { ...subject, security });
+    for (const part of ['127.0.0.1:19092', 'my-group', 'alice']) expect(code, id).toContain(part);
+    if (id !== 'properties') expect(code, id).toContain('orders');
+  }
+});
 
 it('every snippet contains the bootstrap address and the topic', () => {
   for (const { id } of snippetLanguages) {

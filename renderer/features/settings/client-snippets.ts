@@ -31,7 +31,7 @@ export const snippetLanguages: readonly {
   { id: 'python', label: 'Python', library: 'confluent-kafka' },
   { id: 'go', label: 'Go', library: 'franz-go' },
   { id: 'kcat', label: 'kcat', library: 'kcat (librdkafka)' },
-  { id: 'properties', label: 'Properties', library: 'producer.properties' },
+  { id: 'properties', label: 'Properties', library: 'Java client properties' },
 ];
 
 export type SnippetOptions = {
@@ -43,6 +43,8 @@ export type SnippetOptions = {
   /** Null if the cluster has no schema registry. */
   readonly registry: RegistrySnippetOptions | null;
 };
+
+type Connection = Pick<SnippetOptions, 'bootstrap' | 'security'>;
 
 export function generateClientSnippet(language: SnippetLanguage, subject: SnippetOptions): string {
   return writers[language](subject);
@@ -70,8 +72,8 @@ function topicNote(preset: ProducerPresetView, comment: '#' | '//'): readonly st
 }
 
 /** Returns a comment about what the authentication mechanism needs besides its settings. */
-function loginNotes(
-  { security }: SnippetOptions,
+export function loginNotes(
+  { security }: Connection,
   library: 'java' | 'librdkafka',
   comment: '#' | '//',
 ): readonly string[] {
@@ -125,13 +127,8 @@ function java(subject: SnippetOptions): string {
   ].join('\n');
 }
 
-function node({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
-  const acks = valueOf(preset, 'acks');
-  const compression = valueOf(preset, 'compression.type');
-  const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
-  const retries = Number(valueOf(preset, 'retries'));
-  const codec: Readonly<Record<string, string>> = { none: 'None', gzip: 'GZIP' };
-  const known = codec[compression];
+/** Returns the imports and the `kafka` client. `imported` lists the names to import from kafkajs. */
+export function kafkajsClient({ bootstrap, security }: Connection, imported: string): readonly string[] {
   const brokers = bootstrap
     .split(',')
     .map((address) => `'${address}'`)
@@ -141,7 +138,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
   const readsFiles = entries.some((entry) => entry.includes('readFileSync'));
   return [
     ...(readsFiles ? ["import { readFileSync } from 'node:fs';"] : []),
-    "import { CompressionTypes, Kafka } from 'kafkajs';",
+    `import { ${imported} } from 'kafkajs';`,
     ...before.filter((line) => line.startsWith('import')),
     '',
     ...before.filter((line) => !line.startsWith('import')),
@@ -154,6 +151,18 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
           ...entries.map((entry) => `  ${entry},`),
           '});',
         ]),
+  ];
+}
+
+function node({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
+  const acks = valueOf(preset, 'acks');
+  const compression = valueOf(preset, 'compression.type');
+  const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
+  const retries = Number(valueOf(preset, 'retries'));
+  const codec: Readonly<Record<string, string>> = { none: 'None', gzip: 'GZIP' };
+  const known = codec[compression];
+  return [
+    ...kafkajsClient({ bootstrap, security }, 'CompressionTypes, Kafka'),
     ...topicNote(preset, '//'),
     '// kafkajs has no linger.ms and no batch.size: a batch is what one send() is given.',
     'const producer = kafka.producer({',
@@ -170,7 +179,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
     "  messages: [{ key: 'key', value: 'value' }],",
     '});',
     'await producer.disconnect();',
-    ...after(registry, nodeRegistrySnippet),
+    ...registryLines(registry, nodeRegistrySnippet),
   ].join('\n');
 }
 
@@ -211,8 +220,20 @@ function python(subject: SnippetOptions): string {
     '',
     `producer.produce("${topic}", key="key", value="value", on_delivery=told)`,
     'producer.flush()',
-    ...after(registry, pythonRegistrySnippet),
+    ...registryLines(registry, pythonRegistrySnippet),
   ].join('\n');
+}
+
+/** Returns franz-go's options for the address and the security settings. */
+export function goClientOptions({ bootstrap, security }: Connection): readonly string[] {
+  const options = security === null ? [] : franzGoSecuritySettings(security).options;
+  return [
+    `\tkgo.SeedBrokers(${bootstrap
+      .split(',')
+      .map((address) => `"${address}"`)
+      .join(', ')}),`,
+    ...options.map((option) => `\t${option},`),
+  ];
 }
 
 function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
@@ -227,16 +248,11 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     zstd: 'kgo.ZstdCompression()',
   };
   const inFlight = valueOf(preset, 'max.in.flight.requests.per.connection');
-  const { before, options } = security === null ? { before: [], options: [] } : franzGoSecuritySettings(security);
   return [
-    ...before,
+    ...(security === null ? [] : franzGoSecuritySettings(security).before),
     ...topicNote(preset, '//'),
     'client, err := kgo.NewClient(',
-    `\tkgo.SeedBrokers(${bootstrap
-      .split(',')
-      .map((address) => `"${address}"`)
-      .join(', ')}),`,
-    ...options.map((option) => `\t${option},`),
+    ...goClientOptions({ bootstrap, security }),
     `\tkgo.RequiredAcks(${acks === 'all' ? 'kgo.AllISRAcks()' : acks === '1' ? 'kgo.LeaderAck()' : 'kgo.NoAck()'}),`,
     ...(idempotent
       ? []
@@ -255,12 +271,12 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     'if err := client.ProduceSync(context.Background(), record).FirstErr(); err != nil {',
     '\tpanic(err)',
     '}',
-    ...after(registry, goRegistrySnippet),
+    ...registryLines(registry, goRegistrySnippet),
   ].join('\n');
 }
 
-/** Returns the schema registry code that follows the producer code, if there is a registry. */
-function after(
+/** Returns the schema registry code that follows the client code, if there is a registry. */
+export function registryLines(
   registry: RegistrySnippetOptions | null,
   linesOf: (registry: RegistrySnippetOptions) => readonly string[],
 ): readonly string[] {

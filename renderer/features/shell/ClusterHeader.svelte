@@ -29,7 +29,7 @@
     ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{look.word}</span
   >
   {#if facts.readyMs !== null}<span
-      class="caption"
+      class="caption spare"
       data-tip="From the command to every broker unfenced and visible to clients (exact)"
       >ready in {formatDuration(facts.readyMs)}</span
     >{/if}
@@ -40,20 +40,23 @@
     >{/if}
   <span class="space"></span>
   <div class="bootstrap">
-    <span class="caption">bootstrap</span>
+    <span class="caption spare">bootstrap</span>
     <span class="mono truncate address">{facts.bootstrap}</span>
     <CopyButton text={facts.bootstrap} label="Copy bootstrap address" />
     {#if facts.secured !== null && facts.external !== null}
-      <span class="profile" data-tip="Settings has the code for it">{facts.secured.protocol}</span>
+      <span class="profile" data-tip="“Connect a client” has the code for it">{facts.secured.protocol}</span>
     {:else if facts.secured !== null}
       <span
         class="profile"
-        data-tip="Clients reach it at&#10;{facts.secured.bootstrap}&#10;Settings has the code for it"
+        data-tip="Clients reach it at&#10;{facts.secured.bootstrap}&#10;“Connect a client” has the code for it"
         >{facts.secured.protocol}</span
       >
       <CopyButton text={facts.secured.bootstrap} label="Copy {facts.secured.protocol} address" />
     {/if}
   </div>
+  <button type="button" class="palette connect" onclick={() => (screen.connectClientOpen = true)}
+    >Connect a client</button
+  >
   <button type="button" class="palette" onclick={() => (screen.paletteOpen = true)}
     >Actions <kbd>{mac ? '⌘' : 'Ctrl'} K</kbd></button
   >
@@ -138,8 +141,18 @@
     color: var(--text-2);
     white-space: nowrap;
   }
+  .connect {
+    margin-left: -6px;
+    padding-right: 10px;
+  }
   .palette:hover {
     background: var(--surface-3);
+  }
+  /* In a small window, the address takes precedence over the captions. */
+  @media (max-width: 1400px) {
+    .spare {
+      display: none;
+    }
   }
   .old {
     filter: grayscale(1);

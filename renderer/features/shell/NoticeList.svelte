@@ -59,7 +59,7 @@
   .notices {
     position: fixed;
     z-index: 40;
-    left: 80px;
+    left: calc(var(--rail-width) + 12px);
     bottom: 38px;
     display: grid;
     gap: 8px;

@@ -1,10 +1,13 @@
 <!-- Creates a topic. The broker validates the input, and each error is shown beside the field that caused it. -->
 <script lang="ts">
+  import * as v from 'valibot';
+  import { untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getModel, getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
@@ -14,25 +17,42 @@
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
 
-  const { screen, actions, cluster } = getPage();
+  const { screen, actions, cluster, clusterPreferences } = getPage();
   const model = getModel();
   const readOnly = $derived(model.current.facts.external?.isReadOnly === true);
   const brokerCount = $derived(model.current.brokers.length);
 
   let topic = $state('');
   let partitions = $state(6);
-  let replicationFactor = $state(3);
+  let replicationFactor = $state(untrack(() => Math.min(3, brokerCount)));
   let configText = $state('');
   let configsField = $state<HTMLTextAreaElement>();
   let refusal = $state.raw<Refusal | null>(null);
 
+  const memory = rememberForm(clusterPreferences, 'createTopic', {
+    schema: v.object({
+      topic: v.string(),
+      partitions: v.number(),
+      replicationFactor: v.number(),
+      configText: v.string(),
+    }),
+    read: () => ({ topic, partitions, replicationFactor, configText }),
+    write: (saved) => ({ topic, partitions, replicationFactor, configText } = saved),
+  });
+
   $effect(() => {
     if (!screen.createTopicOpen) return;
-    topic = '';
-    configText = '';
     refusal = null;
-    replicationFactor = Math.min(3, brokerCount);
+    // The number of brokers may have changed since the form was last used.
+    untrack(() => {
+      if (topic === '') replicationFactor = Math.min(3, brokerCount);
+    });
   });
+
+  function close(): void {
+    screen.createTopicOpen = false;
+    memory.discard();
+  }
 
   // The default topic configs, loaded each time the dialog opens. The common ones are offered as shortcuts.
   const defaults = new RequestState<{ readonly configs: readonly ConfigView[] }>();
@@ -96,7 +116,7 @@
       replicationFactor,
       ...(configs.count > 0 ? { configs: configs.values } : {}),
     });
-    screen.createTopicOpen = false;
+    close();
   }
 </script>
 
@@ -104,7 +124,7 @@
   <DialogForm
     columns={2}
     onsubmit={create}
-    onclose={() => (screen.createTopicOpen = false)}
+    onclose={close}
     submit="Create topic"
     submitting="Creating…"
     disabled={readOnly || topic.trim() === '' || configs.problem !== null}

@@ -14,7 +14,7 @@
 
   type Props = { topic: string; partitions: readonly PartitionView[]; groups: readonly GroupView[] };
   const { topic, partitions, groups }: Props = $props();
-  const { router } = getPage();
+  const { actions, router } = getPage();
   const model = getModel();
   let sort = $state<TableSortOrder | null>({ column: 'partition', descending: false });
 
@@ -37,7 +37,7 @@
     ].join(' ');
 
   const columns: readonly Column<PartitionView>[] = [
-    { id: 'partition', label: 'Partition', width: 84, cell: numberCell, sortBy: (row) => row.partition },
+    { id: 'partition', label: 'Partition', width: 96, cell: numberCell, sortBy: (row) => row.partition },
     { id: 'leader', label: 'Leader', width: 132, cell: leaderCell, sortBy: (row) => row.leader },
     {
       id: 'epoch',
@@ -151,6 +151,19 @@
   keyOf={(row) => row.partition}
   label="Partitions of {topic}"
   tone={(row) => (isLeaderless(row) ? 'lost' : isUnderReplicated(row) ? 'degraded' : null)}
+  menu={(row) => [
+    {
+      kind: 'action',
+      label: 'Browse messages',
+      run: () => router.go('messages', [topic], { partition: `${row.partition}` }),
+    },
+    {
+      kind: 'action',
+      label: 'Elect preferred leader',
+      blocked: row.leader === preferredLeader(row) ? 'it leads' : null,
+      run: () => void actions.electPreferred(topic, row.partition),
+    },
+  ]}
   onopen={(row) => router.go('topics', [topic, row.partition])}
 />
 

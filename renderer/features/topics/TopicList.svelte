@@ -232,6 +232,19 @@
   keyOf={(row) => row.topic}
   label="Topics"
   onmark={mark}
+  menu={({ topic, internal }) => [
+    { kind: 'action', label: 'Browse messages', run: () => router.go('messages', [topic]) },
+    { kind: 'action', label: 'Edit configs', run: () => router.go('topics', [topic], { tab: 'configs' }) },
+    { kind: 'action', label: 'Generate messages…', run: () => (screen.generateInto = topic) },
+    { kind: 'action', label: 'Move replicas…', run: () => (screen.move = { topics: [topic] }) },
+    {
+      kind: 'action',
+      label: 'Delete topic…',
+      danger: true,
+      blocked: internal ? 'internal' : null,
+      run: () => (screen.topicsToDelete = [topic]),
+    },
+  ]}
   tone={(row) => (row.offline > 0 ? 'lost' : row.underReplicated > 0 ? 'degraded' : null)}
   onopen={(row) => router.go('topics', [row.topic])}
 >

@@ -223,7 +223,6 @@
   }
   time {
     color: var(--text-3);
-    font-variant-numeric: tabular-nums;
   }
   a {
     color: inherit;

@@ -1,10 +1,18 @@
 <!-- Creates, edits and tests a connection to an external cluster. An existing one can be edited while disconnected. -->
 <script lang="ts">
-  import { usesTls, environments, usesSasl, securityProtocols } from '../../../main/contract/connection-views.ts';
+  import * as v from 'valibot';
+  import {
+    usesTls,
+    environments,
+    usesSasl,
+    saslMechanisms,
+    securityProtocols,
+  } from '../../../main/contract/connection-views.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { ConnectionTestRunner } from './connection-test.svelte.ts';
   import { getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { environmentStyles, protocolDescriptions } from '../../text/external-words.ts';
   import Button from '../../ui/Button.svelte';
   import ChoiceField from '../../ui/ChoiceField.svelte';
@@ -22,7 +30,7 @@
 
   /** The connection to edit, or null to create one. */
   const { workspace }: { workspace: WorkspaceView | null } = $props();
-  const { router, workspaceActions, workspaces } = getPage();
+  const { router, workspaceActions, workspaces, appPreferences } = getPage();
 
   // The form is recreated each time it opens, so the initial value of the prop is enough.
   // svelte-ignore state_referenced_locally
@@ -33,6 +41,31 @@
   let picker = $state<HTMLInputElement | null>(null);
   const testing = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
   $effect(() => () => testing.end());
+
+  // Only a new connection's input is remembered, and none of its passwords, tokens, keys or certificates.
+  const memory =
+    draft.before !== null
+      ? null
+      : rememberForm(appPreferences, 'connect', {
+          schema: v.object({
+            name: v.string(),
+            bootstrap: v.string(),
+            protocol: v.picklist(securityProtocols),
+            mechanism: v.picklist(saslMechanisms),
+            environment: v.picklist(environments),
+            readOnly: v.boolean(),
+          }),
+          read: () => {
+            const { name, bootstrap, protocol, mechanism, environment, readOnly } = draft;
+            return { name, bootstrap, protocol, mechanism, environment, readOnly };
+          },
+          write: (saved) => Object.assign(draft, saved),
+        });
+
+  function close(): void {
+    memory?.discard();
+    workspaceActions.close();
+  }
 
   /** Scrolls to keep the test's latest step and the form's buttons visible. */
   function inView(element: HTMLElement): void {
@@ -76,7 +109,7 @@
       workspaceActions.notify(`${name} was added.`);
       if (connectAtOnce) void workspaceActions.startById(id, name);
     }
-    workspaceActions.close();
+    close();
   }
 </script>
 
@@ -92,7 +125,7 @@
   <DialogForm
     columns={2}
     onsubmit={save}
-    onclose={() => workspaceActions.close()}
+    onclose={close}
     submit={workspace === null ? 'Add cluster' : 'Save connection'}
     disabled={!draft.canConnect || draft.name.trim() === ''}
     shownByFields={['NAME_TAKEN', 'BAD_ADDRESS', 'BAD_REGISTRY_ADDRESS', 'REGISTRY_NAME_TAKEN']}

@@ -145,7 +145,9 @@
     </div>
     {#if bootstrap !== ''}
       <div class="address">
-        <span class="mono truncate">{bootstrap}</span>
+        <span class="mono addresses"
+          >{#each bootstrap.split(/(?<=,)/) as address, index (index)}{address}<wbr />{/each}</span
+        >
         <CopyButton text={bootstrap} label="Copy bootstrap address of {workspace.name}" />
       </div>
     {/if}
@@ -205,13 +207,17 @@
     display: flex;
     gap: 8px;
   }
+  .addresses {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
   .address {
     display: flex;
     align-items: center;
     justify-content: space-between;
     gap: 8px;
-    height: 30px;
-    padding: 0 2px 0 10px;
+    min-height: 30px;
+    padding: 2px 2px 2px 10px;
     border: 1px solid var(--line);
     border-radius: var(--radius-control);
     background: var(--surface-2);

@@ -2,10 +2,12 @@
   Creates a local cluster or edits a stopped one. Broker configs are validated by Kafka's rules as the user types.
 -->
 <script lang="ts">
+  import * as v from 'valibot';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { workspaceBrokersMax, type WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { isHostName } from '../../../main/core/host-name.ts';
   import { getPage } from '../../state/context.ts';
+  import { rememberForm } from '../../state/form-memory.svelte.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
   import { profileDescriptions } from '../../state/status-styles.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
@@ -17,7 +19,7 @@
 
   /** The workspace to edit, or null to create one. */
   const { workspace }: { workspace: WorkspaceView | null } = $props();
-  const { router, workspaceActions } = getPage();
+  const { router, workspaceActions, appPreferences } = getPage();
 
   // The form is recreated each time it opens, so the initial value of the prop is enough.
   // svelte-ignore state_referenced_locally
@@ -46,6 +48,30 @@
   let createdId = $state<string | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   let problems = $state.raw<readonly { name: string; message: string; severity: 'error' | 'warning' }[]>([]);
+
+  // Only a new cluster's input is remembered. An existing cluster's form starts from its stored settings.
+  const memory =
+    before !== null
+      ? null
+      : rememberForm(appPreferences, 'createCluster', {
+          schema: v.object({
+            name: v.string(),
+            brokers: v.number(),
+            profile: v.picklist(['laptop', 'kafka']),
+            port: v.nullable(v.number()),
+            racks: v.string(),
+            configText: v.string(),
+            schemaRegistry: v.boolean(),
+            advertise: v.string(),
+          }),
+          read: () => ({ name, brokers, profile, port, racks, configText, schemaRegistry, advertise }),
+          write: (saved) => ({ name, brokers, profile, port, racks, configText, schemaRegistry, advertise } = saved),
+        });
+
+  function close(): void {
+    memory?.discard();
+    workspaceActions.close();
+  }
 
   const configs = $derived(readConfigLines(configText));
   const rackList = $derived(racks.trim() === '' ? [] : racks.split(',').map((rack) => rack.trim() || null));
@@ -104,7 +130,7 @@
       if (startAtOnce) await workspaceActions.request('workspaces.start', { id });
       workspaceActions.notify(`${name} was created.`);
     }
-    workspaceActions.close();
+    close();
   }
 </script>
 
@@ -119,7 +145,7 @@
   <DialogForm
     columns={2}
     onsubmit={save}
-    onclose={() => workspaceActions.close()}
+    onclose={close}
     submit={workspace === null ? 'Create cluster' : 'Save settings'}
     submitting={workspace === null ? 'Creating…' : 'Saving…'}
     disabled={!isReady}

@@ -10,10 +10,11 @@
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { buildWorkspaceMenu } from './workspace-menu.ts';
 
   type Props = { workspaces: readonly WorkspaceView[]; total: number; selected: string | null };
   const { workspaces, total, selected }: Props = $props();
-  const { router } = getPage();
+  const { router, workspaceActions } = getPage();
   let sort = $state<TableSortOrder | null>(null);
 
   const columns: readonly Column<WorkspaceView>[] = [
@@ -55,6 +56,7 @@
     },
     {
       id: 'memory',
+      spare: true,
       label: 'Memory',
       width: 84,
       align: 'end',
@@ -64,6 +66,7 @@
     },
     {
       id: 'port',
+      spare: true,
       label: 'Port',
       width: 64,
       align: 'end',
@@ -112,6 +115,7 @@
   rowHeight={34}
   selectedKey={selected}
   onselect={(row) => router.setQuery({ selected: row.id })}
+  menu={(row) => buildWorkspaceMenu(row, workspaceActions)}
   onopen={(row) => router.enter(row.id)}
   tone={(row) => (row.state === 'failed' ? 'lost' : null)}
 >

@@ -240,6 +240,25 @@ for (const [kind, prefix] of [
       });
     });
 
+    test('a page without an address reopens the last screen, and forms keep their input @extended', async ({
+      page,
+      journey,
+    }) => {
+      await open(page, journey, 'topics');
+      await page.getByRole('row', { name: 'customers' }).click({ button: 'right' });
+      await page.getByRole('menuitem', { name: 'Edit configs' }).click();
+      await page.keyboard.press('c');
+      const name = page.getByRole('dialog').getByRole('textbox').first();
+      await name.fill('unfinished');
+
+      await page.goto(journey.url);
+      await expect(page).toHaveURL((url) => url.hash === `${prefix}topics/customers?tab=configs`);
+      await expectLoaded(page);
+      await page.keyboard.press('c');
+      await expect(name).toHaveValue('unfinished');
+      await page.getByRole('button', { name: 'Cancel' }).click();
+    });
+
     test('records of both schema versions are decoded', async ({ page, journey }) => {
       for (const customer of [customers[29], customers[55]]) {
         await open(page, journey, `messages/customers?text=${customer?.name}`);

@@ -16,7 +16,8 @@ export class ClusterPage {
   }
 
   async open(url: string): Promise<void> {
-    await this.page.goto(url);
+    // Without an address, the app would reopen the screen that an earlier test left.
+    await this.page.goto(url.includes('#') ? url : `${url}#/cluster`);
     await expect(this.grid()).toBeVisible();
   }
 
@@ -39,6 +40,12 @@ export class ClusterPage {
 
   brokerHead(brokerId: number): Locator {
     return this.grid().getByRole('columnheader', { name: `Broker ${brokerId}` });
+  }
+
+  /** The pid in the tooltip of the broker's address, or NaN if the broker has no process. */
+  async brokerPid(brokerId: number): Promise<number> {
+    const tip = await this.brokerHead(brokerId).locator('[data-tip*="controller port"]').getAttribute('data-tip');
+    return Number(/pid (\d+)/.exec(tip ?? '')?.[1]);
   }
 
   partition(topic: string, number: number): Locator {

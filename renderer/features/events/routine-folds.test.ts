@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import type { JournalEntry } from '../../../main/contract/views.ts';
+import type { EventBurst } from '../../state/bursts.ts';
+import { foldRoutineEvents } from './routine-folds.ts';
+
+const started: JournalEntry = { kind: 'process.started', brokerId: 1, pid: 7 };
+const frozen: JournalEntry = { kind: 'process.paused', brokerId: 1, pid: 7 };
+const minor: JournalEntry = { kind: 'broker.registered', brokerId: 1, brokerEpoch: 4 };
+
+/** Lists the rows newest first. An event's key and time are its index in `entries`. */
+function rowsOf(entries: readonly JournalEntry[], readyWallMs = -1, opened: string[] = []): string[] {
+  const bursts = entries.map((entry, at): EventBurst => {
+    const event = {
+      id: `${at}`,
+      source: 'supervisor',
+      sequence: at,
+      wallMs: at,
+      monotonicMs: at,
+      cause: null,
+      entry,
+    } as const;
+    return { key: event.id, events: [event], sinceFaultMs: null };
+  });
+  return foldRoutineEvents(bursts.toReversed(), readyWallMs, new Set(opened)).map(({ key }) => key);
+}
+
+test('consecutive minor events fold, and a single one stays visible', () => {
+  expect(rowsOf([minor, minor, frozen, minor, started])).toEqual(['4', '3', '2', 'fold-0']);
+});
+
+test('the events of a start fold, except for failures', () => {
+  expect(rowsOf([started, started, frozen, started], 2)).toEqual(['3', '2', 'fold-0']);
+});
+
+test('an opened fold stays open when it grows', () => {
+  expect(rowsOf([minor, minor, minor], -1, ['1'])).toEqual(['fold-0', '2', '1', '0']);
+});

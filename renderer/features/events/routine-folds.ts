@@ -1,0 +1,55 @@
+// Folds runs of routine events into one row each, so that faults and their consequences stand out. Pure.
+
+import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
+import { eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import type { EventBurst } from '../../state/bursts.ts';
+
+export type EventRow =
+  | { readonly kind: 'burst'; readonly key: string; readonly burst: EventBurst; readonly isInFold: boolean }
+  | { readonly kind: 'fold'; readonly key: string; readonly bursts: readonly EventBurst[]; readonly isOpen: boolean };
+
+/** Minor events that are never folded, because they report a deliberate change or a lasting problem. */
+const alwaysShown: ReadonlySet<JournalKind> = new Set([
+  'config.changed',
+  'assistant.called',
+  'library.missing',
+  'quorum.votersChanged',
+  'replica.truncated',
+]);
+
+/** The elections and registrations before `readyWallMs` are routine too, because they happen at every start. */
+function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolean {
+  const { tone, weight } = eventStyleOf(entry);
+  if (tone === 'bad' || entry.kind === 'cluster.ready' || alwaysShown.has(entry.kind)) return false;
+  return weight < 2 || wallMs <= readyWallMs;
+}
+
+/**
+ * Returns the rows for `bursts`, which are ordered newest first. A fold is open if it contains a burst whose key is in
+ * `opened`, so that it stays open while it grows.
+ */
+export function foldRoutineEvents(
+  bursts: readonly EventBurst[],
+  readyWallMs: number,
+  opened: ReadonlySet<string>,
+): readonly EventRow[] {
+  const rows: EventRow[] = [];
+  const add = (burst: EventBurst, isInFold: boolean) => rows.push({ kind: 'burst', key: burst.key, burst, isInFold });
+  let run: EventBurst[] = [];
+  const endRun = (): void => {
+    const isFolded = run.length > 1;
+    const isOpen = run.some(({ key }) => opened.has(key));
+    if (isFolded) rows.push({ kind: 'fold', key: `fold-${run.at(-1)?.key}`, bursts: run, isOpen });
+    if (!isFolded || isOpen) for (const burst of run) add(burst, isFolded);
+    run = [];
+  };
+  for (const burst of bursts) {
+    if (isRoutine(burst.events[0], readyWallMs)) run.push(burst);
+    else {
+      endRun();
+      add(burst, false);
+    }
+  }
+  endRun();
+  return rows;
+}

@@ -1,0 +1,28 @@
+<!-- Shows client code for the displayed cluster. The chosen library and role are remembered. -->
+<script lang="ts">
+  import * as v from 'valibot';
+  import { getPage } from '../../state/context.ts';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Snippets from './Snippets.svelte';
+
+  const { clusterPreferences, screen } = getPage();
+  const entry = 'connectClient';
+  const choices = $derived(clusterPreferences.get<Record<string, string>>(entry, v.record(v.string(), v.string()), {}));
+</script>
+
+<Dialog bind:open={screen.connectClientOpen} title="Connect a client" width={880}>
+  <div class="body">
+    <Snippets
+      chosen={(name) => choices[name] ?? ''}
+      onchoose={(changes) => clusterPreferences.set(entry, { ...choices, ...changes })}
+    />
+  </div>
+</Dialog>
+
+<style>
+  .body {
+    /* Leave room for the title and two rows of controls, so that only the code scrolls. */
+    --code-height: calc(80vh - 180px);
+    padding: 8px 16px 16px;
+  }
+</style>

@@ -1,0 +1,158 @@
+// Generates consumer code for common client libraries. Each snippet joins a group and prints the topic's records,
+// starting at the oldest one if the group has no committed offset.
+
+import {
+  franzGoSecuritySettings,
+  javaSecuritySettings,
+  librdkafkaSecuritySettings,
+} from '../../../main/contract/client-security.ts';
+import {
+  goClientOptions,
+  kafkajsClient,
+  loginNotes,
+  registryLines,
+  type SnippetLanguage,
+  type SnippetOptions,
+} from './client-snippets.ts';
+import {
+  goRegistrySnippet,
+  javaRegistrySettings,
+  kcatRegistrySnippet,
+  nodeRegistrySnippet,
+  pythonRegistrySnippet,
+} from './registry-snippets.ts';
+
+type Options = Omit<SnippetOptions, 'preset'>;
+type Setting = readonly [name: string, value: string];
+
+const groupId = 'my-group';
+const groupSettings: readonly Setting[] = [
+  ['group.id', groupId],
+  ['auto.offset.reset', 'earliest'],
+];
+
+const writers: Readonly<Record<SnippetLanguage, (options: Options) => readonly string[]>> = {
+  java,
+  node,
+  python,
+  go,
+  kcat,
+  properties,
+};
+
+export function generateConsumerSnippet(language: SnippetLanguage, options: Options): string {
+  return writers[language](options).join('\n');
+}
+
+function javaSettings({ bootstrap, security, registry }: Options): readonly Setting[] {
+  return [
+    ['bootstrap.servers', bootstrap],
+    ...(security === null ? [] : javaSecuritySettings(security)),
+    ...groupSettings,
+    ...(registry === null ? [] : javaRegistrySettings(registry)),
+  ];
+}
+
+function properties(options: Options): readonly string[] {
+  return [...loginNotes(options, 'java', '#'), ...javaSettings(options).map(([name, value]) => `${name}=${value}`)];
+}
+
+function java(options: Options): readonly string[] {
+  return [
+    'import java.time.Duration;',
+    'import java.util.List;',
+    'import java.util.Properties;',
+    'import org.apache.kafka.clients.consumer.*;',
+    'import org.apache.kafka.common.serialization.StringDeserializer;',
+    '',
+    ...loginNotes(options, 'java', '//'),
+    'Properties settings = new Properties();',
+    ...javaSettings(options).map(([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`),
+    '',
+    'try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {',
+    `  consumer.subscribe(List.of("${options.topic}"));`,
+    '  while (true) {',
+    '    for (var record : consumer.poll(Duration.ofSeconds(1))) {',
+    '      System.out.println(record.partition() + "@" + record.offset() + " " + record.key() + ": " + record.value());',
+    '    }',
+    '  }',
+    '}',
+  ];
+}
+
+function node(options: Options): readonly string[] {
+  return [
+    ...kafkajsClient(options, 'Kafka'),
+    `const consumer = kafka.consumer({ groupId: '${groupId}' });`,
+    'await consumer.connect();',
+    `await consumer.subscribe({ topic: '${options.topic}', fromBeginning: true });`,
+    'await consumer.run({',
+    '  eachMessage: async ({ partition, message }) => {',
+    "    console.log(partition + '@' + message.offset, String(message.key), String(message.value));",
+    '  },',
+    '});',
+    ...registryLines(options.registry, nodeRegistrySnippet),
+  ];
+}
+
+function python(options: Options): readonly string[] {
+  const { bootstrap, topic, security, registry } = options;
+  const settings = [...(security === null ? [] : librdkafkaSecuritySettings(security)), ...groupSettings];
+  return [
+    'from confluent_kafka import Consumer',
+    ...registryLines(registry, pythonRegistrySnippet),
+    '',
+    ...loginNotes(options, 'librdkafka', '#'),
+    'consumer = Consumer({',
+    `    "bootstrap.servers": "${bootstrap}",`,
+    ...settings.map(([name, value]) => `    "${name}": ${JSON.stringify(value)},`),
+    '})',
+    `consumer.subscribe(["${topic}"])`,
+    'try:',
+    '    while True:',
+    '        message = consumer.poll(1.0)',
+    '        if message is not None:',
+    '            print(message.error() or f"{message.partition()}@{message.offset()} {message.key()}: {message.value()}")',
+    'finally:',
+    '    consumer.close()',
+  ];
+}
+
+function go(options: Options): readonly string[] {
+  const { topic, security, registry } = options;
+  return [
+    ...(security === null ? [] : franzGoSecuritySettings(security).before),
+    'client, err := kgo.NewClient(',
+    ...goClientOptions(options),
+    `\tkgo.ConsumerGroup("${groupId}"),`,
+    `\tkgo.ConsumeTopics("${topic}"),`,
+    ')',
+    'if err != nil {',
+    '\tpanic(err)',
+    '}',
+    'defer client.Close()',
+    ...registryLines(registry, goRegistrySnippet),
+    'for {',
+    '\tfetches := client.PollFetches(context.Background())',
+    '\tif err := fetches.Err(); err != nil {',
+    '\t\tpanic(err)',
+    '\t}',
+    '\tfetches.EachRecord(func(record *kgo.Record) {',
+    '\t\tfmt.Printf("%d@%d %s: %s\\n", record.Partition, record.Offset, record.Key, record.Value)',
+    '\t})',
+    '}',
+  ];
+}
+
+function kcat(options: Options): readonly string[] {
+  const { bootstrap, topic, security, registry } = options;
+  return [
+    ...loginNotes(options, 'librdkafka', '#'),
+    ...(registry === null ? [] : kcatRegistrySnippet(registry)),
+    `kcat -b ${bootstrap} -f '%p@%o %k: %s\\n' \\`,
+    ...(security === null ? [] : librdkafkaSecuritySettings(security)).map(
+      ([name, value]) => `  -X ${name}=${value} \\`,
+    ),
+    `  -X auto.offset.reset=earliest -G ${groupId} ${topic}`,
+  ];
+}

@@ -1,0 +1,50 @@
+// Decides which of a form's values are stored, and which stored values are restored. Pure.
+
+import * as v from 'valibot';
+
+export type FormValues = Readonly<Record<string, unknown>>;
+
+/** A larger value, such as a pasted file, is not stored. The preferences are limited and rewritten at every change. */
+const valueLengthMax = 256 * 1024;
+
+const secretPatterns = [
+  // A secret's name followed by a value, as in a config line, a variable, JSON or YAML.
+  /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas\.config|user\.info|authorization|(?:api|access|private|\.)[-_]?key)["']?\s*[=:]/i,
+  // A command-line option.
+  /(?:^|\s)--?[\w.-]{0,40}(?:passw(?:or)?d|passphrase|secret|token|api-?key)\s/i,
+  // A user and a password, in a URL or as an option.
+  /:\/\/[^\s/:@]{0,200}:[^\s/@]{1,200}@|\s(?:-u|--user)[\s=]\S{1,200}:/,
+  /PRIVATE KEY-----/,
+];
+
+/**
+ * Whether free text appears to contain a secret. This is only a second line of defense: a field that is meant for
+ * secrets must not be part of the remembered values at all.
+ */
+export function mayContainSecret(text: string): boolean {
+  return secretPatterns.some((pattern) => pattern.test(text));
+}
+
+/** Returns the values that differ from the form's defaults and are safe to store, or null if there are none. */
+export function inputToStore(defaults: FormValues, current: FormValues): FormValues | null {
+  const entries = Object.entries(current).filter(([name, value]) => {
+    const json = JSON.stringify(value ?? null);
+    if (json === JSON.stringify(defaults[name] ?? null) || json.length > valueLengthMax) return false;
+    return typeof value !== 'string' || !mayContainSecret(value);
+  });
+  return entries.length === 0 ? null : Object.fromEntries(entries);
+}
+
+/** Applies the stored values one by one, so that an invalid value loses only its own field. */
+export function restoredInput<Values extends FormValues>(
+  schema: v.GenericSchema<unknown, Values>,
+  defaults: Values,
+  stored: FormValues,
+): Values {
+  let values = defaults;
+  for (const [name, value] of Object.entries(stored)) {
+    const parsed = v.safeParse(schema, { ...values, [name]: value });
+    if (parsed.success) values = parsed.output;
+  }
+  return values;
+}

@@ -1,0 +1,50 @@
+// Keeps a form's unfinished input in the preferences, so that it survives closing the form and restarting the app.
+
+import { untrack } from 'svelte';
+import * as v from 'valibot';
+import { type FormValues, inputToStore, restoredInput } from './form-input.ts';
+import type { PreferenceStore } from './preference-store.svelte.ts';
+
+type Options<Values extends FormValues> = {
+  readonly schema: v.GenericSchema<unknown, Values>;
+  /** Returns the fields to remember. Never include a field that is meant for a secret. */
+  readonly read: () => NoInfer<Values>;
+  readonly write: (values: NoInfer<Values>) => void;
+};
+
+export type FormMemory = {
+  /** Resets the form and forgets its input. Call it when the form is cancelled or its input has been used. */
+  discard(): void;
+};
+
+/** Call it while a component initializes. The form's values at that time are its defaults. */
+export function rememberForm<Values extends FormValues>(
+  store: PreferenceStore,
+  name: string,
+  { schema, read, write }: Options<Values>,
+): FormMemory {
+  const entry = `form:${name}`;
+  const defaults = untrack(read);
+  let isRestored = false;
+  const restore = (): void => {
+    if (isRestored || !store.isLoaded) return;
+    isRestored = true;
+    const stored = store.get<FormValues | null>(entry, v.record(v.string(), v.unknown()), null);
+    // Input that was typed before the preferences arrived takes precedence.
+    const isUntouched = JSON.stringify(read()) === JSON.stringify(defaults);
+    if (stored !== null && isUntouched) write(restoredInput(schema, defaults, stored));
+  };
+  untrack(restore);
+  $effect(() => {
+    if (!store.isLoaded) return;
+    untrack(restore);
+    store.set(entry, inputToStore(defaults, read()));
+  });
+  return {
+    discard() {
+      write(defaults);
+      // The effect does not run again if the form is being closed.
+      store.set(entry, null);
+    },
+  };
+}

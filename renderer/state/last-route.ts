@@ -1,0 +1,39 @@
+// The cluster and screen that were open last, which the app reopens when it is started without an address. Pure, and
+// shared with the desktop shell.
+
+import * as v from 'valibot';
+import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
+import { readRoute, type Route, writeRoute } from './route.ts';
+
+export const lastRouteEntry = 'lastRoute';
+/** `home` identifies the cluster that the app was started with, which a hash without a workspace refers to. */
+export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.string()) });
+
+type LastRoute = v.InferOutput<typeof lastRouteSchema>;
+type Workspaces = readonly Pick<WorkspaceView, 'id' | 'isHome' | 'dataDir'>[];
+
+/** Parameters that open a dialog or carry the text of a drill file. They describe an action, not a place. */
+const transientParameters: ReadonlySet<string> = new Set(['reset', 'hold', 'source']);
+const hashLengthMax = 2_048;
+
+export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute {
+  const bare = writeRoute({ ...route, path: [], query: {} });
+  const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => !transientParameters.has(name)));
+  const full = writeRoute({ ...route, query });
+  // The Messages screen restores its own topic and query, because only it knows whether the user confirmed the filter.
+  const hash = route.screen === 'messages' || full.length > hashLengthMax ? bare : full;
+  return { hash, home: homeOf(workspaces) };
+}
+
+/** Returns null if nothing is remembered, or if the route belongs to a cluster that this app does not have. */
+export function routeToReopen(last: LastRoute | null, workspaces: Workspaces): Route | null {
+  if (last === null) return null;
+  const route = readRoute(last.hash);
+  const exists =
+    route.workspace === null ? last.home === homeOf(workspaces) : workspaces.some(({ id }) => id === route.workspace);
+  return exists ? route : null;
+}
+
+function homeOf(workspaces: Workspaces): string | null {
+  return workspaces.find(({ isHome }) => isHome)?.dataDir ?? null;
+}

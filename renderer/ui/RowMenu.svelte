@@ -1,0 +1,67 @@
+<!-- The context menu of a table's rows. It opens at the pointer, and adds copying to the row's own actions. -->
+<script lang="ts">
+  import { errorMessage } from '../../main/core/error-message.ts';
+  import { getLateRefusalHandler } from './late-refusal.ts';
+  import Menu, { type MenuItem } from './Menu.svelte';
+
+  const report = getLateRefusalHandler();
+  let open = $state(false);
+  let anchor = $state<HTMLElement | null>(null);
+  let shown = $state.raw<{
+    readonly x: number;
+    readonly y: number;
+    readonly heading: string;
+    readonly items: readonly MenuItem[];
+    readonly grid: HTMLElement | null;
+  } | null>(null);
+
+  /** Keeps the browser's own menu for selected text, with Shift held, and in dialogs, which trap the focus. */
+  export function show(event: MouseEvent, row: Element, own: readonly MenuItem[]): void {
+    event.stopPropagation();
+    const isPointer = event.target instanceof Node && row.contains(event.target);
+    if (row.closest('[role="dialog"]') || (isPointer && (event.shiftKey || getSelection()?.isCollapsed === false)))
+      return;
+    event.preventDefault();
+    const cells = [...row.children];
+    const texts = cells.map((cell) => cell.textContent.trim());
+    const clicked = texts[cells.findIndex((cell) => event.target instanceof Node && cell.contains(event.target))];
+    const items: readonly MenuItem[] = [
+      ...own,
+      ...(own.length > 0 ? [{ kind: 'separator' } as const] : []),
+      ...(clicked ? [copyItem('Copy cell as shown', clicked)] : []),
+      copyItem('Copy row as shown', texts.join('\t')),
+    ];
+    const { left, bottom } = row.getBoundingClientRect();
+    const [x, y] = isPointer ? [event.clientX, event.clientY] : [left + 16, bottom];
+    shown = {
+      x,
+      y,
+      heading: texts.find((text) => text !== '')?.slice(0, 60) ?? '',
+      items,
+      grid: row.closest<HTMLElement>('[role="grid"]'),
+    };
+    open = true;
+  }
+
+  function copyItem(label: string, text: string): MenuItem {
+    const refused = (error: unknown): void =>
+      report('The text was not copied', { code: 'REQUEST_FAILED', message: errorMessage(error), advice: null });
+    return { kind: 'action', label, run: () => void navigator.clipboard.writeText(text).catch(refused) };
+  }
+
+  /** Returns the focus to the table, unless the chosen action has opened a dialog. */
+  function restoreFocus(): void {
+    if (document.querySelector('[role="dialog"]') === null) shown?.grid?.focus({ preventScroll: true });
+  }
+</script>
+
+{#if shown}
+  {#key shown}<span bind:this={anchor} style:left="{shown.x}px" style:top="{shown.y}px"></span>{/key}
+  <Menu items={shown.items} heading={shown.heading} {anchor} align="start" bind:open onclosed={restoreFocus} />
+{/if}
+
+<style>
+  span {
+    position: fixed;
+  }
+</style>
