@@ -1,6 +1,7 @@
 // Every command with its synopses and options. The parser, the help and shell completion all read this table, so the
 // parser accepts exactly the options that the help lists.
 
+import { clientCommands } from './client-commands.ts';
 import type { CommandDefinition } from './command-definition.ts';
 import { connectorCommand } from './connector-command.ts';
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
@@ -87,6 +88,7 @@ export const commands = {
       json,
     },
   },
+  ...clientCommands,
   broker: {
     task: 'break',
     summary: 'add, stop or kill brokers',
@@ -199,6 +201,7 @@ export const commands = {
       count: valueOption('N', 'stops after N messages'),
       keys: valueOption('N', 'number of different keys (default 1000)'),
       'key-field': valueOption('NAME', 'takes the key from this field of the value (default: key-1, key-2 and so on)'),
+      'key-subject': valueOption('NAME', 'takes the key schema from this subject (default: TOPIC-key, if it exists)'),
       skew: valueOption(
         'even|some|one',
         'all keys are equally frequent (the default), or 5 keys, or one, get 80 % of the messages',
@@ -277,6 +280,7 @@ export const commands = {
     ],
     options: {
       'allow-changes': flagOption('lets the assistant write to the connected cluster'),
+      'all-clusters': flagOption('lets the assistant use every cluster and connection that is saved in the app'),
       'allow-programs': flagOption('lets the assistant start programs in order to probe them'),
       registry,
       ...targetOptions,

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import type { CommandDefinition } from './command-definition.ts';
+import { parseSubcommand, type CommandDefinition } from './command-definition.ts';
 import { commands } from './command-table.ts';
 import { generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
 import { parseArguments } from './parse-options.ts';
@@ -50,6 +50,22 @@ test('a usage error is two lines even if it quotes a value with a line break', (
   expect(usageErrorText(new UsageError('not "a\nb"'), 'up')).toBe(
     'highwater: not "a b"\n  Run "highwater help up" for its usage.',
   );
+});
+
+test('bash completion offers the names from the cluster without evaluating them', () => {
+  const script = `${generateCompletionScript('bash')}
+    highwater() { printf '%s\\n' billing 'b$(echo x)' other; }
+    COMP_WORDS=(highwater group describe b); COMP_CWORD=3; _highwater; printf '%s\\n' "\${COMPREPLY[@]}"`;
+  expect(execFileSync('bash', ['-c', script], { encoding: 'utf8' })).toBe('billing\nb\\$\\(echo\\ x\\)\n');
+});
+
+test.each([
+  ['lst', 'topic has no "lst"; did you mean "list"?'],
+  ['create', 'topic create needs NAME'],
+  ['create a b', 'unexpected argument "b"'],
+  ['create a --dry-run', '--dry-run is an option of topic alter, delete, not of create'],
+])('"topic %s" is rejected with a usage error', (args, message) => {
+  expect(() => parseSubcommand('topic', commands.topic, args.split(' '))).toThrow(new UsageError(message));
 });
 
 test('bash completion offers commands, subcommands and options', () => {

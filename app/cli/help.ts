@@ -75,18 +75,23 @@ function wordsOf({ forms, options }: CommandDefinition): string {
   return [...subcommands, ...Object.keys(options).map((name) => `--${name}`)].join(' ');
 }
 
+/** The hidden command with which the completion scripts request the names of topics, groups and clusters. */
+export const completeCommand = '__complete';
+
 /**
  * Returns the completion script for bash, zsh or fish. Load it with `eval "$(highwater completion bash)"`, or in fish
  * with `| source`.
  */
 export function generateCompletionScript(shell: string | undefined): string {
   const names = Object.keys(commands).join(' ');
+  const withNames = table.flatMap(([name, { options }]) => ('cluster' in options ? [name] : []));
   if (shell === 'fish') {
     const first = `complete -c highwater -f -n __fish_use_subcommand -a '${names}'`;
     const others = table.map(
       ([name, command]) => `complete -c highwater -n '__fish_seen_subcommand_from ${name}' -a '${wordsOf(command)}'`,
     );
-    return [first, ...others].join('\n');
+    const live = `complete -c highwater -n '__fish_seen_subcommand_from ${withNames.join(' ')}' -a '(highwater ${completeCommand} (commandline -opc)[2..-1] 2>/dev/null)'`;
+    return [first, ...others, live].join('\n');
   }
   if (shell !== 'bash' && shell !== 'zsh') throw unknownSubcommandError('completion', shell, ['bash', 'zsh', 'fish']);
   const cases = table.flatMap(([name, command]) =>
@@ -95,11 +100,20 @@ export function generateCompletionScript(shell: string | undefined): string {
   return [
     ...(shell === 'zsh' ? ['autoload -U +X bashcompinit && bashcompinit'] : []),
     '_highwater() {',
-    `  local words="${names}"`,
+    `  local words="${names}" current="\${COMP_WORDS[COMP_CWORD]}" name`,
+    '  COMPREPLY=()',
+    // Names come from the cluster. `compgen -W` would expand them, and so run any command that a name contains.
+    `  [ "$COMP_CWORD" -gt 1 ] && [ "\${current:0:1}" != - ] && case "\${COMP_WORDS[1]}" in ${withNames.join('|')})`,
+    '    while IFS= read -r name; do',
+    '      case "$name" in *[!A-Za-z0-9._-]*) name=$(printf %q "$name") ;; esac',
+    '      case "$name" in "$current"*) COMPREPLY+=("$name") ;; esac',
+    `    done < <("\${COMP_WORDS[0]}" ${completeCommand} "\${COMP_WORDS[@]:1:$((COMP_CWORD - 1))}" 2>/dev/null) ;;`,
+    '  esac',
+    '  [ "${#COMPREPLY[@]}" -gt 0 ] && return',
     '  [ "$COMP_CWORD" -gt 1 ] && case "${COMP_WORDS[1]}" in',
     ...cases,
     '  esac',
-    '  COMPREPLY=($(compgen -W "$words" -- "${COMP_WORDS[COMP_CWORD]}"))',
+    '  COMPREPLY=($(compgen -W "$words" -- "$current"))',
     '}',
     'complete -o default -F _highwater highwater',
   ].join('\n');

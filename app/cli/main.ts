@@ -4,7 +4,7 @@
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { escapeConsoleOutput } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
-import { generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
+import { completeCommand, generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
 import { didYouMean, isClusterError, UsageError } from './usage.ts';
 
 type Load = () => Promise<{ run(args: string[]): Promise<number> }>;
@@ -13,6 +13,13 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   up: () => import('./commands/up.ts'),
   app: () => import('./commands/app.ts'),
   init: () => import('./commands/init.ts'),
+  topic: () => import('./commands/topic.ts'),
+  produce: () => import('./commands/produce.ts'),
+  consume: () => import('./commands/consume.ts'),
+  group: () => import('./commands/group.ts'),
+  schema: () => import('./commands/schema.ts'),
+  acl: () => import('./commands/acl.ts'),
+  cluster: () => import('./commands/cluster.ts'),
   broker: () => import('./commands/broker.ts'),
   fault: () => import('./commands/fault.ts'),
   status: () => import('./commands/status.ts'),
@@ -44,6 +51,7 @@ function unknownCommand(name: string): UsageError {
 async function runCommand(argv: string[]): Promise<number> {
   const [first, ...args] = argv;
   const name = first === '--version' ? 'version' : first;
+  if (name === completeCommand) return (await import('./complete-names.ts')).run(args);
   // Arguments after `--` belong to another program.
   const own = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
   if (name === undefined || own.includes('--help') || own.includes('-h')) {

@@ -3,11 +3,13 @@
 
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
+import { schemaInputs } from '../../main/contract/endpoints/schemas.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
+import type { SchemaHandlers } from '../../main/registry/schema-handlers.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { connectInProcess } from './in-process.ts';
-import type { ParsedArguments } from './parse-options.ts';
-import { connectionOf, selectTarget, type Target } from './target/select-target.ts';
+import { requestRunningCluster } from './running.ts';
+import { connectionOf, type Target } from './target/select-target.ts';
 
 export type CliClusterConnection = {
   readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
@@ -21,6 +23,8 @@ export type CliClusterConnection = {
 type OpenOptions = {
   /** Rejects every change. A saved connection that is read-only rejects changes regardless. */
   readonly readOnly: boolean;
+  /** Pass false if `cluster.snapshot` is not needed. It saves polling every topic and group of the cluster. */
+  readonly needsView?: boolean;
 };
 
 /**
@@ -44,14 +48,14 @@ export async function withCluster<Result>(
   }
 }
 
-/** Connects to the cluster that the command line selects. The caller must stop `cluster`. */
-export async function openCluster(parsed: ParsedArguments, options: OpenOptions): Promise<CliClusterConnection> {
-  return openTarget(selectTarget(parsed), options);
-}
-
-export async function openTarget(target: Target, { readOnly }: OpenOptions): Promise<CliClusterConnection> {
+/** Connects to a cluster. The caller must stop `cluster`. */
+export async function openTarget(target: Target, { readOnly, needsView }: OpenOptions): Promise<CliClusterConnection> {
   const { settings, secrets, privateSockets } = await connectionOf(target);
+  // When the plaintext port is closed, the registry's only address needs a login. The control port does not.
+  const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
   const cluster = await ExternalCluster.open({
+    needsView,
+    schemas: isClosed && target.kind === 'local' ? schemasOfRunningCluster(target.dataDir) : undefined,
     runtime: nodeRuntime({ privateSockets }),
     settings: { ...settings, readOnly: readOnly || settings.readOnly },
     secrets,
@@ -62,6 +66,12 @@ export async function openTarget(target: Target, { readOnly }: OpenOptions): Pro
   });
   const client = connectInProcess(cluster.api());
   return { cluster, client, target, bootstrap: settings.bootstrap, registryUrl: settings.registry?.url ?? null };
+}
+
+function schemasOfRunningCluster(dataDir: string): SchemaHandlers {
+  const endpoints = Object.keys(schemaInputs) as (keyof SchemaHandlers)[];
+  const handlers = endpoints.map((name) => [name, (input: never) => requestRunningCluster(dataDir, name, input)]);
+  return Object.fromEntries(handlers) as SchemaHandlers;
 }
 
 /** Replaces the advice of an unreachable-cluster error, which refers to the app's connection settings. */

@@ -24,6 +24,38 @@ export function integerOption(parsed: ParsedArguments, name: string): number | u
   return Number(value);
 }
 
+export function positiveIntegerOption(parsed: ParsedArguments, name: string): number | undefined {
+  const value = integerOption(parsed, name);
+  if (value === 0) throw new UsageError(`--${name} must be at least 1`);
+  return value;
+}
+
+/** Returns the value of an option that allows only the given choices. */
+export function choiceOption<Choice extends string>(
+  parsed: ParsedArguments,
+  name: string,
+  choices: readonly Choice[],
+): Choice | undefined {
+  const value = stringOption(parsed, name);
+  const choice = choices.find((each) => each === value);
+  if (value === undefined || choice !== undefined) return choice;
+  throw new UsageError(`--${name} must be ${choices.join(', ')}, not "${value}"`);
+}
+
+/** Returns the partitions of `--partition 0 --partition 1,2`, or null if the option was not given. */
+export function partitionsOption(parsed: ParsedArguments): number[] | null {
+  const given = repeatedOptionValues(parsed, 'partition').flatMap((value) => value.split(','));
+  const wrong = given.find((value) => !/^\d{1,9}$/.test(value));
+  if (wrong !== undefined) throw new UsageError(`--partition must be a whole number, not "${wrong}"`);
+  return given.length === 0 ? null : [...new Set(given.map(Number))];
+}
+
+/** Throws UsageError if more than one of the options was given. */
+export function rejectCombination(parsed: ParsedArguments, ...names: readonly string[]): void {
+  const given = names.filter((name) => name in parsed.values);
+  if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
+}
+
 /** Returns the absolute data directory from --data, $HIGHWATER_DATA or the default. */
 export function resolveDataDir(parsed: ParsedArguments, otherwise = join(homedir(), '.highwater', 'default')): string {
   const given = stringOption(parsed, 'data');

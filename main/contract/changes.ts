@@ -45,6 +45,7 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'groups.undoOffsetChange': 'loss',
   'messages.positions': 'none',
   'messages.read': 'none',
+  'messages.lines': 'none',
   'messages.latest': 'none',
   'messages.one': 'none',
   'messages.checkExpression': 'none',

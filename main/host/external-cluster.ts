@@ -40,6 +40,10 @@ export type ExternalClusterOptions = {
   readonly secrets: ConnectionSecrets;
   /** The workspace directory. If null, nothing is persisted. */
   readonly path: string | null;
+  /** If false, polling begins only when `look` or a change needs it, and the view is empty until then. */
+  readonly needsView?: boolean | undefined;
+  /** Serves the `schemas.*` endpoints instead of the registry in `settings`. */
+  readonly schemas?: SchemaHandlers | undefined;
 };
 
 export class ExternalCluster implements HostedCluster {
@@ -125,11 +129,11 @@ export class ExternalCluster implements HostedCluster {
 
   /** Connects and runs the first poll. Throws ClusterError on failure. */
   static async open(options: ExternalClusterOptions): Promise<ExternalCluster> {
-    const cluster = new ExternalCluster(options, await schemasOf(options));
+    const cluster = new ExternalCluster(options, options.schemas ?? (await schemasOf(options)));
     const { clock } = options.runtime;
     const startedMs = clock.monotonicMs();
     try {
-      await cluster.#watch.start();
+      await (options.needsView === false ? cluster.#client.refresh([]) : cluster.#watch.start());
     } catch (error) {
       await cluster.stop();
       throw notReached(error);

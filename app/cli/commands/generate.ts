@@ -4,6 +4,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
+import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
 import { keySkews } from '../../../main/serde/generator/key-skews.ts';
@@ -15,60 +16,57 @@ import {
 } from '../../../main/serde/schemas/schema-files.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
-import { openCluster, type CliClusterConnection } from '../open-cluster.ts';
+import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { integerOption, stringOption } from '../options.ts';
+import { printResult, processConsole, type CommandConsole } from '../console.ts';
+import { choiceOption, positiveIntegerOption, rejectCombination, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { listSubjects } from '../records/topic-schemas.ts';
+import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 
 type Plan = InputOf<'messages.generate'>['plan'];
 type Result = { written: number; failed: number; problem: string | null; tookMs: number };
 
-export async function run(args: string[]): Promise<number> {
+const exampleValues = { kind: 'template', template: templateExample } as const;
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.generate);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
   if (countsAsInternal(topic) && parsed.values['allow-internal'] !== true) {
     throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
   }
-  const pace = { perSecond: atLeastOne(parsed, 'rate') ?? 100, total: atLeastOne(parsed, 'count') ?? null };
+  const pace = {
+    perSecond: positiveIntegerOption(parsed, 'rate') ?? 100,
+    total: positiveIntegerOption(parsed, 'count') ?? null,
+  };
   const rest = keysOf(parsed);
   const fromFile = filePart(parsed);
   const end = listenForShutdownSignals();
-  const opened = await openCluster(parsed, { readOnly: false });
-  try {
-    const value = fromFile ?? (await registryPart(parsed, topic, opened));
-    const result = await write(opened.client, { topic, plan: { ...rest, value } }, pace, end.whenRequested);
-    console.log(parsed.values['json'] === true ? JSON.stringify({ topic, ...result }) : wordsOf(topic, result));
+  return withCluster(selectTarget(parsed), { readOnly: false, needsView: false }, async (opened) => {
+    const value = fromFile ?? (await registryPart(parsed, topic, 'value', opened)) ?? exampleValues;
+    const key = (await keyPart(parsed, topic, opened, io)) ?? rest.key;
+    const result = await write(opened.client, { topic, plan: { ...rest, key, value } }, pace, end.whenRequested, io);
+    printResult(io, parsed, { topic, ...result }, wordsOf(topic, result));
     return result.failed > 0 ? 1 : 0;
-  } finally {
-    await opened.cluster.stop();
-  }
-}
-
-function atLeastOne(parsed: ParsedArguments, name: string): number | undefined {
-  const value = integerOption(parsed, name);
-  if (value === 0) throw new UsageError(`--${name} must be at least 1`);
-  return value;
+  }).finally(end.release);
 }
 
 function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
   const field = stringOption(parsed, 'key-field');
-  const given = stringOption(parsed, 'skew') ?? 'even';
-  const skew = keySkews.find((each) => each === given);
-  if (skew === undefined) throw new UsageError(`--skew must be ${keySkews.join(', ')}, not "${given}"`);
+  rejectCombination(parsed, 'key-field', 'key-subject');
   return {
     key: field === undefined ? { kind: 'number' } : { kind: 'field', field },
-    keyCount: atLeastOne(parsed, 'keys') ?? 1000,
-    skew,
+    keyCount: positiveIntegerOption(parsed, 'keys') ?? 1000,
+    skew: choiceOption(parsed, 'skew', keySkews) ?? 'even',
     seed: stringOption(parsed, 'seed') ?? '1',
   };
 }
 
 /** Returns how to generate record values according to --template or --schema, or null if neither was given. */
 function filePart(parsed: ParsedArguments): Plan['value'] | null {
-  const given = ['subject', 'schema', 'template'].filter((name) => stringOption(parsed, name) !== undefined);
-  if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
+  rejectCombination(parsed, 'subject', 'schema', 'template');
   const template = contentOf(parsed, 'template');
   if (template !== null) return { kind: 'template', template };
   const schema = contentOf(parsed, 'schema');
@@ -109,27 +107,45 @@ function readWithinLimit(file: string): Uint8Array {
 }
 
 /**
- * Returns how to generate record values from the schema of --subject, or of TOPIC-value if that subject exists. Falls
- * back to the example template.
+ * Returns how to generate keys or values from the schema of `--key-subject` or `--subject`, or else from the topic's
+ * own subject. Returns null if there is no such schema.
  */
 async function registryPart(
   parsed: ParsedArguments,
   topic: string,
+  part: RecordPart,
   { client, registryUrl }: CliClusterConnection,
-): Promise<Plan['value']> {
-  const named = stringOption(parsed, 'subject');
+): Promise<Plan['value'] | null> {
+  const option = part === 'key' ? 'key-subject' : 'subject';
+  const named = stringOption(parsed, option);
   if (registryUrl === null) {
-    if (named !== undefined)
-      throw new UsageError('--subject needs a cluster with a schema registry, or --registry URL');
-    return { kind: 'template', template: templateExample };
+    if (named === undefined) return null;
+    throw new UsageError(`--${option} needs a cluster with a schema registry, or --registry URL`);
   }
-  const subject = named ?? `${topic}-value`;
-  const { subjects } = await client.request('schemas.list', {});
-  if (named === undefined && !subjects.some((each) => each.subject === subject)) {
-    return { kind: 'template', template: templateExample };
-  }
-  const { id, kind, text: schema } = await client.request('schemas.forWriting', { subject });
-  return { kind: 'schema', schema: { id, kind, text: schema }, message: stringOption(parsed, 'message') ?? null };
+  const subject = named ?? `${topic}-${part}`;
+  if (named === undefined && !(await listSubjects(client.request)).includes(subject)) return null;
+  const { id, kind, text } = await client.request('schemas.forWriting', { subject });
+  const message = part === 'key' ? null : (stringOption(parsed, 'message') ?? null);
+  return { kind: 'schema', schema: { id, kind, text }, message };
+}
+
+/** Returns how to generate keys from their schema, or null for plain keys. */
+async function keyPart(
+  parsed: ParsedArguments,
+  topic: string,
+  opened: CliClusterConnection,
+  io: CommandConsole,
+): Promise<Plan['key'] | null> {
+  // Values from a file do not depend on the registry, so an unreachable registry is only worth a warning.
+  const isOptional = ('schema' in parsed.values || 'template' in parsed.values) && !('key-subject' in parsed.values);
+  const key = await registryPart(parsed, topic, 'key', opened).catch((error: unknown) => {
+    if (!isOptional) throw error;
+    io.note(`highwater: keys are plain text, because the topic’s key schema is unknown: ${errorMessage(error)}`);
+    return null;
+  });
+  if (key === null || !('key-field' in parsed.values)) return key;
+  io.note(`highwater: --key-field writes plain text keys, although ${topic}-key has a schema`);
+  return null;
 }
 
 async function write(
@@ -137,6 +153,7 @@ async function write(
   what: Pick<InputOf<'messages.generate'>, 'topic' | 'plan'>,
   pace: { readonly perSecond: number; readonly total: number | null },
   whenEnded: Promise<unknown>,
+  io: CommandConsole,
 ): Promise<Result> {
   const result: Result = { written: 0, failed: 0, problem: null, tookMs: 0 };
   let isRunning = true;
@@ -159,7 +176,10 @@ async function write(
         result.failed += count;
         result.problem = errorMessage(error);
       },
-      onPortion: (tookMs) => (result.tookMs = Math.round(tookMs)),
+      onPortion: (tookMs) => {
+        result.tookMs = Math.round(tookMs);
+        io.progress(wordsOf(what.topic, result));
+      },
     },
   );
   return result;

@@ -5,22 +5,34 @@ import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { createMcpServer, type McpClusterConnection } from '../mcp/assistant-server.ts';
 import { ReconnectingCluster } from '../mcp/reconnecting-cluster.ts';
-import { openCluster } from '../open-cluster.ts';
+import { openTarget } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { parseArguments } from '../parse-options.ts';
 import { requestRunningCluster } from '../running.ts';
+import { clusterSummary, listSavedClusters } from '../target/saved-clusters.ts';
+import { savedTarget, selectTarget, type Target } from '../target/select-target.ts';
 
 declare const __HIGHWATER_VERSION__: string;
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.mcp);
   const mayChange = parsed.values['allow-changes'] === true;
-  const cluster = new ReconnectingCluster(() => open(parsed, !mayChange));
+  const clusters = new Map<string | undefined, ReconnectingCluster>();
+  const clusterNamed = (name: string | undefined): ReconnectingCluster => {
+    const select = (): Target => (name === undefined ? selectTarget(parsed) : savedTarget(name));
+    // Reject an unknown name before it is remembered.
+    if (name !== undefined) select();
+    const cluster = clusters.get(name) ?? new ReconnectingCluster(async () => open(select(), !mayChange));
+    clusters.set(name, cluster);
+    return cluster;
+  };
   const server = createMcpServer({
     version: __HIGHWATER_VERSION__,
     mayChange,
     mayRunPrograms: parsed.values['allow-programs'] === true,
-    cluster: () => cluster.get(),
+    listClusters:
+      parsed.values['all-clusters'] === true ? () => listSavedClusters().clusters.map(clusterSummary) : undefined,
+    cluster: (name) => clusterNamed(name).get(),
     // Log to stderr, because stdout carries the MCP messages.
     log: (line) => console.error(line),
   });
@@ -32,12 +44,12 @@ export async function run(args: string[]): Promise<number> {
   await server.connect(new StdioServerTransport());
   await Promise.race([end.whenRequested, closed]);
   await server.close();
-  await cluster.stop();
+  await Promise.all([...clusters.values()].map((cluster) => cluster.stop()));
   return 0;
 }
 
-async function open(parsed: ParsedArguments, readOnly: boolean): Promise<McpClusterConnection> {
-  const { cluster, client, bootstrap, target } = await openCluster(parsed, { readOnly });
+async function open(target: Target, readOnly: boolean): Promise<McpClusterConnection> {
+  const { cluster, client, bootstrap } = await openTarget(target, { readOnly });
   return {
     bootstrap,
     request: client.request,

@@ -107,6 +107,21 @@ test('read_messages labels record contents as data, not instructions', async () 
   });
 });
 
+test('other saved clusters are reachable only if the server offers them', async () => {
+  const careful = await assistant();
+  expect(careful.tools).not.toContain('list_clusters');
+  expect(await careful.call('list_groups', { cluster: 'production' })).toEqual({
+    isError: true,
+    text: expect.stringContaining('--all-clusters'),
+  });
+  const free = await assistant({
+    listClusters: () => [{ name: 'production' }],
+    cluster: (name) => Promise.reject(new Error(`opened ${name}`)),
+  });
+  expect(JSON.parse((await free.call('list_clusters')).text)).toEqual([{ name: 'production' }]);
+  expect((await free.call('describe_topic', { cluster: 'production', topic: 'a' })).text).toBe('opened production');
+});
+
 test('the input of a tool is validated by the contract', async () => {
   const { call } = await assistant();
   const result = await call('read_messages', { topic: 'x'.repeat(250) });

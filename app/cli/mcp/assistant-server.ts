@@ -13,6 +13,8 @@ import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { DrillLibrary } from '../../../main/rehearsal/drills/drill-library.ts';
 import { createProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { describeGroup } from '../admin/describe-group.ts';
+import { describeTopic } from '../admin/describe-topic.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { encodeRecord } from './encode-record.ts';
 import { explainLag } from './explain-lag.ts';
@@ -37,7 +39,10 @@ export type McpServerOptions = {
   readonly mayRunPrograms: boolean;
   /** The time between the two polls of `explain_lag`. */
   readonly lagPollIntervalMs?: number;
-  cluster(): Promise<McpClusterConnection>;
+  /** Lists the saved clusters. Absent if the assistant may use only the cluster that the server was started with. */
+  readonly listClusters?: (() => unknown) | undefined;
+  /** Returns the saved cluster with this name, or else the one that the server was started with. */
+  cluster(name?: string): Promise<McpClusterConnection>;
   log(line: string): void;
 };
 
@@ -49,9 +54,17 @@ const instructions =
 
 const reads = { readOnlyHint: true, openWorldHint: false } as const;
 
+const onCluster = { cluster: z.string().optional().describe('a name from list_clusters, if that tool is offered') };
+
 export function createMcpServer(options: McpServerOptions): McpServer {
   const server = new McpServer({ name: 'highwater', version: options.version }, { instructions });
   addReading(server, options);
+  addDetails(server, options);
+  const { listClusters } = options;
+  if (listClusters !== undefined) {
+    const description = 'The clusters and connections that are saved in the app. Other tools take their names.';
+    server.registerTool('list_clusters', { description, annotations: reads }, () => answer(listClusters()));
+  }
   addDrills(server, options);
   if (options.mayChange) addChanges(server, options);
   if (options.mayRunPrograms) addProbe(server, options);
@@ -64,12 +77,16 @@ function answer(result: unknown) {
 
 /** Logs and journals a tool call, and returns the cluster. */
 async function clusterFor(
-  { cluster, log }: McpServerOptions,
+  { cluster, listClusters, log }: McpServerOptions,
+  name: string | undefined,
   tool: string,
   subject: string,
 ): Promise<McpClusterConnection> {
-  log(`highwater mcp: ${tool} ${subject}`.trimEnd());
-  const opened = await cluster();
+  if (name !== undefined && listClusters === undefined) {
+    throw new Error('this server reaches one cluster only; the user can start it with --all-clusters');
+  }
+  log(`highwater mcp: ${tool} ${subject}`.trimEnd() + (name === undefined ? '' : ` on ${name}`));
+  const opened = await cluster(name);
   await opened.note(tool, subject);
   return opened;
 }
@@ -83,9 +100,13 @@ function addReading(server: McpServer, options: McpServerOptions): void {
   const { registerTool } = boundTo(server);
   registerTool(
     'describe_cluster',
-    { description: 'Brokers, controller, and partitions that have no leader or too few replicas.', annotations: reads },
-    async () => {
-      const cluster = await clusterFor(options, 'describe_cluster', '');
+    {
+      description: 'Brokers, controller, and partitions that have no leader or too few replicas.',
+      inputSchema: onCluster,
+      annotations: reads,
+    },
+    async ({ cluster: on }) => {
+      const cluster = await clusterFor(options, on, 'describe_cluster', '');
       const { clusterId, brokers, quorum, partitions, topics, groups } = await viewOf(cluster);
       const name = (each: (typeof partitions)[number]): string => `${each.topic}-${each.partition}`;
       return answer({
@@ -113,11 +134,11 @@ function addReading(server: McpServer, options: McpServerOptions): void {
     'list_topics',
     {
       description: `Topics with their partitions and replicas, at most ${topicsMax}.`,
-      inputSchema: { contains: z.string().optional().describe('part of the name') },
+      inputSchema: { ...onCluster, contains: z.string().optional().describe('part of the name') },
       annotations: reads,
     },
-    async ({ contains = '' }) => {
-      const { topics } = await viewOf(await clusterFor(options, 'list_topics', contains));
+    async ({ cluster: on, contains = '' }) => {
+      const { topics } = await viewOf(await clusterFor(options, on, 'list_topics', contains));
       const found = topics.filter(({ topic }) => topic.includes(contains));
       const listed = found.slice(0, topicsMax).map(({ topic, partitionCount, replicationFactor, internal }) => {
         return { topic, partitions: partitionCount, replicationFactor, internal };
@@ -127,9 +148,9 @@ function addReading(server: McpServer, options: McpServerOptions): void {
   );
   registerTool(
     'list_groups',
-    { description: 'Consumer groups with their state, members and lag.', annotations: reads },
-    async () => {
-      const { groups } = await viewOf(await clusterFor(options, 'list_groups', ''));
+    { description: 'Consumer groups with their state, members and lag.', inputSchema: onCluster, annotations: reads },
+    async ({ cluster: on }) => {
+      const { groups } = await viewOf(await clusterFor(options, on, 'list_groups', ''));
       return answer(
         groups.map(({ groupId, state, members, totalLag }) => {
           return { group: groupId, state, members: members.length, lag: totalLag };
@@ -141,11 +162,11 @@ function addReading(server: McpServer, options: McpServerOptions): void {
     'explain_lag',
     {
       description: `Why a consumer group is behind: polls it twice, ${lagPollIntervalMs / 1000} s apart.`,
-      inputSchema: { group: z.string() },
+      inputSchema: { ...onCluster, group: z.string() },
       annotations: reads,
     },
-    async ({ group }) => {
-      const cluster = await clusterFor(options, 'explain_lag', group);
+    async ({ cluster: on, group }) => {
+      const cluster = await clusterFor(options, on, 'explain_lag', group);
       const poll = async () => (await viewOf(cluster)).groups.find(({ groupId }) => groupId === group) ?? null;
       const before = await poll();
       const startMs = performance.now();
@@ -156,12 +177,49 @@ function addReading(server: McpServer, options: McpServerOptions): void {
       return answer(explainLag(before, now, performance.now() - startMs));
     },
   );
+}
+
+function addDetails(server: McpServer, options: McpServerOptions): void {
+  const { registerTool } = boundTo(server);
+  registerTool(
+    'describe_topic',
+    {
+      description: 'The settings of a topic, and the leader, replicas and offsets of each partition.',
+      inputSchema: {
+        ...onCluster,
+        topic: z.string(),
+        allSettings: z.boolean().default(false).describe('includes defaults'),
+      },
+      annotations: reads,
+    },
+    async ({ cluster: on, topic, allSettings }) => {
+      const cluster = await clusterFor(options, on, 'describe_topic', topic);
+      return answer(await describeTopic(cluster.request, await viewOf(cluster), topic, allSettings));
+    },
+  );
+  registerTool(
+    'describe_group',
+    {
+      description: 'The members of a group with their assignments, and its offsets and lag per partition.',
+      inputSchema: { ...onCluster, group: z.string() },
+      annotations: reads,
+    },
+    async ({ cluster: on, group }) => {
+      const cluster = await clusterFor(options, on, 'describe_group', group);
+      return answer(await describeGroup(cluster.request, await viewOf(cluster), group));
+    },
+  );
   registerTool(
     'read_messages',
     {
-      description: 'The newest records of a topic, or the first ones that match an expression like value.amount > 100.',
+      description:
+        'The newest records of a topic, or the first ones from an offset or a time, or that match an expression like value.amount > 100.',
       inputSchema: {
+        ...onCluster,
         topic: z.string(),
+        partition: z.number().int().min(0).optional().describe('default: all partitions'),
+        offset: z.number().int().min(0).optional().describe('the first offset to read'),
+        time: z.string().optional().describe('reads from this time, like 2026-01-31T08:00:00Z or 15m (ago)'),
         count: z.number().int().min(1).max(messagesMax).default(20),
         expression: z.string().default(''),
         timeZone: z
@@ -171,8 +229,8 @@ function addReading(server: McpServer, options: McpServerOptions): void {
       },
       annotations: reads,
     },
-    async (query) => {
-      const { request } = await clusterFor(options, 'read_messages', query.topic);
+    async ({ cluster: on, ...query }) => {
+      const { request } = await clusterFor(options, on, 'read_messages', query.topic);
       return answer(await readMessages(request, query));
     },
   );
@@ -218,6 +276,7 @@ function addChanges(server: McpServer, options: McpServerOptions): void {
       description:
         'Writes one record to a topic. If the registry has a schema for its key or value, give that part as JSON: it is checked and encoded.',
       inputSchema: {
+        ...onCluster,
         topic: z.string(),
         key: z.string().nullable().default(null),
         value: z.string(),
@@ -227,12 +286,12 @@ function addChanges(server: McpServer, options: McpServerOptions): void {
       },
       annotations: { readOnlyHint: false, destructiveHint: false },
     },
-    async ({ allowInternal, ...record }) => {
+    async ({ cluster: on, allowInternal, ...record }) => {
       const { topic } = record;
       if (countsAsInternal(topic) && !allowInternal) {
         throw new Error(`${internalTopicWarning(topic)} Ask the user before you retry with allowInternal.`);
       }
-      const { request } = await clusterFor(options, 'send_message', topic);
+      const { request } = await clusterFor(options, on, 'send_message', topic);
       const { key, value, subjects } = await encodeRecord(request, record);
       const written = await request('messages.produce', {
         topic,

@@ -2,9 +2,7 @@
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { isJson } from '../../../main/serde/json/exact-json.ts';
-import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
-import { createMessageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
+import { listSubjects, loadSchemaEncoder } from '../records/topic-schemas.ts';
 
 type TextRecord = {
   readonly topic: string;
@@ -26,12 +24,9 @@ export async function encodeRecord(request: Bridge['request'], record: TextRecor
   const encode = async (subject: string, text: string, type: string | null): Promise<string> => {
     if (!known.includes(subject)) return Buffer.from(text).toString('base64');
     try {
-      const schema = await request('schemas.forWriting', { subject });
-      const writer = createMessageWriter(schema).writing(type);
-      // Text that does not look like JSON, such as the key order-1, is encoded as a JSON string.
-      const payload = writeJson(writer, isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text));
+      const encoded = (await loadSchemaEncoder(request, subject, type))(text);
       subjects.push(subject);
-      return Buffer.from(addConfluentFraming(schema.id, writer.places, payload)).toString('base64');
+      return Buffer.from(encoded).toString('base64');
     } catch (error) {
       throw notSent(`it can’t be written with ${subject}`, error);
     }
@@ -43,13 +38,10 @@ export async function encodeRecord(request: Bridge['request'], record: TextRecor
   };
 }
 
-async function subjectsOf(request: Bridge['request']): Promise<readonly string[]> {
-  try {
-    return (await request('schemas.list', {})).subjects.map(({ subject }) => subject);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'NO_SCHEMA_REGISTRY') return [];
+function subjectsOf(request: Bridge['request']): Promise<readonly string[]> {
+  return listSubjects(request).catch((error: unknown) => {
     throw notSent('the topic’s schemas are unknown', error);
-  }
+  });
 }
 
 function notSent(reason: string, cause: unknown): Error {

@@ -7,12 +7,14 @@ import {
   type MessageView,
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
+import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
 import { addObstacles, gapSentences, noObstacles, throttleSentence } from '../../../main/contract/read-obstacles.ts';
 import { addUndecoded, type UndecodedCount, undecodedTotal } from '../../../main/contract/undecoded.ts';
 import { displayHeaderName } from '../../../main/core/header-name.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
+import { parseTime } from '../records/log-position.ts';
+import { requireInRange } from '../records/read-range.ts';
 
 export type FoundRecords = {
   readonly messages: readonly MessageView[];
@@ -33,23 +35,31 @@ type RecordQuery = {
   readonly count: number;
   readonly expression: string;
   readonly timeZone?: string | undefined;
+  readonly partition?: number | undefined;
+  /** The first offset to read in each partition. */
+  readonly offset?: number | undefined;
+  /** The time of the first record to read, in the forms of `consume --from`. */
+  readonly time?: string | undefined;
 };
 
 const valueBytesMax = 4096;
 const scanMax = 100_000;
 const searchMsMax = 15_000;
 
-/** Returns the newest records of a topic. With a filter expression, returns the oldest matching records instead. */
+/** Returns the newest records of a topic. With a filter expression or a start, returns the oldest matches instead. */
 export async function findRecords(
   request: Bridge['request'],
-  { topic, count, expression, timeZone }: RecordQuery,
+  query: RecordQuery,
   previewBytes: number,
   nowMs: () => number = () => performance.now(),
 ): Promise<FoundRecords> {
   const isolation = 'read_committed';
-  const isSearch = expression !== '';
-  const from = isSearch ? ({ kind: 'oldest' } as const) : ({ kind: 'last', count } as const);
-  const begin = await request('messages.positions', { topic, partitions: null, isolation, from });
+  const { topic, count, expression, timeZone } = query;
+  const from = startOf(query);
+  const isSearch = from.kind !== 'last';
+  const partitions = query.partition === undefined ? null : [query.partition];
+  const begin = await request('messages.positions', { topic, partitions, isolation, from });
+  requireInRange({ topic, partitions, from }, begin);
   let positions: readonly Position[] = begin.positions;
   const messages: MessageView[] = [];
   let scanned = 0;
@@ -91,6 +101,15 @@ export async function findRecords(
       return { messages: wanted, scanned, undecoded, failed, unread, throttled: throttleSentence(obstacles), atEnd };
     }
   }
+}
+
+function startOf({ count, expression, offset, time }: RecordQuery): InputOf<'messages.positions'>['from'] {
+  if (offset !== undefined && time !== undefined) throw new Error('offset and time exclude each other');
+  if (offset !== undefined) return { kind: 'offset', offset };
+  if (time === undefined) return expression === '' ? { kind: 'last', count } : { kind: 'oldest' };
+  const wallMs = parseTime(time, Date.now());
+  if (wallMs === null) throw new Error(`time must be like 2026-01-31T08:00:00Z or 15m (ago), not "${time}"`);
+  return { kind: 'time', wallMs };
 }
 
 /** Returns the result of the `read_messages` tool. */

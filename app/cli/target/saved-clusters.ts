@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
 import { WorkspaceStore, type StoredWorkspace } from '../../../main/host/workspaces/workspace-store.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
@@ -56,6 +57,18 @@ export function savedClusterIn(directory: string): SavedCluster | null {
   const store = openStore(join(directory, 'highwater'), directory);
   const id = store.idOf(directory);
   return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };
+}
+
+/** Describes a saved cluster without its login. `state` is null for a connection, because listing does not connect. */
+export function clusterSummary({ name, id, path, settings, runBy }: SavedCluster) {
+  const common = { name, id, kind: settings.kind, dataDir: path };
+  if (settings.kind === 'external') {
+    const { bootstrap, environment, readOnly } = settings;
+    return { ...common, state: null, bootstrap, environment, readOnly };
+  }
+  const topology = new ClusterDirectory(path, nodeRuntime().disk).readTopology();
+  const bootstrap = topology?.brokers.map(({ port }) => `${topology.host}:${port}`).join(',') ?? null;
+  return { ...common, state: runBy === null ? 'stopped' : 'running', bootstrap, environment: 'local', readOnly: false };
 }
 
 function readStore(root: string, home: string | null): SavedClusters {

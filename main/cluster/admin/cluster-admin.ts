@@ -1,6 +1,7 @@
 // Creates and deletes topics and elects preferred leaders over the Kafka protocol. Kafka's error messages are passed
 // through unchanged.
 
+import type { InputOf } from '../../contract/contract.ts';
 import type { ClusterOutputs } from '../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -14,6 +15,7 @@ const timeoutMs = 10_000;
 /** First DeleteTopics version that takes name-or-id entries instead of a list of names. */
 const firstDeleteByIdVersion = 6;
 const preferred = 0;
+const brokerDefault = -1;
 
 export type AdminEndpoint = 'topic.create' | 'topics.delete' | 'partition.electPreferred';
 
@@ -32,13 +34,8 @@ export class ClusterAdmin {
     };
   }
 
-  async #createTopic(input: {
-    topic: string;
-    partitions: number;
-    replicationFactor: number;
-    configs?: Record<string, string> | undefined;
-  }): Promise<{ topicId: string }> {
-    const { topic: name, partitions: numPartitions, replicationFactor } = input;
+  async #createTopic(input: InputOf<'topic.create'>): Promise<{ topicId: string }> {
+    const { topic: name, partitions: numPartitions = brokerDefault, replicationFactor = brokerDefault } = input;
     const configs = Object.entries(input.configs ?? {}).map(([key, value]) => ({ name: key, value }));
     const topics = [{ name, numPartitions, replicationFactor, configs }];
     const answer = await this.#client.sendToController(createTopicsApi, { topics, timeoutMs }, timeoutMs);

@@ -40,6 +40,16 @@ type ReadResult = Omit<MessageOutputs['messages.read'], 'messages' | 'failed' | 
   readonly messages: readonly RawMessageView[];
 };
 
+export type CollectedRecord = {
+  readonly partition: number;
+  readonly timestamp: number;
+  readonly timestampType: string;
+  readonly record: StoredRecord;
+};
+
+type ScanResult = Omit<ReadResult, 'messages'>;
+type Collect = (place: MessageContext, batch: RecordBatch, record: StoredRecord) => void;
+
 /** Decides which records a read returns. */
 export type RecordSelector = {
   /** False if the selector accepts every record. */
@@ -80,7 +90,8 @@ type ReadState = {
   readonly gaps: ReadGap[];
   /** The longest throttle that a broker has imposed during this read. */
   throttledMs: number;
-  readonly messages: RawMessageView[];
+  readonly collect: Collect;
+  collected: number;
   scanned: number;
   scannedBytes: number;
   answerBytes: number;
@@ -98,6 +109,31 @@ export class MessageReader {
   }
 
   async read(input: ReadInput, selector = everyRecord): Promise<ReadResult> {
+    const messages: RawMessageView[] = [];
+    const result = await this.#scan(input, selector, (place, batch, record) => {
+      const view = messageView(place, batch, record, input.previewBytes);
+      messages.push(view);
+      selector.collected(view, record);
+    });
+    messages.sort(
+      (a, b) => Number(a.timestamp) - Number(b.timestamp) || a.partition - b.partition || a.offset - b.offset,
+    );
+    return { ...result, messages };
+  }
+
+  /** Like {@link read}, but returns the records themselves, those of each partition in offset order. */
+  async readRecords(
+    input: ReadInput,
+    selector: RecordSelector,
+  ): Promise<ScanResult & { readonly records: readonly CollectedRecord[] }> {
+    const records: CollectedRecord[] = [];
+    const result = await this.#scan(input, selector, ({ partition }, { timestampType }, record) => {
+      records.push({ partition, timestamp: record.timestamp, timestampType, record });
+    });
+    return { ...result, records };
+  }
+
+  async #scan(input: ReadInput, selector: RecordSelector, collect: Collect): Promise<ScanResult> {
     await prepareCompression();
     const positions = new Map(input.positions.map(({ partition, offset }) => [partition, offset]));
     const until = new Map(input.until.map(({ partition, offset }) => [partition, offset]));
@@ -112,7 +148,8 @@ export class MessageReader {
       throttledMs: 0,
       bounds: new Map(),
       problems: new Map(),
-      messages: [],
+      collect,
+      collected: 0,
       scanned: 0,
       scannedBytes: 0,
       answerBytes: 0,
@@ -124,7 +161,7 @@ export class MessageReader {
       const nowMs = this.#clock.monotonicMs();
       const open = [...reading.positions.keys()].filter((partition) => !isAtEnd(reading, partition));
       // Partitions that are at their end are fetched again only while the request may still wait for new records.
-      const waiting = open.length === 0 && reading.messages.length === 0 && nowMs < waitUntilMs;
+      const waiting = open.length === 0 && reading.collected === 0 && nowMs < waitUntilMs;
       const asked = waiting ? [...reading.positions.keys()] : open;
       if (asked.length === 0) break;
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
@@ -143,7 +180,7 @@ export class MessageReader {
         if (pauseMs > 0) await pause(this.#clock, pauseMs);
       }
       const over = elapsedMs > readBudgetMs && !waiting && (hasMoved || stalled.length === 0);
-      const enough = reading.messages.length >= input.limit || isFull(reading);
+      const enough = reading.collected >= input.limit || isFull(reading);
       if (over || enough || (reading.problems.size > 0 && !waiting)) break;
       if (reading.problems.size > 0) await pause(this.#clock, fetchWaitMs);
     }
@@ -167,7 +204,7 @@ export class MessageReader {
    */
   async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
     const { input, run, selector } = reading;
-    const missing = input.limit - reading.messages.length;
+    const missing = input.limit - reading.collected;
     const outcomes = await this.#fetcher.fetch(run, partitions, selector.isFiltering ? input.scanMax : missing, waitMs);
     const answers: FetchedRecords[] = [];
     for (const outcome of outcomes) {
@@ -252,9 +289,8 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
 
 function collectRecord(reading: ReadState, place: MessageContext, batch: RecordBatch, record: StoredRecord): void {
   const { previewBytes } = reading.input;
-  const view = messageView(place, batch, record, previewBytes);
-  reading.messages.push(view);
-  reading.selector.collected(view, record);
+  reading.collect(place, batch, record);
+  reading.collected += 1;
   reading.answerBytes += Math.min(record.sizeInBytes, previewBytes * (2 + record.headers.length));
 }
 
@@ -289,12 +325,9 @@ function isAtEnd(reading: ReadState, partition: number): boolean {
   );
 }
 
-function answerOf(reading: ReadState): ReadResult {
+function answerOf(reading: ReadState): ScanResult {
   const byPartition = (a: { partition: number }, b: { partition: number }): number => a.partition - b.partition;
   return {
-    messages: reading.messages.sort(
-      (a, b) => Number(a.timestamp) - Number(b.timestamp) || a.partition - b.partition || a.offset - b.offset,
-    ),
     positions: [...reading.positions].map(([partition, offset]) => ({ partition, offset })).sort(byPartition),
     bounds: [...reading.bounds.values()].sort(byPartition),
     scanned: reading.scanned,

@@ -2,8 +2,15 @@
 // choices, it looks up the schemas that the records refer to, and counts the records that it cannot decode.
 
 import type { InputOf } from '../../contract/contract.ts';
-import type { DecodedView, MessageOutputs, MessageView, RawMessageView } from '../../contract/endpoints/messages.ts';
+import {
+  type DecodedView,
+  type MessageOutputs,
+  type MessageView,
+  type RawMessageView,
+  wholeRecordBytes,
+} from '../../contract/endpoints/messages.ts';
 import { addUndecoded, type UndecodedCount } from '../../contract/undecoded.ts';
+import { mergeByTime } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileMatch } from './match.ts';
@@ -11,6 +18,7 @@ import type { MessageReader, RecordSelector } from './message-reader.ts';
 import { messageView } from './message-view.ts';
 import { controlRecordParts, RecordDecoder, type SchemaTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-judge.ts';
+import { formatLines } from './record-lines.ts';
 import { SchemaCache, type SchemaSource } from './schema-cache.ts';
 import type { PartitionBatches, Verdicts } from './verdicts.ts';
 
@@ -18,6 +26,9 @@ type Query = Pick<
   InputOf<'messages.read'>,
   'topic' | 'text' | 'expression' | 'timeZone' | 'decoders' | 'previewBytes' | 'omitVerbatim'
 >;
+
+const linesPerRead = 4000;
+const linesScanMax = 100_000;
 
 export class MessageSearch {
   readonly #reader: MessageReader;
@@ -60,6 +71,35 @@ export class MessageSearch {
       failed: search.failed,
       failedReason: search.failedReason,
       undecoded: search.undecoded,
+    };
+  }
+
+  /** Throws FilterError, before anything is fetched, if the expression is invalid. */
+  async lines(input: InputOf<'messages.lines'>): Promise<MessageOutputs['messages.lines']> {
+    const query = { ...input, text: '', previewBytes: wholeRecordBytes };
+    compileMatch(query);
+    const search = new Search(query, this.#matcher, this.#schemas);
+    const countMax = input.countMax ?? Infinity;
+    const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
+    const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search);
+    const merged = mergeByTime(collected);
+    // The reader rounds each partition's share up, so it may exceed the limit. The excess is left for the next read.
+    const [records, excess] = [merged.slice(0, countMax), merged.slice(countMax)];
+    const positions = result.positions.map(({ partition, offset }) => ({
+      partition,
+      offset: excess.find((each) => each.partition === partition)?.record.offset ?? offset,
+    }));
+    const decoder = await search.decoderFor(input.format === 'raw' ? [] : records.map(({ record }) => record));
+    const formatted = formatLines(records, input.format, decoder);
+    return {
+      ...result,
+      ...formatted,
+      positions,
+      atEnd: result.atEnd && excess.length === 0,
+      count: records.length,
+      failed: search.failed,
+      failedReason: search.failedReason,
+      undecoded: addUndecoded(search.undecoded, formatted.undecoded),
     };
   }
 
@@ -143,12 +183,17 @@ class Search implements RecordSelector {
     return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? controlRecordParts }));
   }
 
-  async #decodePending(): Promise<void> {
-    const { topic, previewBytes, omitVerbatim = false } = this.#query;
-    const decoder = this.#decoder;
-    for (let missing; (missing = decoder.missingSchemas(this.#pending.values())) !== null;) {
-      await this.#cache.resolve(topic, this.#table, missing);
+  /** Looks up the schemas that the records refer to, and returns the decoder that has them. */
+  async decoderFor(records: readonly StoredRecord[]): Promise<RecordDecoder> {
+    for (let missing; (missing = this.#decoder.missingSchemas(records)) !== null;) {
+      await this.#cache.resolve(this.#query.topic, this.#table, missing);
     }
+    return this.#decoder;
+  }
+
+  async #decodePending(): Promise<void> {
+    const { previewBytes, omitVerbatim = false } = this.#query;
+    const decoder = await this.decoderFor([...this.#pending.values()]);
     for (const [view, record] of this.#pending) {
       const decoded = decoder.view(record, previewBytes, !omitVerbatim);
       const { key, value } = decoded;

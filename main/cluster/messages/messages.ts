@@ -47,6 +47,7 @@ export class Messages {
     return {
       'messages.positions': (input) => this.#positions(input),
       'messages.read': (input) => this.#search.read(input).catch(refuseFilter),
+      'messages.lines': (input) => this.#search.lines(input).catch(refuseFilter),
       'messages.latest': (input) => readLatestValues(input, this.#reader, this.#search).catch(refuseFilter),
       'messages.one': (input) => this.#one(input),
       'messages.checkExpression': ({ expression }) => ({ problem: problemOf(expression) }),
@@ -90,10 +91,11 @@ export class Messages {
       const [logStartOffset, endOffset] = [starts.get(partition), ends.get(partition)];
       return logStartOffset === undefined || endOffset === undefined ? [] : [{ partition, logStartOffset, endOffset }];
     });
-    const answered = new Set(bounds.map(({ partition }) => partition));
+    const positions = await this.#begin(topic, from, bounds, isolationLevel);
+    const answered = new Set(positions.map(({ partition }) => partition));
     return {
-      positions: await this.#begin(topic, from, bounds, isolationLevel),
-      bounds,
+      positions,
+      bounds: bounds.filter(({ partition }) => answered.has(partition)),
       unanswered: partitions.filter((partition) => !answered.has(partition)),
     };
   }
@@ -122,10 +124,11 @@ export class Messages {
       case 'time': {
         const partitions = bounds.map((bound) => bound.partition);
         const found = await this.#offsets(topic, partitions, from.wallMs, isolationLevel);
+        // Omit a partition for which the search failed. Starting at its end would skip its records silently.
         return at((bound) => {
           const offset = found.get(bound.partition) ?? -1;
           return offset < 0 ? bound.endOffset : offset;
-        });
+        }).filter(({ partition }) => found.has(partition));
       }
     }
   }

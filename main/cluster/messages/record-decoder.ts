@@ -68,6 +68,11 @@ export class RecordDecoder {
     return this.#missing('key', record) === null && this.#missing('value', record) === null;
   }
 
+  /** Whether the record's key or value refers to a registry schema. */
+  usesSchema(record: StoredRecord): boolean {
+    return this.#reference('key', record) !== null || this.#reference('value', record) !== null;
+  }
+
   /**
    * Returns a bounded number of the schemas that must still be looked up to decode the records, or null if there are
    * none.

@@ -42,8 +42,9 @@ export const clusterInputs = {
   'cluster.enableRegistry': nothing,
   'topic.create': v.object({
     topic: v.pipe(v.string(), v.minLength(1), v.maxLength(249)),
-    partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000)),
-    replicationFactor: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(32767)),
+    /** The partition count and the replication factor default to the brokers' settings. */
+    partitions: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000))),
+    replicationFactor: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(32767))),
     configs: v.optional(v.record(v.string(), v.string())),
   }),
   'topics.delete': v.object({

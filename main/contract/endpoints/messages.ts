@@ -85,6 +85,10 @@ const messagePlan = v.object({
   seed: v.string(),
 });
 
+/** `json` is the line format of exports. `values` has the decoded values, and `raw` has the values' bytes. */
+const lineFormats = ['json', 'values', 'raw'] as const;
+export type LineFormat = (typeof lineFormats)[number];
+
 export const messagesLimitMax = 1000;
 const latestKeysMax = 10_000;
 export const produceRecordsMax = 1000;
@@ -144,6 +148,18 @@ export const messageInputs = {
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
+  }),
+  /** Like `messages.read`, but returns whole records as formatted lines, and far more of them per request. */
+  'messages.lines': v.object({
+    topic,
+    positions,
+    until: positions,
+    isolation,
+    /** The response never has more records than this. Null leaves the number to the engine. */
+    countMax: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
+    waitMs: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000)),
+    expression: v.string(),
+    format: v.picklist(lineFormats),
   }),
   /** One step of a scan for the latest value per key. `LatestScan` supplies the positions and applies the response. */
   'messages.latest': v.object({
@@ -381,6 +397,18 @@ export type MessageOutputs = {
     readonly gaps: readonly ReadGap[];
     /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */
     readonly throttledMs: number;
+  };
+  'messages.lines': Omit<MessageOutputs['messages.read'], 'messages'> & {
+    /**
+     * The bytes of the lines, one character per byte. Each line ends with a line feed. Records of one partition are in
+     * offset order, and partitions are interleaved by timestamp.
+     */
+    readonly lines: string;
+    readonly count: number;
+    /** The number of records with a null value. */
+    readonly tombstones: number;
+    /** The number of records that were not decoded because a schema lookup failed. */
+    readonly failedLookups: number;
   };
   'messages.latest': Pick<
     MessageOutputs['messages.read'],

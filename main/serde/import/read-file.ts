@@ -49,10 +49,19 @@ async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Pr
 export type RowsRead = { readonly rows: readonly Row[]; readonly readBytes: number; readonly isLast: boolean };
 
 /** Throws EncodingError if a file assumed to be UTF-8 is not, and UnreadableFile if it is damaged. */
-export async function* readRows({ blob }: ImportSource, view: InspectedFile): AsyncGenerator<RowsRead> {
+export function readRows({ blob }: ImportSource, view: InspectedFile): AsyncGenerator<RowsRead> {
+  return splitRows(decodeFile(blob, view.encoding), view, () => view.encoding === 'utf-8-damaged');
+}
+
+/** Splits decoded text into rows. While `isDamaged` is true, a row with a replacement character is invalid. */
+export async function* splitRows(
+  chunks: AsyncIterable<TextChunk>,
+  view: FileAnalysis,
+  isDamaged: () => boolean,
+): AsyncGenerator<RowsRead> {
   const reader = createRowReader(view.form, view.layout);
   let unendedCharacters = 0;
-  for await (const { text, readBytes, isLast } of decodeFile(blob, view.encoding)) {
+  for await (const { text, readBytes, isLast } of chunks) {
     // Limit the line length: readers buffer an incomplete line, which a small compressed file could make arbitrarily
     // long. Multi-line JSON is exempt, because its reader does not split by line.
     unendedCharacters = text.includes(view.layout.lineEnd) ? 0 : unendedCharacters + text.length;
@@ -62,7 +71,7 @@ export async function* readRows({ blob }: ImportSource, view: InspectedFile): As
       );
     }
     const rows = reader.take(text, isLast);
-    yield { rows: view.encoding === 'utf-8-damaged' ? rows.map(withoutDamage) : rows, readBytes, isLast };
+    yield { rows: isDamaged() ? rows.map(withoutDamage) : rows, readBytes, isLast };
   }
 }
 

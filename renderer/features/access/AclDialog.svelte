@@ -10,7 +10,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
-  import { buildAclEntries, type AclPurpose, operationsByResource } from './acl-purposes.ts';
+  import { buildAclEntries, type AclPurpose, operationsByResource } from '../../../main/contract/acl-purposes.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: () => Promise<void> } = $props();
   const { cluster, notices, clusterPreferences } = getPage();

@@ -17,7 +17,7 @@
   import { formatList, plural } from '../../text/format.ts';
   import AclDialog from './AclDialog.svelte';
   import { appliesToOperation, matchesResource, evaluateAcls } from './acl-match.ts';
-  import { clusterResourceName, operationsByResource } from './acl-purposes.ts';
+  import { clusterResourceName, operationsByResource } from '../../../main/contract/acl-purposes.ts';
 
   const { cluster, notices, router } = getPage();
   const external = $derived((cluster.model?.facts.external ?? null) !== null);

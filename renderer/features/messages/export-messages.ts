@@ -1,11 +1,12 @@
 // Export file formats. JSON and CSV preserve every byte and can be imported again (see
 // main/serde/records/record-text.ts). The raw format holds only the values. Pure: the caller saves the file.
 
+import { decodedParts } from '../../../main/contract/decoded-parts.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { type DecoderChoice, isPlainDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
 import { csvHeader, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
 import type { MessageSource } from './full-messages.ts';
-import { decodedParts, messageToRecord } from './message-parts.ts';
+import { messageToRecord } from './message-parts.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';
 

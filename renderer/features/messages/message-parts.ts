@@ -6,7 +6,7 @@ import { bytesOfBase64 } from '../../../main/core/bytes.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
-import type { DecodedParts, RecordWithPosition } from '../../../main/serde/records/record-text.ts';
+import type { RecordWithPosition } from '../../../main/serde/records/record-text.ts';
 import type { Timestamp } from '../../../main/core/timestamp.ts';
 import { formatDateTime } from '../../text/date-time.ts';
 
@@ -52,16 +52,4 @@ export function timestampText(timestamp: Timestamp): string {
 /** Returns null if the timestamp is negative or outside the range of dates. */
 export function utcText(timestamp: Timestamp): string | null {
   return typeof timestamp === 'string' || timestamp < 0 ? null : isoTime(timestamp);
-}
-
-/**
- * Returns the decoded key and value to export next to the raw bytes. Each is null if it needs no decoding, if decoding
- * failed, or if it was guessed to be a number from its length alone.
- */
-export function decodedParts({ decoded }: MessageView): DecodedParts {
-  const textOf = (part: DecodedView | null): string | null => {
-    if (part === null || part.isVerbatim || part.problem !== null) return null;
-    return part.guess !== null && part.kind !== 'json' ? null : part.text;
-  };
-  return { key: textOf(decoded.key), value: textOf(decoded.value) };
 }

@@ -1,6 +1,6 @@
 // Builds the ACL entries for a use case, as `kafka-acls --producer` and `--consumer` do.
 
-import type { AclView } from '../../../main/contract/endpoints/access.ts';
+import type { AclView } from './endpoints/access.ts';
 
 type Operation = AclView['operation'];
 export type AclPurpose = 'produce' | 'consume' | 'own' | 'single';

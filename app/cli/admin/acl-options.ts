@@ -1,0 +1,113 @@
+// Converts the options of `highwater acl` to the ACLs to add, or to a filter for listing and removing ACLs.
+
+import { buildAclEntries, clusterResourceName, operationsByResource } from '../../../main/contract/acl-purposes.ts';
+import { aclOperations, type AclView } from '../../../main/contract/endpoints/access.ts';
+import { rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { UsageError } from '../usage.ts';
+
+type Resource = { readonly type: keyof typeof operationsByResource; readonly name: string };
+
+function resourcesOf(parsed: ParsedArguments): readonly Resource[] {
+  const named = (['topic', 'group', 'transactional-id'] as const).flatMap((type) => {
+    const name = nameOption(parsed, type);
+    return name === undefined ? [] : [{ type, name }];
+  });
+  return 'cluster-resource' in parsed.values ? [...named, { type: 'cluster', name: clusterResourceName }] : named;
+}
+
+/** Rejects an empty value, which an unset shell variable would produce. */
+function nameOption(parsed: ParsedArguments, option: string): string | undefined {
+  const name = stringOption(parsed, option);
+  if (name?.trim() === '') throw new UsageError(`--${option} needs a name, but the value is empty`);
+  return name;
+}
+
+function operationsOf(parsed: ParsedArguments): readonly AclView['operation'][] {
+  return repeatedOptionValues(parsed, 'operation')
+    .flatMap((value) => value.split(','))
+    .map((given) => {
+      const wanted = given.replaceAll(/[-_]/g, '').toLowerCase();
+      const operation = aclOperations.find((each) => each !== '' && each.toLowerCase() === wanted);
+      if (operation !== undefined) return operation;
+      throw new UsageError(`--operation must be one of ${aclOperations.filter(Boolean).join(', ')}, not "${given}"`);
+    });
+}
+
+/** Returns the ACLs that the options describe completely. Throws UsageError. */
+export function describedAcls(parsed: ParsedArguments): readonly AclView[] {
+  const principal = nameOption(parsed, 'principal');
+  if (principal === undefined) throw new UsageError('--principal NAME is required');
+  const [resources, operations] = [resourcesOf(parsed), operationsOf(parsed)];
+  const nameOf = (type: Resource['type']): string => resources.find((each) => each.type === type)?.name ?? '';
+  const permission = 'deny' in parsed.values ? 'deny' : 'allow';
+  const request = {
+    principal,
+    host: nameOption(parsed, 'host') ?? '*',
+    topic: nameOf('topic'),
+    group: nameOf('group'),
+    transactionalId: nameOf('transactional-id'),
+    isPrefix: 'prefix' in parsed.values,
+    single: { resourceType: 'topic', operation: 'All', permission },
+  } as const;
+  const roles = (['producer', 'consumer'] as const).filter((role) => role in parsed.values);
+  for (const role of roles) {
+    rejectCombination(parsed, role, 'operation', 'deny', 'cluster-resource');
+    if (request.topic === '') throw new UsageError(`--${role} needs --topic`);
+    if (role === 'consumer' && request.group === '') throw new UsageError('--consumer needs --group');
+  }
+  if (roles.length === 0 && (resources.length === 0 || operations.length === 0)) {
+    throw new UsageError('give a resource such as --topic, and --operation, --producer or --consumer');
+  }
+  const acls = [
+    ...roles.flatMap((role) => buildAclEntries({ ...request, purpose: role === 'producer' ? 'produce' : 'consume' })),
+    ...resources.flatMap(({ type, name }) =>
+      operations.flatMap((operation) => {
+        if (!operationsByResource[type].includes(operation)) {
+          throw new UsageError(
+            `a ${type} has no operation ${operation}; it has ${operationsByResource[type].join(', ')}`,
+          );
+        }
+        const single = { resourceType: type, operation, permission } as const;
+        return buildAclEntries({ ...request, purpose: 'single', topic: name, single });
+      }),
+    ),
+  ];
+  const unused = resources.find(({ type }) => !acls.some(({ resourceType }) => resourceType === type));
+  if (unused !== undefined) throw new UsageError(`--${roles.join(' --')} does not use --${unused.type}`);
+  return [...new Map(acls.map((acl) => [aclCells(acl).join('\n'), acl])).values()];
+}
+
+export const aclColumns = ['principal', 'permission', 'operation', 'resource', 'name', 'pattern', 'host'];
+
+export function aclCells(acl: AclView): readonly string[] {
+  return [acl.principal, acl.permission, acl.operation, acl.resourceType, acl.resourceName, acl.patternType, acl.host];
+}
+
+/**
+ * Returns a filter that accepts the ACLs matching every given option. For a removal, the absence of --deny and --prefix
+ * counts too, as in kafka-acls: removing a user's permissions must not remove the ACLs that restrict the user.
+ */
+export function aclFilter(parsed: ParsedArguments, isRemoval: boolean): (acl: AclView) => boolean {
+  if ('producer' in parsed.values || 'consumer' in parsed.values) {
+    const described = new Set(describedAcls(parsed).map((acl) => aclCells(acl).join('\n')));
+    return (acl) => described.has(aclCells(acl).join('\n'));
+  }
+  const [resources, operations] = [resourcesOf(parsed), operationsOf(parsed)];
+  const [user, host] = [nameOption(parsed, 'principal'), nameOption(parsed, 'host')];
+  if (isRemoval && user === undefined && resources.length === 0) {
+    throw new UsageError('acl remove needs --principal or a resource such as --topic');
+  }
+  const principal = user === undefined || user.includes(':') ? user : `User:${user}`;
+  const permission = 'deny' in parsed.values ? 'deny' : isRemoval ? 'allow' : undefined;
+  const pattern = 'prefix' in parsed.values ? 'prefixed' : isRemoval && resources.length > 0 ? 'literal' : undefined;
+  const matches = (wanted: string | undefined, actual: string): boolean => wanted === undefined || wanted === actual;
+  return (acl) =>
+    matches(principal, acl.principal) &&
+    matches(host, acl.host) &&
+    matches(permission, acl.permission) &&
+    matches(pattern, acl.patternType) &&
+    (operations.length === 0 || operations.includes(acl.operation)) &&
+    (resources.length === 0 ||
+      resources.some(({ type, name }) => type === acl.resourceType && name === acl.resourceName));
+}

@@ -1,0 +1,78 @@
+// `highwater topic alter`: changes single settings with IncrementalAlterConfigs, and adds partitions.
+
+import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
+import { confirmChange, printResult, type CommandConsole } from '../console.ts';
+import type { CliClusterConnection } from '../open-cluster.ts';
+import { parseConfigOptions, positiveIntegerOption, repeatedOptionValues } from '../options.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { UsageError } from '../usage.ts';
+import { requireTopic } from './describe-topic.ts';
+import { cell } from './view-gaps.ts';
+
+type SettingChange = { readonly name: string; readonly before: string | null; readonly after: string | null };
+
+export async function alterTopic(
+  { client, target }: CliClusterConnection,
+  parsed: ParsedArguments,
+  io: CommandConsole,
+): Promise<number> {
+  const [topic = ''] = parsed.positionals;
+  const [set, unset] = [parseConfigOptions(parsed), [...repeatedOptionValues(parsed, 'unset')]];
+  const count = positiveIntegerOption(parsed, 'partitions');
+  const names = [...Object.keys(set), ...unset];
+  if (names.length === 0 && count === undefined)
+    throw new UsageError('topic alter needs --config, --unset or --partitions');
+  const { partitionCount } = requireTopic((await client.request('cluster.snapshot', {})).view, topic);
+  const partitions = count === undefined || count === partitionCount ? null : { before: partitionCount, after: count };
+  const apply = async (validateOnly: boolean): Promise<void> => {
+    if (names.length > 0) await client.request('topic.alterConfigs', { topic, set, unset, validateOnly });
+    if (partitions !== null)
+      await client.request('topic.addPartitions', { topic, count: partitions.after, validateOnly });
+  };
+  // Validate both changes first, so that a mistake in one does not leave the other applied.
+  await apply(true);
+  const { configs } = names.length === 0 ? { configs: [] } : await client.request('topic.configs', { topic });
+  const changes = names.map((name): SettingChange => {
+    const config = configs.find((each) => each.name === name);
+    return { name, before: config?.value ?? null, after: set[name] ?? inheritedValue(config) };
+  });
+  const lines = [
+    ...changes.map((change) => {
+      const warning = mayLoseRecords(change) ? ' (can delete records)' : '';
+      return `  ${change.name}: ${cell(change.before)} → ${change.after ?? 'default'}${warning}`;
+    }),
+    ...(partitions === null
+      ? []
+      : [
+          `  partitions: ${partitions.before} → ${partitions.after} (moves keys to other partitions; cannot be undone)`,
+        ]),
+  ];
+  const json = { cluster: target.name, topic, configs: changes, partitions };
+  if (partitions !== null || changes.some(mayLoseRecords) || 'dry-run' in parsed.values) {
+    const text = [`This changes ${topic} on ${target.name}:`, ...lines].join('\n');
+    if (!(await confirmChange(io, parsed, { text, json, question: `Change ${topic}?` }))) return 0;
+  }
+  await apply(false);
+  const heading =
+    lines.length === 0 ? `${topic} already has ${partitionCount} partitions.` : `Changed ${topic} on ${target.name}:`;
+  printResult(io, parsed, json, [heading, ...lines].join('\n'));
+  return 0;
+}
+
+/** Returns the value that applies without the topic's override, or null if the cluster does not report it. */
+function inheritedValue(config: ConfigView | undefined): string | null {
+  if (config?.source !== 'topic') return config?.value ?? null;
+  // A broker setting in another unit, such as log.retention.hours, is not the value of the topic setting.
+  const unitOf = (name: string): string | undefined => name.split('.').at(-1);
+  const inherited = config.synonyms.find(({ source }) => source !== 'topic');
+  return inherited !== undefined && unitOf(inherited.name) === unitOf(config.name) ? inherited.value : null;
+}
+
+function mayLoseRecords({ name, before, after }: SettingChange): boolean {
+  if (before === after) return false;
+  if (name === 'cleanup.policy' || name === 'remote.log.delete.on.disable') return true;
+  if (name === 'unclean.leader.election.enable') return after !== 'false';
+  if (!/retention\.(?:ms|bytes)$|compaction\.lag\.ms$/.test(name)) return false;
+  const limit = (value: string): number => (value === '-1' ? Infinity : Number(value));
+  return before === null || after === null || limit(after) < limit(before);
+}

@@ -1,0 +1,53 @@
+// The description of a topic, for `topic describe` and for MCP.
+
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { Bridge } from '../../../main/contract/contract.ts';
+import type { ClusterView, TopicView } from '../../../main/contract/views.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { didYouMean } from '../usage.ts';
+
+/** Throws ClusterError if the topic does not exist. */
+export function requireTopic({ topics }: ClusterView, name: string): TopicView {
+  const found = topics.find(({ topic }) => topic === name);
+  if (found !== undefined) return found;
+  const names = topics.map(({ topic }) => topic);
+  throw new ClusterError(
+    'UNKNOWN_TOPIC_OR_PARTITION',
+    `there is no topic ${name}${didYouMean(name, names)}`,
+    'a topic is also hidden from a user who may not describe it',
+  );
+}
+
+/** `configs` has the topic's own settings, or all with `withDefaults`. It is null if they cannot be read. */
+export async function describeTopic(
+  request: Bridge['request'],
+  view: ClusterView,
+  name: string,
+  withDefaults: boolean,
+) {
+  const { topic, topicId, internal, replicationFactor } = requireTopic(view, name);
+  const partitions = view.partitions
+    .filter((each) => each.topic === topic)
+    .map(({ partition, leader, leaderEpoch, replicas, inSyncReplicas, logStartOffset, highWatermark }) => ({
+      partition,
+      leader: leader < 0 ? null : leader,
+      leaderEpoch,
+      replicas: replicas.map(({ brokerId }) => brokerId),
+      isr: inSyncReplicas,
+      logStartOffset,
+      highWatermark,
+      sizeBytes: replicas.find(({ brokerId }) => brokerId === leader)?.sizeBytes ?? null,
+    }))
+    .sort((a, b) => a.partition - b.partition);
+  const settings = await request('topic.configs', { topic }).then(
+    ({ configs }) => ({
+      configs: configs
+        .filter(({ source }) => withDefaults || source === 'topic')
+        .map((config) => ({ name: config.name, value: config.value, source: config.source }))
+        .sort((a, b) => a.name.localeCompare(b.name)),
+      configsProblem: null,
+    }),
+    (error: unknown) => ({ configs: null, configsProblem: errorMessage(error) }),
+  );
+  return { topic, topicId, internal, replicationFactor, partitions, ...settings };
+}

@@ -1,0 +1,199 @@
+// The part of the command table with the everyday client commands, which work on any Kafka cluster.
+
+import { withSubcommands, type CommandDefinition } from './command-definition.ts';
+import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
+import { confirmOptions, json, registry, targetOptions } from './shared-options.ts';
+
+const confirming = Object.keys(confirmOptions);
+const positionForms =
+  'A position is earliest, latest, an offset, a date such as 2026-01-31T08:00Z, an age such as 15m, or @EPOCH_MS.';
+
+const topic = withSubcommands({
+  task: 'data',
+  summary: 'list, create, alter topics',
+  subcommands: {
+    list: { description: 'Lists the topics.', options: ['all'] },
+    describe: { operands: 'TOPIC', description: 'Shows the partitions and settings of a topic.', options: ['all'] },
+    create: {
+      operands: 'NAME',
+      description: 'Creates a topic.',
+      options: ['partitions', 'replicas', 'config', 'if-not-exists'],
+    },
+    alter: {
+      operands: 'TOPIC',
+      description: 'Changes the given settings and leaves the others as they are, or adds partitions.',
+      options: ['partitions', 'config', 'unset', ...confirming],
+    },
+    delete: {
+      operands: 'TOPIC…',
+      description: 'Deletes topics with their records.',
+      options: ['if-exists', 'allow-internal', ...confirming],
+    },
+  },
+  options: {
+    all: flagOption('includes internal topics, or settings that have their default value'),
+    partitions: valueOption('N', "number of partitions (default: the brokers' num.partitions)"),
+    replicas: valueOption('N', "replication factor (default: the brokers' default.replication.factor)"),
+    config: repeatableOption('NAME=VALUE', 'a topic setting'),
+    unset: repeatableOption('NAME', 'returns a setting to its default'),
+    'if-not-exists': flagOption('succeeds if the topic already exists'),
+    'if-exists': flagOption('ignores topics that do not exist'),
+    'allow-internal': flagOption('required for an internal topic, such as _schemas'),
+    ...confirmOptions,
+    json,
+    ...targetOptions,
+  },
+});
+
+const group = withSubcommands({
+  task: 'inspect',
+  summary: 'show lag, reset offsets',
+  subcommands: {
+    list: { description: 'Lists the groups with their state and lag.' },
+    describe: { operands: '[GROUP…]', description: 'Shows the members, offsets and lag of groups (default: all).' },
+    reset: {
+      operands: 'GROUP',
+      description: 'Moves the committed offsets of a group that has no members.',
+      options: ['to', 'shift', 'topic', 'partition', ...confirming],
+    },
+    delete: { operands: 'GROUP…', description: 'Deletes groups with their offsets.', options: confirming },
+  },
+  options: {
+    to: valueOption('POSITION', 'the new position'),
+    shift: valueOption('N', 'moves by N offsets instead; write --shift=-N to move back'),
+    topic: valueOption('TOPIC', 'the topic (default: every topic for which the group has offsets)'),
+    partition: repeatableOption('N', 'a partition of that topic (default: all)'),
+    ...confirmOptions,
+    json,
+    ...targetOptions,
+  },
+  appendix: positionForms,
+});
+
+const schema = withSubcommands({
+  task: 'data',
+  summary: 'get and register schemas',
+  subcommands: {
+    list: { description: 'Lists the subjects of the schema registry.' },
+    get: { operands: '[SUBJECT]', description: 'Prints a schema.', options: ['version', 'id'] },
+    register: {
+      operands: 'SUBJECT FILE',
+      description: 'Registers a schema as the next version of a subject. The file - is standard input.',
+      options: ['type', 'reference'],
+    },
+    check: {
+      operands: 'SUBJECT FILE',
+      description: 'Checks a schema without registering it. Exit code 1 if it is invalid or incompatible.',
+      options: ['type', 'reference'],
+    },
+  },
+  options: {
+    version: valueOption('N', 'the version (default: the latest)'),
+    id: valueOption('N', 'selects the schema by its id instead of a subject'),
+    type: valueOption('avro|protobuf|json', "the schema's language (default: detected from the file)"),
+    reference: repeatableOption('NAME=SUBJECT:VERSION', 'a schema that this one refers to'),
+    registry,
+    json,
+    ...targetOptions,
+  },
+});
+
+const acl = withSubcommands({
+  task: 'inspect',
+  summary: 'list, add, remove ACLs',
+  subcommands: {
+    list: { description: 'Lists the ACLs that match the options.' },
+    add: { description: 'Adds ACLs for a principal.', options: ['producer', 'consumer', ...confirming] },
+    remove: {
+      description: 'Removes the ACLs that match the options.',
+      options: ['producer', 'consumer', ...confirming],
+    },
+  },
+  options: {
+    principal: valueOption('NAME', 'a user, such as alice or User:alice'),
+    topic: valueOption('TOPIC', 'a topic, or * for all'),
+    group: valueOption('GROUP', 'a group, or * for all'),
+    'transactional-id': valueOption('ID', 'a transactional id, or * for all'),
+    'cluster-resource': flagOption('the cluster itself'),
+    prefix: flagOption('the resource names are prefixes'),
+    operation: repeatableOption('NAME', 'Read, Write, Create, Delete, Alter, Describe, All and so on'),
+    producer: flagOption('the operations that a producer needs on the topic and the transactional id'),
+    consumer: flagOption('the operations that a consumer needs on the topic and the group'),
+    deny: flagOption('ACLs that deny instead of allow'),
+    host: valueOption('ADDRESS', "the client's address (add: default *)"),
+    ...confirmOptions,
+    json,
+    ...targetOptions,
+  },
+});
+
+const { key: certificateKey, ...targetOptionsWithoutKey } = targetOptions;
+
+export const clientCommands = {
+  topic,
+  schema,
+  produce: {
+    task: 'data',
+    summary: 'write records',
+    forms: [
+      [
+        'TOPIC',
+        'Writes records from standard input or a file: the output of consume, JSON, CSV, Avro or plain lines. Keys and ' +
+          "values are encoded with the topic's schemas, if it has any.",
+      ],
+    ],
+    takesArguments: true,
+    options: {
+      file: valueOption('FILE', 'reads the records from a file'),
+      value: valueOption('TEXT', 'writes one record with this value'),
+      'value-file': valueOption('FILE', 'writes one record with the whole file as its value'),
+      tombstone: flagOption('writes one record with a null value'),
+      key: valueOption('TEXT', 'the key of every record'),
+      header: repeatableOption('NAME=VALUE', 'a header to add to every record; without =VALUE, its value is null'),
+      partition: valueOption('N', "the partition of every record (default: by the key's murmur2 hash, as in Java)"),
+      'keep-partitions': flagOption('uses the partition that the input gives for each record'),
+      'new-timestamps': flagOption('uses the current time instead of the timestamps in the input'),
+      format: valueOption('json|table|keyed|lines', 'the format of the input (default: detected)'),
+      'header-row': valueOption('yes|no', 'whether the first line of a table names its columns'),
+      'date-order': valueOption('day-first|month-first', 'how to read dates such as 02/01/2026'),
+      'key-column': valueOption('NAME', 'the column or JSON member that holds the key'),
+      'value-column': valueOption('NAME', 'the column or JSON member that holds the value'),
+      'no-schema': flagOption('writes the bytes unchanged even if the topic has a schema'),
+      message: valueOption('NAME', 'which message of a Protobuf schema (default: the first)'),
+      'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
+      registry,
+      json,
+      ...targetOptionsWithoutKey,
+      'cert-key': certificateKey,
+    },
+  },
+  consume: {
+    task: 'data',
+    summary: 'read and filter records',
+    forms: [['TOPIC', 'Prints decoded values up to the current end of a topic. Joins no group and commits nothing.']],
+    takesArguments: true,
+    options: {
+      from: valueOption('POSITION', 'where to start (default earliest)'),
+      until: valueOption('POSITION', 'stops before this position (default latest)'),
+      last: valueOption('N', 'starts at the newest N records, in total across partitions'),
+      count: valueOption('N', 'stops after N records'),
+      partition: repeatableOption('N', 'reads only this partition'),
+      filter: valueOption('EXPRESSION', "prints only matching records, like 'value.amount > 100'"),
+      follow: flagOption('waits for new records until Ctrl-C'),
+      uncommitted: flagOption('includes the records of open and aborted transactions'),
+      raw: flagOption('prints the bytes of each value without decoding them'),
+      json: flagOption('prints whole records as JSON lines, which produce reads without loss'),
+      registry,
+      ...targetOptions,
+    },
+    appendix: positionForms,
+  },
+  group,
+  acl,
+  cluster: withSubcommands({
+    task: 'inspect',
+    summary: 'list saved clusters',
+    subcommands: { list: { description: 'Lists the clusters and connections that are saved in the app.' } },
+    options: { json },
+  }),
+} as const satisfies Readonly<Record<string, CommandDefinition>>;

@@ -1,0 +1,91 @@
+// `highwater acl`: lists, adds and removes ACLs.
+
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { AclView } from '../../../main/contract/endpoints/access.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { plural } from '../../../main/rehearsal/timeline/format.ts';
+import { aclCells, aclColumns, aclFilter, describedAcls } from '../admin/acl-options.ts';
+import { parseSubcommand } from '../command-definition.ts';
+import { commands } from '../command-table.ts';
+import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
+import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
+import { formatTable } from '../output/table.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { selectTarget } from '../target/select-target.ts';
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
+  const { subcommand, parsed } = parseSubcommand('acl', commands.acl, args);
+  const action = { list, add, remove }[subcommand];
+  const options = { readOnly: subcommand === 'list', needsView: false };
+  return withCluster(selectTarget(parsed), options, (opened) => action(opened, parsed, io));
+}
+
+const aclTable = (acls: readonly AclView[]): string => formatTable(aclColumns, acls.map(aclCells));
+
+async function findAcls(
+  { client, target }: CliClusterConnection,
+  filter: (acl: AclView) => boolean,
+): Promise<AclView[]> {
+  const { isOff, acls } = await client.request('access.acls', {});
+  if (isOff) {
+    const advice = 'set authorizer.class.name on the brokers to use ACLs';
+    throw new ClusterError('SECURITY_DISABLED', `${target.name} has no authorizer, so it allows everything`, advice);
+  }
+  return acls.filter(filter).sort((a, b) => (aclCells(a).join('\n') < aclCells(b).join('\n') ? -1 : 1));
+}
+
+async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const acls = await findAcls(opened, aclFilter(parsed, false));
+  printResult(io, parsed, acls, aclTable(acls));
+  return 0;
+}
+
+async function add(
+  { client, target }: CliClusterConnection,
+  parsed: ParsedArguments,
+  io: CommandConsole,
+): Promise<number> {
+  const acls = [...describedAcls(parsed)];
+  const count = plural(acls.length, 'ACL');
+  if ('deny' in parsed.values || 'dry-run' in parsed.values) {
+    const text = `This adds to ${target.name}:\n${aclTable(acls)}`;
+    if (!(await confirmChange(io, parsed, { text, json: { cluster: target.name, acls }, question: `Add ${count}?` })))
+      return 0;
+  }
+  await client.request('access.createAcls', { acls });
+  printResult(
+    io,
+    parsed,
+    { cluster: target.name, added: acls },
+    `Added ${count} on ${target.name}:\n${aclTable(acls)}`,
+  );
+  return 0;
+}
+
+async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const { client, target } = opened;
+  const acls = await findAcls(opened, aclFilter(parsed, true));
+  if (acls.length === 0) {
+    const advice = 'add --deny for ACLs that deny, and --prefix for prefixed ones; highwater acl list shows all';
+    throw new ClusterError('NO_MATCH', `no ACL on ${target.name} matches`, advice);
+  }
+  const preview = {
+    text: `This removes from ${target.name}:\n${aclTable(acls)}`,
+    json: { cluster: target.name, acls },
+    question: `Remove ${plural(acls.length, 'ACL')}?`,
+  };
+  if (!(await confirmChange(io, parsed, preview))) return 0;
+  const removed: AclView[] = [];
+  const refused: { acl: AclView; message: string }[] = [];
+  for (const acl of acls) {
+    io.progress(`Removing ACL ${removed.length + refused.length + 1} of ${acls.length}`);
+    await client.request('access.deleteAcl', acl).then(
+      () => removed.push(acl),
+      (error: unknown) => refused.push({ acl, message: errorMessage(error) }),
+    );
+  }
+  for (const { acl, message } of refused) io.note(`highwater: ${aclCells(acl).join(' ')} was not removed: ${message}`);
+  const text = `Removed ${plural(removed.length, 'ACL')} on ${target.name}.`;
+  printResult(io, parsed, { cluster: target.name, removed, refused }, text);
+  return refused.length > 0 ? 1 : 0;
+}

@@ -1,0 +1,20 @@
+// `highwater cluster list`: the clusters and connections that `--cluster` can name.
+
+import { cell } from '../admin/view-gaps.ts';
+import { parseSubcommand } from '../command-definition.ts';
+import { commands } from '../command-table.ts';
+import { printResult, processConsole } from '../console.ts';
+import { formatTable } from '../output/table.ts';
+import { clusterSummary, listSavedClusters } from '../target/saved-clusters.ts';
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
+  const { parsed } = parseSubcommand('cluster', commands.cluster, args);
+  const { clusters, damaged } = listSavedClusters();
+  const summaries = clusters.map(clusterSummary);
+  const rows = summaries.map(({ name, kind, state, environment, readOnly, bootstrap, dataDir }) =>
+    [name, kind, state ?? `${environment}${readOnly ? ', read-only' : ''}`, bootstrap, dataDir].map(cell),
+  );
+  printResult(io, parsed, summaries, formatTable(['name', 'kind', 'state', 'bootstrap', 'directory'], rows));
+  for (const { path, problem } of damaged) io.note(`highwater: ${path} cannot be read: ${problem}`);
+  return damaged.length > 0 ? 1 : 0;
+}

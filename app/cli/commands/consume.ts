@@ -1,0 +1,136 @@
+// `highwater consume`: prints the records of a topic, without joining a group.
+
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { Bridge } from '../../../main/contract/contract.ts';
+import { addObstacles, gapSentences, noObstacles, throttleSentence } from '../../../main/contract/read-obstacles.ts';
+import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
+import { formatCount, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
+import { commands } from '../command-table.ts';
+import { processConsole, type CommandConsole } from '../console.ts';
+import { withCluster } from '../open-cluster.ts';
+import { partitionsOption, positiveIntegerOption, rejectCombination, stringOption } from '../options.ts';
+import { escapeControlCharacters } from '../output/terminal.ts';
+import { parseArguments } from '../parse-options.ts';
+import { rangeOfLast } from '../records/last-records.ts';
+import { positionOption } from '../records/log-position.ts';
+import { readLines, type Lines, type LinesQuery } from '../records/read-lines.ts';
+import { offsetsByPartition, rangeBetween, type ReadRange } from '../records/read-range.ts';
+import { selectTarget } from '../target/select-target.ts';
+import { UsageError } from '../usage.ts';
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
+  const parsed = parseArguments(args, commands.consume);
+  const [topic, ...more] = parsed.positionals;
+  if (topic === undefined || more.length > 0) throw new UsageError('consume needs the name of one topic');
+  rejectCombination(parsed, 'last', 'from');
+  rejectCombination(parsed, 'last', 'until');
+  rejectCombination(parsed, 'follow', 'until');
+  rejectCombination(parsed, 'json', 'raw');
+  const [from, until] = [positionOption(parsed, 'from'), positionOption(parsed, 'until')];
+  const last = positiveIntegerOption(parsed, 'last');
+  const query: LinesQuery = {
+    topic,
+    partitions: partitionsOption(parsed),
+    isolation: 'uncommitted' in parsed.values ? 'read_uncommitted' : 'read_committed',
+    expression: stringOption(parsed, 'filter') ?? '',
+    format: 'json' in parsed.values ? 'json' : 'raw' in parsed.values ? 'raw' : 'values',
+    count: positiveIntegerOption(parsed, 'count') ?? null,
+    follows: 'follow' in parsed.values,
+  };
+  return withCluster(selectTarget(parsed), { readOnly: true, needsView: false }, async ({ client }) => {
+    const { problem } = await client.request('messages.checkExpression', { expression: query.expression });
+    if (problem !== null) throw new UsageError(`--filter: ${problem}`);
+    if (last !== undefined) {
+      const onScanned = (count: number): void =>
+        io.progress(`Searching the newest records: ${formatCount(count)} read`);
+      return print(client, query, await rangeOfLast(client, { ...query, count: last }, onScanned), io);
+    }
+    const range = await rangeBetween(client, query, from ?? { kind: 'oldest' }, until);
+    if (range.warning !== null) io.note(`highwater: ${range.warning}`);
+    return print(client, query, range, io);
+  });
+}
+
+async function print(client: Bridge, query: LinesQuery, range: ReadRange, io: CommandConsole): Promise<number> {
+  const report = new ReadReport(query, io);
+  try {
+    for await (const read of readLines(client, query, range)) {
+      const bytes = Buffer.from(read.lines, 'latin1');
+      // Records are written by other programs, and must not be able to control the terminal.
+      const shown = io.isOutputTerminal ? Buffer.from(escapeControlCharacters(bytes.toString())) : bytes;
+      if (shown.length > 0 && !(await io.write(shown))) return 0;
+      report.add(read);
+      if (!query.follows)
+        io.progress(`${plural(report.count, 'record')}, ${formatPercent(shareRead(range, read))} read`);
+    }
+  } catch (error) {
+    if (error instanceof ClusterError) report.finish();
+    throw error;
+  }
+  return report.finish();
+}
+
+/** The share of the range's offsets that have been read. A response omits the partitions that are complete. */
+function shareRead({ positions, until }: ReadRange, read: Lines): number {
+  const ends = offsetsByPartition(until);
+  const [all = 0, left = 0] = [positions, read.positions].map((each) =>
+    each.reduce((sum, { partition, offset }) => sum + Math.max(0, (ends.get(partition) ?? offset) - offset), 0),
+  );
+  return 1 - left / Math.max(1, all);
+}
+
+/** Reports what the output does not show. With --follow there is no end, so each kind of warning is printed at once. */
+class ReadReport {
+  count = 0;
+  readonly #query: LinesQuery;
+  readonly #io: CommandConsole;
+  readonly #reported = new Set<string>();
+  #undecoded: readonly UndecodedCount[] = [];
+  #obstacles = noObstacles;
+  #tombstones = 0;
+  #failed = 0;
+  #failedReason: string | undefined;
+  #failedLookups = 0;
+
+  constructor(query: LinesQuery, io: CommandConsole) {
+    this.#query = query;
+    this.#io = io;
+  }
+
+  add(read: Lines): void {
+    this.count += read.count;
+    this.#undecoded = addUndecoded(this.#undecoded, read.undecoded);
+    this.#obstacles = addObstacles(this.#obstacles, read);
+    this.#tombstones += read.tombstones;
+    this.#failed += read.failed;
+    this.#failedReason ??= read.failedReason;
+    this.#failedLookups += read.failedLookups;
+    this.#warn('throttled', throttleSentence(this.#obstacles));
+    if (!this.#query.follows) return;
+    for (const { partition, message } of read.problems) {
+      this.#warn(`${partition} ${message}`, `${this.#query.topic}-${partition}: ${message}; retrying`);
+    }
+    this.finish();
+  }
+
+  /** Prints the warnings, and returns the exit code: 1 if records are missing or could have been decoded but were not. */
+  finish(): number {
+    for (const { reason, count } of this.#undecoded)
+      this.#warn(reason, `${plural(count, 'record')} not decoded. ${reason}`);
+    if (this.#tombstones > 0 && this.#query.format !== 'json') {
+      this.#warn('null', `${plural(this.#tombstones, 'null value')} printed as an empty line; --json shows null`);
+    }
+    if (this.#failed > 0) {
+      this.#warn('filter', `the filter failed on ${plural(this.#failed, 'record')}: ${this.#failedReason ?? ''}`);
+    }
+    const gaps = gapSentences(this.#obstacles);
+    for (const gap of gaps) this.#warn(gap, gap);
+    return gaps.length + this.#failed + this.#failedLookups > 0 ? 1 : 0;
+  }
+
+  #warn(kind: string, text: string | null): void {
+    if (text === null || this.#reported.has(kind)) return;
+    this.#reported.add(kind);
+    this.#io.note(`highwater: ${text}`);
+  }
+}

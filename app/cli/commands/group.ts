@@ -1,0 +1,190 @@
+// `highwater group`: lists, describes, resets and deletes groups.
+
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { OffsetTarget } from '../../../main/contract/endpoints/groups.ts';
+import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { plural } from '../../../main/rehearsal/timeline/format.ts';
+import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
+import { requireTopic } from '../admin/describe-topic.ts';
+import { cell, reportGaps } from '../admin/view-gaps.ts';
+import { parseSubcommand } from '../command-definition.ts';
+import { commands } from '../command-table.ts';
+import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
+import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
+import { partitionsOption, rejectCombination, stringOption } from '../options.ts';
+import { formatTable } from '../output/table.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { positionOption } from '../records/log-position.ts';
+import { selectTarget } from '../target/select-target.ts';
+import { isClusterError, UsageError } from '../usage.ts';
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
+  const { subcommand, parsed } = parseSubcommand('group', commands.group, args);
+  const action = { list, describe, reset, delete: remove }[subcommand];
+  const readOnly = subcommand === 'list' || subcommand === 'describe';
+  return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
+}
+
+const concernsGroups = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
+
+async function list({ client }: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const { view } = await client.request('cluster.snapshot', {});
+  const groups = view.groups
+    .map(({ partitions, members, ...group }) => ({
+      ...group,
+      members: members.length,
+      topics: [...new Set(partitions.map(({ topic }) => topic))].sort(),
+    }))
+    .sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
+  const rows = groups.map((each) =>
+    [each.groupId, each.state, each.members, each.totalLag, each.topics.join(',')].map(cell),
+  );
+  printResult(io, parsed, groups, formatTable(['group', 'state', 'members', 'lag', 'topics'], rows));
+  return reportGaps(io, view, concernsGroups);
+}
+
+async function describe(
+  { client }: CliClusterConnection,
+  parsed: ParsedArguments,
+  io: CommandConsole,
+): Promise<number> {
+  const { view } = await client.request('cluster.snapshot', {});
+  const isAll = parsed.positionals.length === 0;
+  const names = isAll ? view.groups.map(({ groupId }) => groupId).sort() : parsed.positionals;
+  const groups: GroupDescription[] = [];
+  for (const name of names) {
+    io.progress(`Describing group ${groups.length + 1} of ${names.length}`);
+    try {
+      groups.push(await describeGroup(client.request, view, name));
+    } catch (error) {
+      if (names.length === 1 || !isClusterError(error)) throw error;
+      io.note(`highwater: ${name}: ${error.message}`);
+    }
+  }
+  printResult(io, parsed, groups, groups.map(groupText).join('\n\n') || 'No groups.');
+  const unknown = groups.filter(({ partitions }) => partitions === null);
+  for (const { groupId } of unknown) io.note(`highwater: the offsets of ${groupId} are unknown`);
+  const isConcerned = (what: string): boolean =>
+    concernsGroups(what) && (isAll || unknown.length > 0 || names.some((name) => what.endsWith(` ${name}`)));
+  return reportGaps(io, view, isConcerned) + unknown.length > 0 || groups.length < names.length ? 1 : 0;
+}
+
+function groupText({ groupId, type, state, coordinator, totalLag, members, partitions }: GroupDescription): string {
+  const clientOf = new Map(members.map(({ memberId, clientId }) => [memberId, clientId]));
+  const offsets = (partitions ?? []).map((each) =>
+    [
+      each.topic,
+      each.partition,
+      each.committedOffset,
+      each.logEndOffset,
+      each.lag,
+      clientOf.get(each.memberId ?? ''),
+    ].map(cell),
+  );
+  const memberRows = members.map(({ memberId, clientId, host, assignment }) => [
+    memberId,
+    clientId,
+    host,
+    assignment.map((each) => `${each.topic}:${each.partitions.join(',')}`).join(' '),
+  ]);
+  return [
+    `${groupId}: ${state}, ${type} group, ${plural(members.length, 'member')}, coordinator ${coordinator}, lag ${cell(totalLag)}`,
+    ...(offsets.length === 0
+      ? []
+      : [formatTable(['topic', 'partition', 'committed', 'end', 'lag', 'client'], offsets)]),
+    ...(members.length === 0 ? [] : [formatTable(['member', 'client', 'host', 'assignment'], memberRows)]),
+  ].join('\n\n');
+}
+
+function offsetTarget(parsed: ParsedArguments): OffsetTarget {
+  rejectCombination(parsed, 'to', 'shift');
+  const [position, shift] = [positionOption(parsed, 'to'), stringOption(parsed, 'shift')];
+  if (position === undefined) {
+    if (shift === undefined) throw new UsageError('group reset needs --to POSITION or --shift N');
+    if (!/^[-+]?\d{1,15}$/.test(shift)) throw new UsageError(`--shift must be a whole number, not "${shift}"`);
+    return { to: 'shift', by: Number(shift) };
+  }
+  if (position.kind === 'offset') return { to: 'offset', offset: position.offset };
+  if (position.kind === 'time') return { to: 'timestamp', timestampMs: position.wallMs };
+  return { to: position.kind === 'oldest' ? 'earliest' : 'latest' };
+}
+
+async function reset(
+  { client, target }: CliClusterConnection,
+  parsed: ParsedArguments,
+  io: CommandConsole,
+): Promise<number> {
+  const [groupId = ''] = parsed.positionals;
+  const [topic, partitions] = [stringOption(parsed, 'topic') ?? null, partitionsOption(parsed)];
+  if (topic === null && partitions !== null) throw new UsageError('--partition needs --topic');
+  const input = { groupId, target: offsetTarget(parsed), topic, partitions };
+  const { view } = await client.request('cluster.snapshot', {});
+  const partitionCount = topic === null ? 0 : requireTopic(view, topic).partitionCount;
+  const missing = partitions?.find((partition) => partition >= partitionCount);
+  if (missing !== undefined)
+    throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `${topic} has no partition ${missing}`);
+  await describeGroup(client.request, view, groupId);
+  const plan = await client.request('groups.previewReset', input);
+  if (plan.blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', plan.blocked, 'stop its members first');
+  if (plan.rows.length === 0)
+    throw new ClusterError('NOTHING_TO_RESET', `${groupId} has no offsets`, 'name a topic with --topic');
+  const effect = `skips ${plural(plan.skipped, 'offset')} and reads ${plural(plan.readAgain, 'offset')} again`;
+  const preview = {
+    text: `After this reset, ${groupId} on ${target.name} ${effect}:\n${resetTable(plan.rows)}`,
+    json: { cluster: target.name, groupId, partitions: plan.rows },
+    question: `Reset ${groupId}?`,
+  };
+  if (!(await confirmChange(io, parsed, preview))) return 0;
+  const { rows } = await client.request('groups.reset', input);
+  for (const { topic: name, partition, error } of rows) {
+    if (error !== null) io.note(`highwater: ${name}-${partition} was not reset: ${error}`);
+  }
+  const done = rows.filter(({ error }) => error === null);
+  // A target such as "latest" may have moved since the preview.
+  const table = resetTable(done) === resetTable(plan.rows) ? '' : `\n${resetTable(done)}`;
+  const text = `Reset ${plural(done.length, 'partition')} of ${groupId} on ${target.name}.${table}`;
+  printResult(io, parsed, { cluster: target.name, groupId, partitions: rows }, text);
+  return done.length < rows.length ? 1 : 0;
+}
+
+function resetTable(rows: readonly OffsetResetRow[]): string {
+  return formatTable(
+    ['topic', 'partition', 'before', 'after', 'log start', 'end'],
+    rows.map((row) =>
+      [row.topic, row.partition, row.before, row.after, row.logStartOffset, row.logEndOffset].map(cell),
+    ),
+  );
+}
+
+async function remove(
+  { client, target }: CliClusterConnection,
+  parsed: ParsedArguments,
+  io: CommandConsole,
+): Promise<number> {
+  const { view } = await client.request('cluster.snapshot', {});
+  const groups: GroupDescription[] = [];
+  for (const name of new Set(parsed.positionals)) groups.push(await describeGroup(client.request, view, name));
+  const lines = groups.map(({ groupId, members, partitions }) => {
+    const offsets = partitions === null ? 'unknown offsets' : `offsets of ${plural(partitions.length, 'partition')}`;
+    return `  ${groupId}: ${plural(members.length, 'member')}, ${offsets}`;
+  });
+  const preview = {
+    text: [`This deletes from ${target.name}:`, ...lines].join('\n'),
+    json: { cluster: target.name, groups },
+    question: `Delete ${plural(groups.length, 'group')}?`,
+  };
+  if (!(await confirmChange(io, parsed, preview))) return 0;
+  const deleted: string[] = [];
+  const refused: { groupId: string; message: string }[] = [];
+  for (const { groupId } of groups) {
+    await client.request('groups.delete', { groupId }).then(
+      () => deleted.push(groupId),
+      (error: unknown) => refused.push({ groupId, message: errorMessage(error) }),
+    );
+  }
+  for (const { groupId, message } of refused) io.note(`highwater: ${groupId} was not deleted: ${message}`);
+  const text = `Deleted ${plural(deleted.length, 'group')} on ${target.name}.`;
+  printResult(io, parsed, { cluster: target.name, deleted, refused }, text);
+  return refused.length > 0 ? 1 : 0;
+}

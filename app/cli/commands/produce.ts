@@ -1,0 +1,193 @@
+// `highwater produce`: writes one record from the command line, or many from a file or standard input.
+
+import { readFileSync } from 'node:fs';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
+import { formatCount, formatList, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
+import type { FileAnalysis, ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
+import { wholeLineColumn } from '../../../main/serde/import/import-format.ts';
+import { toRecord } from '../../../main/serde/import/import-records.ts';
+import { UnreadableFile } from '../../../main/serde/import/unreadable-file.ts';
+import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
+import { commands } from '../command-table.ts';
+import { printResult, processConsole, type CommandConsole } from '../console.ts';
+import { withCluster } from '../open-cluster.ts';
+import { choiceOption, integerOption, rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { withInputRows, type InputRows } from '../records/input-rows.ts';
+import { requireInRange } from '../records/read-range.ts';
+import { RecordWriter, type WriteResult } from '../records/record-writer.ts';
+import { TopicSchemas } from '../records/topic-schemas.ts';
+import { selectTarget } from '../target/select-target.ts';
+import { didYouMean, UsageError } from '../usage.ts';
+
+type Write = (record: PackedRecord, line: number | null) => Promise<void>;
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
+  const parsed = parseArguments(args, commands.produce);
+  const [topic, ...more] = parsed.positionals;
+  if (topic === undefined || more.length > 0) throw new UsageError('produce needs the name of one topic');
+  if (countsAsInternal(topic) && !('allow-internal' in parsed.values)) {
+    throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
+  }
+  rejectCombination(parsed, 'file', 'value', 'value-file', 'tombstone');
+  rejectCombination(parsed, 'partition', 'keep-partitions');
+  const [single, choices, override] = [singleRecord(parsed), importChoices(parsed, io), recordOverrides(parsed)];
+  const partition = integerOption(parsed, 'partition');
+  const target = selectTarget(parsed, 'cert-key');
+  return withCluster(target, { readOnly: false, needsView: false }, async ({ client }) => {
+    // Fail for a missing topic or partition before any input is read.
+    const place = { topic, partitions: partition === undefined ? [] : [partition], from: { kind: 'newest' } as const };
+    requireInRange(place, await client.request('messages.positions', { ...place, isolation: 'read_uncommitted' }));
+    const message = stringOption(parsed, 'message') ?? null;
+    const schemas = 'no-schema' in parsed.values ? null : await TopicSchemas.load(client.request, topic, message);
+    const writer = new RecordWriter(client, topic, (text) => io.note(`highwater: ${text}`));
+    const write: Write = async (record, line) => {
+      const encoded = schemas === null ? override(record) : await schemas.encode(override(record));
+      if (typeof encoded === 'string') writer.reject(line, encoded);
+      else await writer.add(encoded, line);
+    };
+    const summarize = (): void => {
+      const subjects = schemas?.subjects ?? [];
+      const text = summaryText(topic, target.name, subjects, writer.result);
+      printResult(io, parsed, { cluster: target.name, topic, subjects, ...writer.result }, text);
+    };
+    try {
+      if (single !== null) await write(single, null);
+      else
+        await withInputRows(stringOption(parsed, 'file'), choices, io, (input) =>
+          writeRows(input, parsed, write, writer, io),
+        );
+    } catch (error) {
+      // Report the records that were written before the input failed.
+      await writer.finish();
+      if (writer.result.written + writer.result.unconfirmed > 0) summarize();
+      throw error instanceof UnreadableFile ? new ClusterError('UNREADABLE_FILE', error.message) : error;
+    }
+    await writer.finish();
+    summarize();
+    return writer.result.failed + writer.result.unconfirmed > 0 ? 1 : 0;
+  });
+}
+
+async function writeRows(
+  { plan, chunks, sizeBytes }: InputRows,
+  parsed: ParsedArguments,
+  write: Write,
+  writer: RecordWriter,
+  io: CommandConsole,
+): Promise<void> {
+  requireUnambiguous(plan);
+  const { key, value, headers } = plan.mapping;
+  const isExport = plan.form.kind === 'json' && key === 'key' && value === 'value' && plan.columns.includes('offset');
+  if (!isExport && (key !== null || value !== wholeLineColumn || headers !== null)) {
+    const parts = Object.entries(plan.mapping).flatMap(([part, column]) =>
+      column === null ? [] : `${part}: ${column}`,
+    );
+    io.note(`highwater: format ${plan.form.kind}; ${parts.join(', ')}. --format lines sends each line as a value.`);
+  }
+  let isFirst = true;
+  for await (const { rows, readBytes } of chunks) {
+    if (isFirst && rows.length > 0) requireColumns(parsed, new Set(rows.flatMap(({ cells }) => [...cells.keys()])));
+    isFirst &&= rows.length === 0;
+    for (const row of rows) {
+      if (writer.result.stoppedBy !== null) return;
+      const record = toRecord(row, plan);
+      if (record.problem === null) await write(record, record.line);
+      else writer.reject(record.line, record.problem);
+    }
+    writer.send();
+    const share = sizeBytes === null ? '' : `, ${formatPercent(readBytes / sizeBytes)} read`;
+    if (sizeBytes !== null || !io.isInputTerminal)
+      io.progress(`${plural(writer.result.written, 'record')} written${share}`);
+  }
+}
+
+function requireUnambiguous({ questions, firstLine, unclearDate }: FileAnalysis): void {
+  if (questions.includes('head')) {
+    throw new UsageError(`"${firstLine}" may be a header row or a record; add --header-row yes|no, or --format lines`);
+  }
+  if (questions.includes('dates')) {
+    throw new UsageError(`the date ${unclearDate ?? ''} is ambiguous; add --date-order day-first|month-first`);
+  }
+}
+
+/** A missing column reads as null, so a misspelled name would silently write records without keys. */
+function requireColumns(parsed: ParsedArguments, columns: ReadonlySet<string>): void {
+  const named = {
+    'key-column': stringOption(parsed, 'key-column'),
+    'value-column': stringOption(parsed, 'value-column'),
+    'keep-partitions': 'keep-partitions' in parsed.values ? 'partition' : undefined,
+  };
+  for (const [option, column] of Object.entries(named)) {
+    if (column === undefined || columns.has(column)) continue;
+    throw new UsageError(`--${option}: the input has no "${column}"${didYouMean(column, [...columns])}`);
+  }
+}
+
+/** Returns the record of --value, --value-file or --tombstone, or null if the records come from the input. */
+function singleRecord(parsed: ParsedArguments): PackedRecord | null {
+  const record = { key: null, value: null, headers: [], partition: null, timestamp: null };
+  const [text, file] = [stringOption(parsed, 'value'), stringOption(parsed, 'value-file')];
+  if (text !== undefined) return { ...record, value: Buffer.from(text) };
+  if (file === undefined) return 'tombstone' in parsed.values ? record : null;
+  try {
+    return { ...record, value: readFileSync(file === '-' ? 0 : file) };
+  } catch (error) {
+    throw new UsageError(`--value-file: ${errorMessage(error)}`);
+  }
+}
+
+function importChoices(parsed: ParsedArguments, io: CommandConsole): ImportChoices {
+  const isTyped = !('file' in parsed.values) && io.isInputTerminal;
+  const kind = choiceOption(parsed, 'format', ['json', 'table', 'keyed', 'lines']) ?? (isTyped ? 'lines' : undefined);
+  const head = choiceOption(parsed, 'header-row', ['yes', 'no']);
+  const dateOrder = choiceOption(parsed, 'date-order', ['day-first', 'month-first']);
+  const [key, value] = [stringOption(parsed, 'key-column'), stringOption(parsed, 'value-column')];
+  return {
+    ...(kind === undefined ? {} : { kind }),
+    ...(head === undefined ? {} : { head: head === 'yes' }),
+    ...(dateOrder === undefined ? {} : { dateOrder }),
+    mapping: {
+      ...(key === undefined ? {} : { key }),
+      ...('key' in parsed.values ? { key: null } : {}),
+      ...(value === undefined ? {} : { value }),
+      ...('keep-partitions' in parsed.values ? { partition: 'partition' } : {}),
+      ...('new-timestamps' in parsed.values ? { timestamp: null } : {}),
+    },
+  };
+}
+
+/** Returns a function that applies --key, --header and --partition to a record. */
+function recordOverrides(parsed: ParsedArguments): (record: PackedRecord) => PackedRecord {
+  rejectCombination(parsed, 'key', 'key-column');
+  const keyText = stringOption(parsed, 'key');
+  const key = keyText === undefined ? undefined : Buffer.from(keyText);
+  const partition = integerOption(parsed, 'partition');
+  const headers = repeatedOptionValues(parsed, 'header').map((pair) => {
+    const equals = pair.indexOf('=');
+    return equals < 0
+      ? { key: pair, value: null }
+      : { key: pair.slice(0, equals), value: Buffer.from(pair.slice(equals + 1)) };
+  });
+  return (record) => ({
+    key: key ?? record.key,
+    value: record.value,
+    headers: [...record.headers, ...headers],
+    partition: partition ?? record.partition,
+    timestamp: record.timestamp,
+  });
+}
+
+function summaryText(topic: string, cluster: string, subjects: readonly string[], result: WriteResult): string {
+  const { written, failed, unconfirmed, first, stoppedBy } = result;
+  const place = written === 1 && first !== null ? `${topic}-${first.partition} at offset ${first.offset}` : topic;
+  return [
+    `${plural(written, 'record')} written to ${place} on ${cluster}`,
+    ...(subjects.length === 0 ? [] : [`encoded with ${formatList(subjects)}`]),
+    ...(failed === 0 ? [] : [`${formatCount(failed)} failed`]),
+    ...(unconfirmed === 0 ? [] : [`${formatCount(unconfirmed)} unconfirmed, and may have been written`]),
+    ...(stoppedBy === null ? [] : ['any later input was not sent']),
+  ].join('; ');
+}

@@ -1,0 +1,159 @@
+// `highwater topic`: lists, describes, creates, alters and deletes topics.
+
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { pollUntil } from '../../../main/cluster/client/poll-until.ts';
+import type { ClusterView } from '../../../main/contract/views.ts';
+import { groupBy } from '../../../main/core/group-by.ts';
+import { countsAsInternal } from '../../../main/core/internal-topics.ts';
+import { formatBytes, formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { alterTopic } from '../admin/alter-topic.ts';
+import { describeTopic, requireTopic } from '../admin/describe-topic.ts';
+import { cell, reportGaps } from '../admin/view-gaps.ts';
+import { parseSubcommand } from '../command-definition.ts';
+import { commands } from '../command-table.ts';
+import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
+import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
+import { parseConfigOptions, positiveIntegerOption } from '../options.ts';
+import { formatTable } from '../output/table.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { selectTarget } from '../target/select-target.ts';
+import { UsageError } from '../usage.ts';
+
+/** How long `create` waits for the new topic's leaders, so that the next command of a script can use the topic. */
+const leadersTimeoutMs = 10_000;
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
+  const { subcommand, parsed } = parseSubcommand('topic', commands.topic, args);
+  const action = { list, describe, create, alter: alterTopic, delete: remove }[subcommand];
+  const readOnly = subcommand === 'list' || subcommand === 'describe';
+  return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
+}
+
+const viewOf = async ({ client }: CliClusterConnection): Promise<ClusterView> =>
+  (await client.request('cluster.snapshot', {})).view;
+
+/** `offsets` is the distance between log start and high watermark, which is an upper bound for the number of records. */
+function summarize({ topics, partitions }: ClusterView) {
+  const byTopic = groupBy(partitions, ({ topic }) => topic);
+  return topics
+    .map(({ topic, partitionCount, replicationFactor, internal }) => {
+      const own = byTopic.get(topic) ?? [];
+      const offsets = own.reduce((sum, each) => sum + (each.highWatermark ?? NaN) - (each.logStartOffset ?? NaN), 0);
+      return {
+        topic,
+        partitions: partitionCount,
+        replicationFactor,
+        internal,
+        offsets: Number.isNaN(offsets) ? null : offsets,
+        offline: own.filter(({ leader }) => leader < 0).length,
+        underReplicated: own.filter(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length).length,
+      };
+    })
+    .sort((a, b) => (a.topic < b.topic ? -1 : 1));
+}
+
+async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const view = await viewOf(opened);
+  const topics = summarize(view).filter(({ internal }) => !internal || 'all' in parsed.values);
+  const rows = topics.map(({ topic, partitions, replicationFactor, offsets, offline, underReplicated }) => {
+    const problem =
+      offline > 0 ? `${offline} offline` : underReplicated > 0 ? `${underReplicated} under-replicated` : 'ok';
+    return [topic, partitions, replicationFactor, offsets, problem].map(cell);
+  });
+  printResult(io, parsed, topics, formatTable(['topic', 'partitions', 'replicas', 'offsets', 'health'], rows));
+  // The list of topics is complete even if some offsets are unknown.
+  reportGaps(io, view, (what) => /^offsets of (?!group )/.test(what));
+  return 0;
+}
+
+async function describe(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const [name = ''] = parsed.positionals;
+  const topic = await describeTopic(opened.client.request, await viewOf(opened), name, 'all' in parsed.values);
+  const partitions = topic.partitions.map((each) => [
+    ...[each.partition, each.leader ?? 'none', each.replicas.join(','), each.isr.join(',')].map(cell),
+    ...[each.logStartOffset, each.highWatermark, each.sizeBytes === null ? null : formatBytes(each.sizeBytes)].map(
+      cell,
+    ),
+  ]);
+  const configs = topic.configs?.map((config) => [config.name, cell(config.value), config.source]);
+  const sections = [
+    `${name}: ${plural(partitions.length, 'partition')}, replication factor ${topic.replicationFactor}, id ${topic.topicId}`,
+    formatTable(['partition', 'leader', 'replicas', 'isr', 'log start', 'high watermark', 'size'], partitions),
+    ...(configs === undefined || configs.length === 0 ? [] : [formatTable(['setting', 'value', 'source'], configs)]),
+  ];
+  printResult(io, parsed, topic, sections.join('\n\n'));
+  if (topic.configsProblem === null) return 0;
+  io.note(`highwater: the settings of ${name} could not be read: ${topic.configsProblem}`);
+  return 1;
+}
+
+async function create(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const { client, cluster, target } = opened;
+  const [topic = ''] = parsed.positionals;
+  const [partitions, replicationFactor] = ['partitions', 'replicas'].map((name) => positiveIntegerOption(parsed, name));
+  const created = await client
+    .request('topic.create', { topic, partitions, replicationFactor, configs: parseConfigOptions(parsed) })
+    .then(
+      () => true,
+      (error: unknown) => {
+        if ('if-not-exists' in parsed.values && error instanceof ClusterError && error.code === 'TOPIC_ALREADY_EXISTS')
+          return false;
+        throw error;
+      },
+    );
+  const find = async () => summarize(await viewOf(opened)).find((each) => each.topic === topic);
+  const isReady = async (): Promise<boolean> => typeof (await find())?.offsets === 'number';
+  if (created) {
+    await pollUntil(
+      nodeRuntime().clock,
+      async () => (await isReady()) || ((await cluster.look()) && isReady()),
+      leadersTimeoutMs,
+    );
+  }
+  const found = await find();
+  const shape = { partitions: found?.partitions ?? null, replicationFactor: found?.replicationFactor ?? null };
+  const details = found
+    ? ` with ${plural(found.partitions, 'partition')} and replication factor ${found.replicationFactor}`
+    : '';
+  const text = `${created ? `Created ${topic}` : `${topic} already exists`} on ${target.name}${details}.`;
+  printResult(io, parsed, { cluster: target.name, topic, created, ...shape }, text);
+  return 0;
+}
+
+async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const { client, target } = opened;
+  const view = await viewOf(opened);
+  const names = new Set(parsed.positionals);
+  if (!('if-exists' in parsed.values)) for (const name of names) requireTopic(view, name);
+  const internal = [...names].find(countsAsInternal);
+  if (internal !== undefined && !('allow-internal' in parsed.values)) {
+    throw new UsageError(
+      `${internal} is an internal topic, on which the cluster depends. Add --allow-internal to delete it anyway.`,
+    );
+  }
+  const chosen = summarize(view).filter(({ topic }) => names.has(topic));
+  if (chosen.length === 0) {
+    printResult(io, parsed, { cluster: target.name, deleted: [], refused: [] }, `No such topic on ${target.name}.`);
+    return 0;
+  }
+  const lines = chosen.map(({ topic, partitions, offsets }) => {
+    const readers = view.groups.filter((group) => group.partitions.some((each) => each.topic === topic));
+    const records = offsets === null ? 'an unknown number of records' : `up to ${formatCount(offsets)} records`;
+    const groups = readers.length === 0 ? '' : `, read by ${readers.map(({ groupId }) => groupId).join(', ')}`;
+    return `  ${topic}: ${plural(partitions, 'partition')}, ${records}${groups}`;
+  });
+  const preview = {
+    text: [`This permanently deletes from ${target.name}:`, ...lines].join('\n'),
+    json: { cluster: target.name, topics: chosen },
+    question: `Delete ${plural(chosen.length, 'topic')}?`,
+  };
+  if (!(await confirmChange(io, parsed, preview))) return 0;
+  const topics = chosen.map(({ topic }) => topic);
+  const { refused } = await client.request('topics.delete', { topics });
+  for (const { topic, code, message } of refused) io.note(`highwater: ${topic} was not deleted: ${message ?? code}`);
+  const deleted = topics.filter((name) => !refused.some(({ topic }) => topic === name));
+  const text = `Deleted ${plural(deleted.length, 'topic')} on ${target.name}.`;
+  printResult(io, parsed, { cluster: target.name, deleted, refused }, text);
+  return refused.length > 0 ? 1 : 0;
+}

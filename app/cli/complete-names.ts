@@ -1,0 +1,58 @@
+// Prints the names of the topics, groups, subjects or clusters that can follow the words typed so far. The completion
+// scripts call it.
+
+import { setTimeout as pause } from 'node:timers/promises';
+import type { CommandDefinition } from './command-definition.ts';
+import { commands, isCommandName } from './command-table.ts';
+import { processConsole } from './console.ts';
+import { withCluster } from './open-cluster.ts';
+import { parseArguments, type ParsedArguments } from './parse-options.ts';
+import { listSubjects } from './records/topic-schemas.ts';
+import { listSavedClusters } from './target/saved-clusters.ts';
+import { selectTarget } from './target/select-target.ts';
+
+/** The shell is blocked meanwhile, so an unreachable cluster gets no longer than this. */
+const timeoutMs = 3000;
+
+export async function run(words: string[], io = processConsole()): Promise<number> {
+  const names = await Promise.race([namesAfter(rejoin(words)), pause(timeoutMs, [], { ref: false })]);
+  if (names.length > 0) io.print(names.toSorted().join('\n'));
+  return 0;
+}
+
+/** Bash splits words at colons and equals signs, as in `localhost : 9092`. */
+function rejoin(words: readonly string[]): string[] {
+  const isJoint = (word: string | undefined): boolean => word === ':' || word === '=';
+  const joined: string[] = [];
+  for (const [index, word] of words.entries()) {
+    joined.push(isJoint(word) || isJoint(words[index - 1]) ? `${joined.pop() ?? ''}${word}` : word);
+  }
+  return joined;
+}
+
+async function namesAfter([name, ...args]: string[]): Promise<readonly string[]> {
+  if (!isCommandName(name)) return [];
+  const command: CommandDefinition = commands[name];
+  const optionName = /^--([a-z-]+)=?$/.exec(args.at(-1) ?? '')?.[1] ?? '';
+  const option = command.options[optionName];
+  if (optionName === 'cluster') return listSavedClusters().clusters.map((each) => each.name);
+  const parsed = parseArguments(option?.type === 'string' ? args.slice(0, -1) : args, command);
+  const kind = option?.type === 'string' ? option.placeholder : nextOperand(command, parsed);
+  if (kind !== 'TOPIC' && kind !== 'GROUP' && kind !== 'SUBJECT') return [];
+  const target = selectTarget(parsed, 'cert-key' in command.options ? 'cert-key' : 'key');
+  return withCluster(target, { readOnly: true, needsView: kind !== 'SUBJECT' }, async ({ client }) => {
+    if (kind === 'SUBJECT') return listSubjects(client.request);
+    const { view } = await client.request('cluster.snapshot', {});
+    return kind === 'TOPIC' ? view.topics.map(({ topic }) => topic) : view.groups.map(({ groupId }) => groupId);
+  });
+}
+
+/** Returns the placeholder of the next positional argument, such as `TOPIC`. */
+function nextOperand({ forms, subcommands }: CommandDefinition, { positionals }: ParsedArguments): string | undefined {
+  const [subcommand = ''] = positionals;
+  const synopsis =
+    subcommands === undefined ? forms[0]?.[0] : `${subcommand} ${subcommands[subcommand]?.operands ?? ''}`;
+  const operands = synopsis?.split(' ') ?? [];
+  const next = operands[positionals.length] ?? operands.find((operand) => operand.includes('…'));
+  return next?.replaceAll(/[[\]…]/g, '');
+}

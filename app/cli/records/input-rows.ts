@@ -1,0 +1,138 @@
+// Reads the input of `produce` with the app's importer. Text from a pipe is processed as it arrives, so that the output
+// of `consume --follow` can be produced. Other input from a pipe, such as gzip, is first saved to a temporary file.
+
+import { createReadStream, createWriteStream, mkdtempSync, openAsBlob, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { setTimeout as pause } from 'node:timers/promises';
+import { utf8Of } from '../../../main/core/bytes.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { formatPercent } from '../../../main/rehearsal/timeline/format.ts';
+import { analyzeSample, type FileAnalysis, type ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
+import type { TextChunk } from '../../../main/serde/import/decode-file.ts';
+import { scanFile } from '../../../main/serde/import/import-job.ts';
+import { readRows, splitRows, type RowsRead } from '../../../main/serde/import/read-file.ts';
+import { rowCharactersMax } from '../../../main/serde/import/rows.ts';
+import type { CommandConsole } from '../console.ts';
+import { UsageError } from '../usage.ts';
+
+export type InputRows = {
+  readonly plan: FileAnalysis;
+  readonly chunks: AsyncIterable<RowsRead>;
+  /** Null for a stream. */
+  readonly sizeBytes: number | null;
+};
+type UseRows = (input: InputRows) => Promise<void>;
+
+const sampleBytes = 64 * 1024;
+/** The format is detected from less than `sampleBytes` if they have not arrived this long after the first line. */
+const sampleWaitMs = 1000;
+const lineFeed = 0x0a;
+
+/** Passes the rows of a file, or of standard input, to `use`. Does not call it for empty input. */
+export async function withInputRows(
+  file: string | undefined,
+  choices: ImportChoices,
+  io: CommandConsole,
+  use: UseRows,
+): Promise<void> {
+  if (file === undefined || file === '-') return useStream(io.input(), choices, io, use);
+  if (isRegularFile(file)) return useFile(file, basename(file), choices, io, use);
+  return useStream(createReadStream(file), choices, io, use);
+}
+
+function isRegularFile(file: string): boolean {
+  try {
+    const stats = statSync(file);
+    if (stats.isDirectory()) throw new Error(`${file} is a directory`);
+    return stats.isFile();
+  } catch (error) {
+    throw new UsageError(`--file: ${errorMessage(error)}`);
+  }
+}
+
+async function useFile(
+  path: string,
+  fileName: string | null,
+  choices: ImportChoices,
+  io: CommandConsole,
+  use: UseRows,
+): Promise<void> {
+  const source = { blob: await openAsBlob(path), fileName };
+  const sizeBytes = source.blob.size;
+  if (sizeBytes === 0) return;
+  // The first pass settles the encoding, and finds a damaged archive before any record is written.
+  for await (const { view, readBytes, isComplete } of scanFile(source, choices)) {
+    io.progress(`Checking the input: ${formatPercent(readBytes / sizeBytes)}`);
+    if (isComplete) await use({ plan: view, chunks: readRows(source, view), sizeBytes });
+  }
+}
+
+async function useStream(
+  input: AsyncIterable<Uint8Array>,
+  choices: ImportChoices,
+  io: CommandConsole,
+  use: UseRows,
+): Promise<void> {
+  const { sample, isWhole, all } = await takeSample(input, io.isInputTerminal ? 0 : sampleWaitMs);
+  if (sample.length === 0) return;
+  const text = utf8Of(sample, !isWhole);
+  if (text === null || sample.includes(0)) {
+    const directory = mkdtempSync(join(tmpdir(), 'highwater-input-'));
+    try {
+      await pipeline(all, createWriteStream(join(directory, 'input')));
+      return await useFile(join(directory, 'input'), null, choices, io, use);
+    } finally {
+      rmSync(directory, { recursive: true, force: true });
+    }
+  }
+  const plan = analyzeSample(text.replace(/^\ufeff/, ''), isWhole, null, choices);
+  const [strict, lenient] = [new TextDecoder('utf-8', { fatal: true }), new TextDecoder('utf-8')];
+  let isDamaged = false;
+  const decode = (bytes: Uint8Array | undefined): string => {
+    const options = { stream: bytes !== undefined };
+    try {
+      if (!isDamaged) strict.decode(bytes, options);
+    } catch {
+      isDamaged = true;
+    }
+    return lenient.decode(bytes, options);
+  };
+  async function* texts(): AsyncGenerator<TextChunk> {
+    let readBytes = 0;
+    for await (const bytes of all) yield { text: decode(bytes), readBytes: (readBytes += bytes.length), isLast: false };
+    yield { text: decode(undefined), readBytes, isLast: true };
+  }
+  return use({ plan, chunks: splitRows(texts(), plan, () => isDamaged), sizeBytes: null });
+}
+
+/** Reads the beginning of a stream, including at least one whole line. `all` yields the stream from its start. */
+async function takeSample(
+  input: AsyncIterable<Uint8Array>,
+  waitMs: number,
+): Promise<{ readonly sample: Buffer; readonly isWhole: boolean; readonly all: AsyncIterable<Uint8Array> }> {
+  const iterator = input[Symbol.asyncIterator]();
+  const chunks: Uint8Array[] = [];
+  let next = iterator.next();
+  let [length, hasLine, isWhole] = [0, false, false];
+  let deadline: Promise<null> | null = null;
+  while (!isWhole && length < (hasLine ? sampleBytes : rowCharactersMax)) {
+    if (hasLine) deadline ??= pause(waitMs, null, { ref: false });
+    const result: IteratorResult<Uint8Array> | null = await (deadline === null ? next : Promise.race([next, deadline]));
+    if (result === null) break;
+    if (result.done === true) isWhole = true;
+    else {
+      chunks.push(result.value);
+      length += result.value.length;
+      hasLine ||= result.value.includes(lineFeed);
+      next = iterator.next();
+    }
+  }
+  const sample = Buffer.concat(chunks);
+  async function* all(): AsyncGenerator<Uint8Array> {
+    yield sample;
+    for (let result = await next; result.done !== true; result = await iterator.next()) yield result.value;
+  }
+  return { sample, isWhole, all: all() };
+}

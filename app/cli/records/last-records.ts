@@ -1,0 +1,76 @@
+// Finds where the newest N records of a topic begin. Offsets alone cannot tell, because transaction markers, aborted
+// records, compaction and a filter all leave offsets without a record. The tail is therefore read, and widened until it
+// holds enough records.
+
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { Bridge } from '../../../main/contract/contract.ts';
+import { messagesLimitMax } from '../../../main/contract/endpoints/messages.ts';
+import { mergeByTime } from '../../../main/core/merge-by-time.ts';
+import { endsOf, locate, offsetsByPartition, requireInRange, type ReadRange, type ReadScope } from './read-range.ts';
+
+type Found = { readonly partition: number; readonly offset: number; readonly timestamp: number };
+type Query = ReadScope & { readonly expression: string; readonly count: number };
+
+const widening = 4;
+const scanMax = 100_000;
+
+export async function rangeOfLast(
+  client: Bridge,
+  query: Query,
+  onScanned: (count: number) => void,
+): Promise<ReadRange> {
+  const { topic, partitions, isolation, count } = query;
+  for (let offsets = count; ; offsets *= widening) {
+    const from = { kind: 'last', count: offsets } as const;
+    const tail = await locate(client, { topic, partitions, isolation }, from);
+    requireInRange({ topic, partitions, from }, tail);
+    const until = endsOf(tail);
+    const found = await scan(client, query, { positions: tail.positions, until }, onScanned);
+    const newest = mergeByTime([...found.values()].flat()).slice(-count);
+    const firsts = offsetsByPartition(newest.toReversed());
+    const starts = offsetsByPartition(tail.positions);
+    const isComplete = tail.bounds.every(({ partition, logStartOffset, endOffset }) => {
+      const start = starts.get(partition) ?? logStartOffset;
+      if (start <= logStartOffset) return true;
+      if (newest.length < count) return false;
+      // A tail that was cut by its length, rather than by time, may hide records newer than those of other partitions.
+      const own = found.get(partition) ?? [];
+      return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firsts.get(partition);
+    });
+    if (isComplete) {
+      return { positions: until.map((end) => ({ ...end, offset: firsts.get(end.partition) ?? end.offset })), until };
+    }
+  }
+}
+
+/** Returns the last `count` matching records of each partition in the range, in offset order. */
+async function scan(
+  client: Bridge,
+  { topic, isolation, expression, count }: Query,
+  range: ReadRange,
+  onScanned: (count: number) => void,
+): Promise<ReadonlyMap<number, readonly Found[]>> {
+  const found = new Map(range.positions.map(({ partition }): [number, Found[]] => [partition, []]));
+  const fixed = { topic, isolation, expression, until: [...range.until], scanMax, limit: messagesLimitMax };
+  for (let { positions } = range, scanned = 0; ;) {
+    const read = await client.request('messages.read', {
+      ...fixed,
+      positions: [...positions],
+      waitMs: 0,
+      text: '',
+      control: false,
+      previewBytes: 0,
+    });
+    const [problem] = read.problems;
+    if (problem !== undefined) {
+      throw new ClusterError('NOT_READ', `${topic}-${problem.partition} could not be read: ${problem.message}`);
+    }
+    for (const { partition, offset, timestamp } of read.messages.toSorted((a, b) => a.offset - b.offset)) {
+      found.get(partition)?.push({ partition, offset, timestamp: Number(timestamp) });
+    }
+    for (const own of found.values()) own.splice(0, own.length - count);
+    if (read.atEnd) return found;
+    positions = read.positions;
+    onScanned((scanned += read.scanned));
+  }
+}

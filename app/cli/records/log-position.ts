@@ -1,0 +1,37 @@
+// Parses the positions that `consume --from`, `consume --until` and `group reset --to` accept.
+
+import { parseImportTime } from '../../../main/serde/import/import-times.ts';
+import { stringOption } from '../options.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { UsageError } from '../usage.ts';
+
+export type LogPosition =
+  | { readonly kind: 'oldest' }
+  | { readonly kind: 'newest' }
+  | { readonly kind: 'offset'; readonly offset: number }
+  | { readonly kind: 'time'; readonly wallMs: number };
+
+const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+export function positionOption(parsed: ParsedArguments, name: string, nowMs = Date.now()): LogPosition | undefined {
+  const text = stringOption(parsed, name);
+  if (text === undefined) return undefined;
+  if (text === 'earliest') return { kind: 'oldest' };
+  if (text === 'latest') return { kind: 'newest' };
+  if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return { kind: 'offset', offset: Number(text) };
+  const wallMs = parseTime(text, nowMs);
+  if (wallMs !== null) return { kind: 'time', wallMs };
+  throw new UsageError(
+    `--${name} must be earliest, latest, an offset, a date such as 2026-01-31T08:00Z or an age such as 15m, not "${text}"`,
+  );
+}
+
+/** Parses a year-first date, an age such as `15m` or `-15m`, or `@` and epoch milliseconds. Returns null if invalid. */
+export function parseTime(text: string, nowMs: number): number | null {
+  if (/^@\d{1,15}$/.test(text)) return Number(text.slice(1));
+  const [, amount, unit = ''] = /^-?(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
+  const age = amount === undefined ? null : Math.round(nowMs - Number(amount) * (unitMs[unit] ?? 0));
+  const wallMs = age ?? (/^\d{4}-/.test(text) ? parseImportTime(text, null) : null);
+  // ListOffsets gives negative timestamps special meanings, such as "latest".
+  return typeof wallMs === 'number' ? Math.max(0, wallMs) : null;
+}

@@ -1,0 +1,97 @@
+// Repeats `messages.lines` until a range has been read. It stops by fetch position rather than by the last record seen,
+// because the last offsets of a partition may be transaction markers or may have been compacted away.
+
+import { setImmediate as nextIteration, setTimeout as pause } from 'node:timers/promises';
+import { ClusterError, isAuthorizationError } from '../../../main/cluster/cluster-error.ts';
+import type { Bridge, OutputOf } from '../../../main/contract/contract.ts';
+import type { LineFormat, Position } from '../../../main/contract/endpoints/messages.ts';
+import { offsetsByPartition, type ReadRange, type ReadScope } from './read-range.ts';
+
+export type LinesQuery = ReadScope & {
+  readonly expression: string;
+  readonly format: LineFormat;
+  readonly count: number | null;
+  /** Ignores the end of the range, and waits for new records and new partitions. */
+  readonly follows: boolean;
+};
+export type Lines = OutputOf<'messages.lines'>;
+
+const followWaitMs = 1000;
+const newPartitionsEveryMs = 5000;
+/** A read without progress is retried for this long, which covers a leader election. */
+const stallTimeoutMs = 15_000;
+const stallRetryMs = 200;
+
+/** Yields each response. Throws ClusterError if a partition cannot be read to the end of the range. */
+export async function* readLines(client: Bridge, query: LinesQuery, range: ReadRange): AsyncGenerator<Lines> {
+  const { topic, isolation, expression, format, follows } = query;
+  const ends = offsetsByPartition(follows ? [] : range.until);
+  const isOpen = ({ partition, offset }: Position): boolean => offset < (ends.get(partition) ?? Infinity);
+  let positions = range.positions.filter(isOpen);
+  let countMax = query.count;
+  const request = (): Promise<Lines> | null => {
+    if (positions.length === 0 || countMax === 0) return null;
+    const until = Array.from(ends, ([partition, offset]) => ({ partition, offset }));
+    const waitMs = follows ? followWaitMs : 0;
+    const input = { topic, isolation, expression, format, positions, until, countMax, waitMs };
+    const response = client.request('messages.lines', input);
+    // If the caller stops early, this request is never awaited, and fails when the connection closes.
+    response.catch(() => undefined);
+    return response;
+  };
+  let [movedMs, checkedMs] = [performance.now(), performance.now()];
+  for (let next = request(); next !== null;) {
+    const read: Lines = await next;
+    const before = offsetsByPartition(positions);
+    const hasMoved = read.positions.some(({ partition, offset }) => before.get(partition) !== offset);
+    if (hasMoved) movedMs = performance.now();
+    for (const gap of read.gaps) if (gap.cause === 'truncated' && !follows) ends.set(gap.partition, gap.fromOffset);
+    positions = read.positions.filter(isOpen);
+    if (countMax !== null) countMax -= read.count;
+    const isDenied = read.problems.some(({ message }) => isAuthorizationError(message));
+    if (isDenied || (!follows && performance.now() - movedMs > stallTimeoutMs)) {
+      yield read;
+      throw notRead(topic, read, positions);
+    }
+    if (!hasMoved && (!follows || read.problems.length > 0)) await pause(stallRetryMs);
+    if (follows && performance.now() - checkedMs > newPartitionsEveryMs) {
+      positions = [...positions, ...(await newPartitions(client, query, positions))];
+      checkedMs = performance.now();
+    }
+    // Send the next fetch first, so that the broker works while the caller writes these lines.
+    next = request();
+    await nextIteration();
+    const pausedMs = performance.now();
+    yield read;
+    // Waiting for a slow reader of the output is not a stall.
+    movedMs += performance.now() - pausedMs;
+  }
+}
+
+/** Returns the start of each partition that was added during the read. Throws if the topic has been deleted. */
+async function newPartitions(
+  client: Bridge,
+  { topic, partitions, isolation }: ReadScope,
+  known: readonly Position[],
+): Promise<readonly Position[]> {
+  try {
+    const from = { kind: 'oldest' } as const;
+    const { positions } = await client.request('messages.positions', { topic, partitions, isolation, from });
+    const offsets = offsetsByPartition(known);
+    return positions.filter(({ partition }) => !offsets.has(partition));
+  } catch (error) {
+    if (error instanceof ClusterError && error.code === 'CLUSTER_UNREACHABLE') return [];
+    throw error;
+  }
+}
+
+function notRead(topic: string, { problems }: Lines, open: readonly Position[]): ClusterError {
+  const reasons = new Map(problems.map(({ partition, message }) => [partition, message]));
+  const failed = open.find(({ partition }) => reasons.has(partition)) ?? open[0];
+  const reason = reasons.get(failed?.partition ?? -1) ?? 'its leader returns no further records';
+  const others = open.length > 1 ? `; ${open.length} partitions are incomplete` : '';
+  return new ClusterError(
+    'NOT_READ',
+    `${topic}-${failed?.partition} could not be read from offset ${failed?.offset}: ${reason}${others}`,
+  );
+}

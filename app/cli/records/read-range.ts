@@ -1,0 +1,80 @@
+// Resolves the positions of a read to offsets. The end is fixed when the read starts, so that a read of a busy topic
+// finishes.
+
+import { setTimeout as pause } from 'node:timers/promises';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import type { Bridge, InputOf, OutputOf } from '../../../main/contract/contract.ts';
+import type { Position } from '../../../main/contract/endpoints/messages.ts';
+import { formatList } from '../../../main/rehearsal/timeline/format.ts';
+import type { LogPosition } from './log-position.ts';
+
+export type ReadScope = Omit<InputOf<'messages.positions'>, 'from'>;
+/** `until` is exclusive. */
+export type ReadRange = { readonly positions: readonly Position[]; readonly until: readonly Position[] };
+
+type Start = InputOf<'messages.positions'>['from'];
+type Located = OutputOf<'messages.positions'>;
+
+/** A partition of a new topic, or one that is changing its leader, is given this many attempts. */
+const locateAttempts = 10;
+const locateRetryMs = 300;
+
+export const offsetsByPartition = (positions: readonly Position[]): Map<number, number> =>
+  new Map(positions.map(({ partition, offset }) => [partition, offset]));
+
+export const endsOf = ({ bounds }: Located): readonly Position[] =>
+  bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
+
+/** Returns the offsets of a position in every partition of the scope. Throws ClusterError if one is unavailable. */
+export async function locate(client: Bridge, scope: ReadScope, from: Start): Promise<Located> {
+  for (let attempt = 1; ; attempt++) {
+    const located = await client.request('messages.positions', { ...scope, from });
+    if (located.unanswered.length === 0) return located;
+    if (attempt === locateAttempts) {
+      const names = formatList(located.unanswered.map((partition) => `${scope.topic}-${partition}`));
+      const advice = 'highwater topic describe shows the leaders; --partition reads the other partitions';
+      throw new ClusterError('LEADER_NOT_AVAILABLE', `no leader reports the offsets of ${names}`, advice);
+    }
+    await pause(locateRetryMs);
+  }
+}
+
+/** Throws ClusterError for a partition or a start offset that does not exist, which would otherwise read as empty. */
+export function requireInRange(
+  { topic, partitions, from }: Omit<InputOf<'messages.positions'>, 'isolation'>,
+  { positions, bounds, unanswered }: Located,
+): void {
+  const found = new Set([...positions.map(({ partition }) => partition), ...unanswered]);
+  const missing = partitions?.find((partition) => !found.has(partition));
+  if (missing !== undefined)
+    throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `${topic} has no partition ${missing}`);
+  if (from.kind !== 'offset' || unanswered.length > 0) return;
+  const end = Math.max(...bounds.map(({ endOffset }) => endOffset));
+  if (from.offset > end) {
+    throw new ClusterError(
+      'OFFSET_OUT_OF_RANGE',
+      `offset ${from.offset} is beyond the end of ${topic}, which is ${end}`,
+    );
+  }
+}
+
+/** Returns the range between two positions, and a warning if records at its start no longer exist. */
+export async function rangeBetween(
+  client: Bridge,
+  scope: ReadScope,
+  from: LogPosition,
+  until: LogPosition | undefined,
+): Promise<ReadRange & { readonly warning: string | null }> {
+  const start = await locate(client, scope, from);
+  requireInRange({ ...scope, from }, start);
+  const limits = offsetsByPartition(until === undefined ? [] : (await locate(client, scope, until)).positions);
+  const later = start.bounds.find(({ logStartOffset }) => from.kind === 'offset' && from.offset < logStartOffset);
+  return {
+    positions: start.positions,
+    until: endsOf(start).map(({ partition, offset }) => ({
+      partition,
+      offset: Math.min(offset, limits.get(partition) ?? offset),
+    })),
+    warning: later ? `${scope.topic}-${later.partition} starts at offset ${later.logStartOffset}` : null,
+  };
+}

@@ -1,0 +1,114 @@
+// Writes a stream of records with `messages.import`. One request is in flight at a time, which keeps the order of the
+// records. Records that arrive meanwhile form the next request, so slow input is sent at once and fast input in bulk.
+
+import type { Bridge } from '../../../main/contract/contract.ts';
+import { unknownOutcomeCodes, type Position } from '../../../main/contract/endpoints/messages.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { RecordPacker, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
+
+export type WriteResult = {
+  written: number;
+  /** Records that are invalid, or that the cluster rejected. */
+  failed: number;
+  /** Records that may or may not have been written. */
+  unconfirmed: number;
+  /** The position of the first record, if it was written. */
+  first: Position | null;
+  /** The first problems. `line` is null for a record that was given on the command line. */
+  readonly problems: { readonly line: number | null; readonly message: string }[];
+  /** The error that ended the writing early. The rest of the input was not sent. */
+  stoppedBy: string | null;
+};
+
+const requestRecordsMax = 10_000;
+const requestBytesMax = 4 * 1024 * 1024;
+const problemsMax = 20;
+
+export class RecordWriter {
+  readonly result: WriteResult = { written: 0, failed: 0, unconfirmed: 0, first: null, problems: [], stoppedBy: null };
+  readonly #client: Bridge;
+  readonly #topic: string;
+  readonly #report: (text: string) => void;
+  readonly #packer = new RecordPacker();
+  #lines: (number | null)[] = [];
+  #inFlight: Promise<void> | null = null;
+  #isFirst = true;
+
+  /** `report` receives the first problems as they occur. */
+  constructor(client: Bridge, topic: string, report: (text: string) => void) {
+    this.#client = client;
+    this.#topic = topic;
+    this.#report = report;
+  }
+
+  /** Queues a record, and waits if the queue is full. */
+  async add(record: PackedRecord, line: number | null): Promise<void> {
+    this.#packer.add(record);
+    this.#lines.push(line);
+    if (this.#packer.count < requestRecordsMax && this.#packer.sizeInBytes < requestBytesMax) return;
+    await this.#inFlight;
+    this.send();
+  }
+
+  /** Counts a record that cannot be sent. */
+  reject(line: number | null, message: string): void {
+    this.result.failed += 1;
+    this.#noteProblem(line, message);
+  }
+
+  /** Sends the queued records now, or as soon as the request in flight has completed. */
+  send(): void {
+    if (this.#inFlight !== null || this.#packer.count === 0 || this.result.stoppedBy !== null) return;
+    this.#inFlight = this.#request().then(() => {
+      this.#inFlight = null;
+      this.send();
+    });
+  }
+
+  /** Resolves when the cluster has responded for every queued record. */
+  async finish(): Promise<void> {
+    this.send();
+    while (this.#inFlight !== null) await this.#inFlight;
+  }
+
+  async #request(): Promise<void> {
+    const { result } = this;
+    const lines = this.#lines;
+    this.#lines = [];
+    const bytes = this.#packer.take();
+    const records = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64');
+    const firstTold = this.#isFirst ? 1 : 0;
+    this.#isFirst = false;
+    try {
+      const response = await this.#client.request('messages.import', { topic: this.#topic, records, firstTold });
+      result.written += response.written;
+      result.failed += response.refused;
+      result.unconfirmed += response.unconfirmed;
+      if (response.refusal !== null) return this.#stop(`${response.refusal.code}: ${response.refusal.message}`);
+      for (const { index, result: outcome } of response.told) {
+        if ('offset' in outcome) result.first = outcome;
+        else {
+          const verdict = unknownOutcomeCodes.has(outcome.code)
+            ? outcome.message
+            : `${outcome.code}: ${outcome.message}`;
+          this.#noteProblem(lines[index] ?? null, verdict);
+        }
+      }
+    } catch (error) {
+      // The request fails as a whole only before it has sent anything, for example if no broker is reachable.
+      result.failed += lines.length;
+      this.#stop(errorMessage(error));
+    }
+  }
+
+  #stop(reason: string): void {
+    this.result.stoppedBy = reason;
+    this.#report(`stopped writing: ${reason}`);
+  }
+
+  #noteProblem(line: number | null, message: string): void {
+    if (this.result.problems.length >= problemsMax) return;
+    this.result.problems.push({ line, message });
+    this.#report(`${line === null ? 'the record' : `line ${line}`}: ${message}`);
+  }
+}

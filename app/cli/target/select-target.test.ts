@@ -1,0 +1,124 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { ExternalSettings } from '../../../main/contract/connection-views.ts';
+import { serializeWorkspaceFile } from '../../../main/host/workspaces/workspace-file.ts';
+import { commands } from '../command-table.ts';
+import { run as cluster } from '../commands/cluster.ts';
+import { run as topic } from '../commands/topic.ts';
+import { runCaptured } from '../console.test-kit.ts';
+import { parseArguments } from '../parse-options.ts';
+import { plaintextConnection } from './login-options.ts';
+import { connectionOf, selectTarget } from './select-target.ts';
+
+let home: string;
+
+beforeEach(() => {
+  home = mkdtempSync(join(tmpdir(), 'highwater-test-'));
+  for (const name of ['HIGHWATER_DATA', 'HIGHWATER_CLUSTER', 'HIGHWATER_PASSWORD']) vi.stubEnv(name, '');
+  vi.stubEnv('HIGHWATER_HOME', home);
+});
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(home, { recursive: true });
+});
+
+const select = (...args: string[]) => selectTarget(parseArguments(args, commands.mcp));
+
+function save(directory: string, name: string, settings: Partial<ExternalSettings> = {}): void {
+  const path = join(home, directory, 'highwater');
+  mkdirSync(path, { recursive: true });
+  const all = { ...plaintextConnection('kafka.test:9092').settings, ...settings, kind: 'external' } as const;
+  writeFileSync(join(path, 'workspace.json'), serializeWorkspaceFile({ name, settings: all }));
+  writeFileSync(join(path, 'secrets.json'), '{"password":"secret","privateKey":null,"registryPassword":"token"}');
+}
+
+function configFile(text: string): string {
+  writeFileSync(join(home, 'client.properties'), text);
+  return join(home, 'client.properties');
+}
+
+test('selects a saved connection with its login by name, by directory and by $HIGHWATER_CLUSTER', () => {
+  save('staging-eu', 'Staging EU', { protocol: 'SASL_SSL', user: 'ann' });
+  const saved = { name: 'Staging EU', connection: { settings: { user: 'ann' }, secrets: { password: 'secret' } } };
+  expect(select('--cluster', 'Staging EU')).toMatchObject(saved);
+  expect(select('--cluster', 'staging-eu')).toMatchObject(saved);
+  expect(select('--data', join(home, 'staging-eu'))).toMatchObject(saved);
+  vi.stubEnv('HIGHWATER_CLUSTER', 'staging-eu');
+  expect(select()).toMatchObject(saved);
+  expect(select('--data', home)).toMatchObject({ kind: 'local', dataDir: home });
+  expect(() => select('--cluster', 'Stagin EU')).toThrow('did you mean "Staging EU"?');
+});
+
+test.runIf(process.platform === 'linux')('finds the desktop app’s connections, and never guesses between two', () => {
+  vi.stubEnv('HIGHWATER_HOME', '');
+  vi.stubEnv('HOME', home);
+  vi.stubEnv('XDG_CONFIG_HOME', '');
+  save('.config/Highwater/clusters/shop', 'shop');
+  expect(select('--cluster', 'shop').kind).toBe('external');
+  save('.highwater/shop', 'shop');
+  expect(() => select('--cluster', 'shop')).toThrow('2 clusters are named "shop"');
+});
+
+test.each([
+  ['--user ann', '--user needs --bootstrap HOST:PORT'],
+  ['--cluster a --user ann', '--user needs --bootstrap HOST:PORT'],
+  ['--cluster a --bootstrap b:1', '--cluster and --bootstrap exclude each other'],
+  ['--config-file a --user ann', '--user and --config-file exclude each other'],
+  ['--cluster=', 'there is no saved cluster ""'],
+])('rejects "%s" instead of using another cluster', (args, message) => {
+  expect(() => select(...args.split(' '))).toThrow(message);
+});
+
+test('reads the address, login and registry from a client configuration', () => {
+  const file = configFile(
+    [
+      'bootstrap.servers=kafka.test:9093',
+      'security.protocol=SASL_SSL',
+      'sasl.mechanism=PLAIN',
+      'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="ann" password="a b";',
+      'schema.registry.url=https://registry.test',
+      'basic.auth.credentials.source=USER_INFO',
+      'basic.auth.user.info=key:token',
+    ].join('\r\n'),
+  );
+  expect(select('--config-file', file)).toMatchObject({
+    connection: {
+      settings: { bootstrap: 'kafka.test:9093', protocol: 'SASL_SSL', user: 'ann', registry: { user: 'key' } },
+      secrets: { password: 'a b', registryPassword: 'token' },
+    },
+  });
+  expect(select('--config-file', file, '--bootstrap', 'other.test:1').name).toBe('other.test:1');
+  expect(select('--config-file', configFile('#bootstrap.servers=old.test:1\nbootstrap.servers=a.test:1')).name).toBe(
+    'a.test:1',
+  );
+  expect(() => select('--config-file', configFile('acks=all'))).toThrow('has no bootstrap.servers');
+});
+
+test('--registry does not receive the saved registry’s password', async () => {
+  save('shop', 'shop', { registry: { url: 'https://registry.test', login: 'bearer', user: '', readOnly: true } });
+  expect(await connectionOf(select('--cluster', 'shop', '--registry', 'https://other.test'))).toMatchObject({
+    settings: { registry: { url: 'https://other.test', login: 'none', readOnly: true } },
+    secrets: { registryPassword: '' },
+  });
+});
+
+test('a read-only connection rejects a change before connecting', async () => {
+  save('shop', 'shop', { readOnly: true });
+  expect(await runCaptured(topic, ['delete', 'orders', '--yes', '--cluster', 'shop'])).toMatchObject({
+    code: 1,
+    stderr: 'shop is read-only: nothing was changed',
+  });
+});
+
+test('cluster list omits secrets, and fails if a saved cluster is unreadable', async () => {
+  save('shop', 'shop', { readOnly: true });
+  save('broken', 'broken');
+  writeFileSync(join(home, 'broken', 'highwater', 'workspace.json'), '{');
+  const { code, stdout, stderr } = await runCaptured(cluster, ['list', '--json']);
+  expect(JSON.parse(stdout)).toMatchObject([{ name: 'shop', kind: 'external', readOnly: true }]);
+  expect(stdout).not.toContain('secret');
+  expect([code, stderr]).toEqual([1, expect.stringContaining('is not JSON')]);
+});

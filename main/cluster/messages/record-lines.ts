@@ -1,0 +1,61 @@
+// Formats records as lines for `messages.lines`. Plain text bypasses the decoders and stays in bytes, because building
+// a string and a view for each record would cost several times as much as fetching it.
+
+import { isUtf8 } from 'node:buffer';
+import { decodedParts } from '../../contract/decoded-parts.ts';
+import type { LineFormat } from '../../contract/endpoints/messages.ts';
+import { wholeRecordBytes } from '../../contract/endpoints/messages.ts';
+import { addUndecoded, type UndecodedCount } from '../../contract/undecoded.ts';
+import { encodeJson } from '../../serde/records/record-text.ts';
+import type { CollectedRecord } from './message-reader.ts';
+import type { RecordDecoder } from './record-decoder.ts';
+
+export type FormattedLines = {
+  readonly lines: string;
+  readonly tombstones: number;
+  readonly failedLookups: number;
+  readonly undecoded: readonly UndecodedCount[];
+};
+
+const lineFeed = 0x0a;
+const nothing = Buffer.alloc(0);
+
+const isText = (bytes: Buffer | null): boolean => bytes === null || (isUtf8(bytes) && !bytes.includes(0));
+
+/** Unless the format is `raw`, `decoder` must have the schemas of all records. */
+export function formatLines(
+  records: readonly CollectedRecord[],
+  format: LineFormat,
+  decoder: RecordDecoder,
+): FormattedLines {
+  let undecoded: readonly UndecodedCount[] = [];
+  let [tombstones, failedLookups] = [0, 0];
+  const lines = records.map(({ partition, timestampType, record: stored }): Buffer => {
+    const { offset, exactTimestamp: timestamp, key, value, headers } = stored;
+    if (value === null) tombstones += 1;
+    if (format === 'raw') return value ?? nothing;
+    // Only the JSON format includes the key. In the other, a key that cannot be decoded is not a problem.
+    const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
+    const decoded = isPlain ? null : decoder.view(stored, wholeRecordBytes, false);
+    const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
+    if (typeof failure === 'string') {
+      undecoded = addUndecoded(undecoded, [{ reason: failure, count: 1 }]);
+      if (decoded?.hasFailedLookup === true) failedLookups += 1;
+    }
+    if (format === 'values') return decoded?.value ? Buffer.from(decoded.value.text) : (value ?? nothing);
+    const record = { partition, offset, timestamp, timestampType, key, value, headers };
+    return Buffer.from(encodeJson(record, decoded === null ? {} : decodedParts({ decoded })));
+  });
+  return { lines: joinLines(lines).toString('latin1'), tombstones, failedLookups, undecoded };
+}
+
+function joinLines(lines: readonly Buffer[]): Buffer {
+  const joined = Buffer.allocUnsafe(lines.reduce((sum, line) => sum + line.length + 1, 0));
+  let at = 0;
+  for (const line of lines) {
+    joined.set(line, at);
+    at += line.length;
+    joined[at++] = lineFeed;
+  }
+  return joined;
+}

@@ -1,0 +1,282 @@
+// Tests the client commands on a real cluster. They run in this process, except where a real pipe matters.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { PassThrough } from 'node:stream';
+import { gzipSync } from 'node:zlib';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { run as completeNames } from '../../app/cli/complete-names.ts';
+import { runCaptured } from '../../app/cli/console.test-kit.ts';
+import { connectInProcess } from '../../app/cli/in-process.ts';
+import { readMessages } from '../../app/cli/mcp/find-records.ts';
+import type { EndpointHandlers } from '../../main/contract/host.ts';
+import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
+import { RecordPacker } from '../../main/serde/records/packed-records.ts';
+import { randomRecord } from '../../main/serde/records/records.test-data.ts';
+import { cliPath, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
+import { connectMessageHandlers, readPartition } from '../support/messages.ts';
+import { commandsOn, type RunCommand } from '../support/terminal-commands.ts';
+
+const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+const orderSchema = '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}';
+let cluster: TestCluster;
+let run: RunCommand;
+let direct: ReturnType<typeof connectMessageHandlers>;
+
+beforeAll(async () => {
+  const settings = [authorizer, 'offsets.topic.num.partitions=1', 'transaction.state.log.num.partitions=1'];
+  const configs = settings.flatMap((setting) => ['--config', setting]);
+  cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...configs);
+  run = commandsOn('--data', cluster.ready.dataDir);
+  direct = connectMessageHandlers(cluster);
+});
+
+afterAll(async () => {
+  direct.close();
+  await cluster.down();
+});
+
+/** Runs a command that must succeed, and returns its output. */
+async function output(...args: Parameters<RunCommand>): Promise<string> {
+  const { code, stdout, stderr } = await run(...args);
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+const json = async (line: string): Promise<unknown> => JSON.parse(await output(`${line} --json`));
+const values = async (line: string): Promise<string> => (await output(`consume ${line}`)).replaceAll('\n', ' ').trim();
+
+test.each([1, 2, 3])('consume --json | produce preserves every record, with seed %i', async (seed) => {
+  const random = seededRandom('terminal', seed);
+  const [source, copy] = [`source-${seed}`, `copy-${seed}`];
+  const timestamps = 'message.timestamp.after.max.ms=9223372036854775807';
+  for (const topic of [source, copy])
+    await output(`topic create ${topic} --partitions 2 --config retention.ms=-1 --config ${timestamps}`);
+  const packer = new RecordPacker();
+  for (let index = 0; index < 150; index++) {
+    const record = randomRecord(random);
+    // Brokers reject negative timestamps other than −1.
+    packer.add({ ...record, partition: index % 2, timestamp: Number(record.timestamp) < 0 ? -1 : record.timestamp });
+  }
+  const records = Buffer.from(packer.take()).toString('base64');
+  expect(await direct.messages['messages.import']({ topic: source, records, firstTold: 0 })).toMatchObject({
+    written: 150,
+  });
+
+  const { bytes } = await run(`consume ${source} --json`);
+  const pieces = new PassThrough({ objectMode: true });
+  for (let at = 0; at < bytes.length;) pieces.write(bytes.subarray(at, (at += 1 + random.below(20_000))));
+  await output(`produce ${copy} --keep-partitions`, { input: () => pieces.end() });
+
+  const stored = async (topic: string) => {
+    const positions = [0, 1].map((partition) => ({ partition, offset: 0 }));
+    const query = { until: [], limit: 1000, scanMax: 1000, waitMs: 0, text: '', expression: '', control: false };
+    const read = await direct.messages['messages.read']({
+      ...query,
+      topic,
+      positions,
+      isolation: 'read_committed',
+      previewBytes: 2 ** 30,
+    });
+    expect(read.messages.filter(({ batch }) => batch.producerId >= 0)).toHaveLength(150);
+    return read.messages.map(({ partition, offset, timestamp, key, value, headers }) => ({
+      partition,
+      offset,
+      timestamp,
+      key,
+      value,
+      headers,
+    }));
+  };
+  expect(await stored(copy)).toEqual(await stored(source));
+});
+
+test('consume selects by position, count and filter, and counts --last across partitions', async () => {
+  await output('topic create ranges --partitions 3 --config retention.ms=-1');
+  const lines = Array.from({ length: 9 }, (_, n) =>
+    JSON.stringify({ partition: n % 3, offset: 0, timestamp: `2020-01-0${n + 1}T00:00:00Z`, key: null, value: { n } }),
+  );
+  await output('produce ranges --keep-partitions', { stdin: lines.join('\n') });
+  const numbers = async (options: string) => (await values(`ranges ${options}`)).replaceAll(/\D/g, '');
+  expect(await numbers('--last 2')).toBe('78');
+  expect(await numbers('--last 2 --filter value.n<4')).toBe('23');
+  expect(await numbers('--count 4')).toBe('0123');
+  expect(await numbers('--from 1 --until 2')).toBe('345');
+  expect(await numbers('--from 2020-01-03T00:00Z --until 2020-01-05T00:00Z')).toBe('23');
+  expect(await numbers('--partition 1 --until 1h')).toBe('147');
+  expect(await numbers('--from latest')).toBe('');
+
+  const { request } = connectInProcess({
+    handlers: direct.messages as EndpointHandlers,
+    subscribe: () => () => undefined,
+  });
+  const query = { topic: 'ranges', count: 1, expression: '', partition: 2 };
+  expect((await readMessages(request, { ...query, offset: 1 })).records).toMatchObject([{ value: '{"n":5}' }]);
+  expect((await readMessages(request, { ...query, time: '2020-01-07' })).records).toMatchObject([{ value: '{"n":8}' }]);
+});
+
+test.each([
+  ['consume ranges --from 999', 1, 'offset 999 is beyond the end of ranges'],
+  ['consume ranges --partition 3', 1, 'ranges has no partition 3'],
+  ['consume ranges --filter value.n<', 2, '--filter: '],
+  ['consume typo', 1, 'there is no topic typo'],
+  ['produce typo --value a', 1, 'there is no topic typo'],
+  ['topic describe typo', 1, 'there is no topic typo'],
+  ['group describe typo', 1, 'there is no group typo'],
+  ['topic delete _schemas --yes', 2, '--allow-internal'],
+])('"%s" fails and creates nothing', async (line, code, message) => {
+  expect(await run(line)).toMatchObject({ code, stdout: '', stderr: expect.stringContaining(message) });
+  expect(await output('topic list')).not.toContain('typo');
+});
+
+test('consume ends at a transaction marker, and --last skips markers and aborted records', async () => {
+  await output('topic create ledger --partitions 1');
+  const producer = createKafkaJsClient(cluster.ready.bootstrap).producer({
+    transactionalId: 'ledger',
+    idempotent: true,
+  });
+  await producer.connect();
+  for (const value of ['a', 'b', 'aborted']) {
+    const transaction = await producer.transaction();
+    await transaction.send({ topic: 'ledger', messages: [{ value }] });
+    await (value === 'aborted' ? transaction.abort() : transaction.commit());
+  }
+  await producer.disconnect();
+  expect(await values('ledger')).toBe('a b');
+  expect(await values('ledger --last 2')).toBe('a b');
+  expect(await values('ledger --uncommitted')).toBe('a b aborted');
+});
+
+test('produce writes input as it arrives, and consume --follow prints it', async () => {
+  await output('topic create live --partitions 1');
+  const input = new PassThrough();
+  let printed = '';
+  const write = (bytes: Uint8Array) => Promise.resolve(Boolean((printed += Buffer.from(bytes).toString())));
+  const consumed = output('consume live --follow --count 2', { write, isOutputTerminal: true });
+  const produced = output('produce live', { input: () => input, isInputTerminal: true });
+  input.write('first\n');
+  await eventually('the first record is printed', () => printed === 'first\n');
+  input.end('\u001b[2J\n');
+  await Promise.all([consumed, produced]);
+  expect(printed).toBe('first\n\\u001b[2J\n');
+});
+
+test('produce keeps null, empty and "null" apart, reads import formats, and fails if one record does', async () => {
+  await output('topic create mixed --partitions 1');
+  for (const value of ['--tombstone', '--value=', '--value=null']) await output(`produce mixed --key k ${value}`);
+  await output('produce mixed --header h=1 --header h', { stdin: gzipSync('key,value\na,1\n') });
+  const partly = await run('produce mixed --json', { stdin: '{"n":1}\n{"n":\n{"n":3}\n' });
+  expect([partly.code, JSON.parse(partly.stdout)]).toMatchObject([
+    1,
+    { written: 2, failed: 1, problems: [{ line: 2 }] },
+  ]);
+  expect((await run('produce mixed --key-column kye', { stdin: 'key,value\na,1\n' })).stderr).toContain('has no "kye"');
+  const records = await readPartition(direct.messages, 'mixed');
+  expect(records.map(({ value }) => value && Buffer.from(value).toString())).toEqual([
+    null,
+    '',
+    'null',
+    '1',
+    '{"n":1}',
+    '{"n":3}',
+  ]);
+  expect(records[3]?.headers.map(({ key, value }) => [key, value?.length])).toEqual([
+    ['h', 1],
+    ['h', undefined],
+  ]);
+  expect((await run('consume mixed')).stderr).toContain('1 null value printed as an empty line');
+});
+
+test('schemas are checked, registered and used by produce, consume and generate', async () => {
+  await output('topic create orders --partitions 1');
+  await output('schema register orders-value -', { stdin: orderSchema });
+  await output('schema register orders-key -', { stdin: '"string"' });
+  expect(await json('schema list')).toMatchObject([
+    { subject: 'orders-key', id: 2 },
+    { subject: 'orders-value', version: 1 },
+  ]);
+  expect(await output('schema get orders-value')).toBe(`${orderSchema}\n`);
+  expect(await json('schema get --id 2')).toMatchObject({ subject: 'orders-key' });
+  const incompatible = await run('schema check orders-value -', { stdin: orderSchema.replace('long', 'string') });
+  expect(incompatible).toMatchObject({ code: 1, stdout: expect.stringContaining('Incompatible with version 1') });
+
+  await output('produce orders --key a --value {"id":9007199254740993}');
+  expect(await run('produce orders --value {"id":"x"}')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('orders-value'),
+  });
+  await output('produce orders', { stdin: await output('consume orders --json') });
+  expect(await values('orders')).toBe('{"id":9007199254740993} {"id":9007199254740993}');
+  const foreign = await run('produce orders', { stdin: '{"key":null,"value":{"base64":"AAAAAGMC"}}' });
+  expect(foreign.stderr).toContain('schema 99, which this registry does not have');
+
+  await output('generate orders --count 1');
+  const keys = (await readPartition(direct.messages, 'orders')).map(({ key }) =>
+    Buffer.from(key ?? []).toString('hex', 0, 5),
+  );
+  expect(keys).toEqual(['0000000002', '0000000002', '0000000002']);
+  const withoutRegistry = await commandsOn('--bootstrap', cluster.ready.bootstrap)('consume orders');
+  expect(withoutRegistry.stderr).toContain('records not decoded');
+});
+
+test('topic alter leaves other settings alone, and destructive changes need consent', async () => {
+  await output('topic create settings --partitions 1 --config retention.ms=60000');
+  expect(await json('topic create settings --if-not-exists')).toMatchObject({ created: false });
+  await output('topic alter settings --config max.message.bytes=2000');
+  for (const line of ['alter settings --config retention.ms=1', 'alter settings --partitions 2', 'delete settings']) {
+    expect(await run(`topic ${line}`)).toMatchObject({ code: 2, stderr: expect.stringContaining('add --yes') });
+    expect((await run(`topic ${line}`, { ask: () => Promise.resolve('') })).code).toBe(2);
+    expect(await json(`topic ${line} --dry-run --yes`)).toMatchObject({ dryRun: true });
+  }
+  expect(await json('topic describe settings')).toMatchObject({
+    partitions: [{ partition: 0, leader: 1 }],
+    configs: [
+      { name: 'max.message.bytes', value: '2000' },
+      { name: 'retention.ms', value: '60000' },
+    ],
+  });
+  await output('topic delete settings', { ask: () => Promise.resolve('y') });
+  expect(await output('topic list')).not.toContain('settings');
+});
+
+test('groups are listed, reset and deleted, and reading has created none', async () => {
+  expect(await json('group list')).toEqual([]);
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
+  await admin.setOffsets({ groupId: 'billing', topic: 'ranges', partitions: [{ partition: 0, offset: '2' }] });
+  await admin.disconnect();
+  expect((await run('group reset billing --to earliest')).code).toBe(2);
+  expect(await json('group reset billing --shift=-1 --topic ranges --partition 0 --yes')).toMatchObject({
+    partitions: [{ before: 2, after: 1, error: null }],
+  });
+  await output('group reset billing --topic ranges --to latest --yes');
+  expect(await json('group describe')).toMatchObject([{ groupId: 'billing', members: [], totalLag: 0 }]);
+  const words = ['group', 'delete', '--bootstrap', ...cluster.ready.bootstrap.split(/(:)/)];
+  expect((await runCaptured(completeNames, words)).stdout).toBe('billing\n');
+  await output('group delete billing --yes');
+  expect(await json('group list')).toEqual([]);
+});
+
+test('acl remove keeps the ACLs that deny unless --deny is given', async () => {
+  await output('acl add --principal ann --consumer --topic orders --group billing');
+  await output('acl add --principal ann --topic secret --operation read --deny --yes');
+  expect(await json('acl list --principal User:ann')).toHaveLength(4);
+  expect((await run('acl remove --yes')).code).toBe(2);
+  await output('acl remove --principal ann --yes');
+  expect(await json('acl list')).toMatchObject([{ permission: 'deny', resourceName: 'secret', operation: 'Read' }]);
+});
+
+test('consume --follow ends quietly when its reader closes the pipe', async () => {
+  const child = spawn(process.execPath, [cliPath, 'consume', 'ranges', '--follow', '--data', cluster.ready.dataDir]);
+  child.stdout.destroy();
+  let stderr = '';
+  child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
+  expect([(await once(child, 'close'))[0], stderr]).toEqual([0, '']);
+});
+
+test('status describes a cluster that is given by its address', async () => {
+  const { stdout } = await runHighwaterCli('status', '--bootstrap', cluster.ready.bootstrap, '--json');
+  expect(JSON.parse(stdout)).toMatchObject({
+    clusterId: cluster.ready.clusterId,
+    brokers: [{ alive: true, rss: null }],
+  });
+});
