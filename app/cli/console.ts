@@ -2,7 +2,7 @@
 // to standard error, and a destructive change is previewed and confirmed. Tests pass their own `CommandConsole`.
 
 import { createInterface } from 'node:readline/promises';
-import { escapeControlCharacters } from './output/terminal.ts';
+import { escapeControlCharacters, isClosedPipe } from './output/terminal.ts';
 import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
@@ -48,7 +48,7 @@ export function processConsole(): CommandConsole {
         if (stdout.isTTY) clearProgress();
         stdout.write(bytes, (error) => {
           if (!error) resolve(true);
-          else if ('code' in error && (error.code === 'EPIPE' || error.code === 'EOF')) resolve(false);
+          else if (isClosedPipe(error)) resolve(false);
           else reject(error);
         });
       }),

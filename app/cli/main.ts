@@ -2,7 +2,7 @@
 // are loaded lazily, so that `highwater up` starts quickly.
 
 import { silenceLibraryWarnings } from '../library-warnings.ts';
-import { escapeConsoleOutput } from './output/terminal.ts';
+import { escapeConsoleOutput, isClosedPipe } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
 import { completeCommand, generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
 import { didYouMean, isClusterError, UsageError } from './usage.ts';
@@ -88,11 +88,17 @@ function written(): Promise<unknown> {
   return Promise.all([process.stdout, process.stderr].map((each) => new Promise((done) => each.write('', done))));
 }
 
-// Ignore EPIPE from a reader that closes early, such as `head`.
-for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+// A reader may close the pipe early, as `head` does. Any other lost output, for example on a full disk, is a failure.
+let isOutputLost = false;
+process.stderr.on('error', () => undefined);
+process.stdout.on('error', (error: Error) => {
+  if (isOutputLost || isClosedPipe(error)) return;
+  isOutputLost = true;
+  console.error(`highwater: the output could not be written: ${error.message}`);
+});
 
 // Exit explicitly, because a client library may still hold sockets and timers for a cluster that has stopped.
 void main(process.argv.slice(2))
   .catch(refuse)
   .then(written)
-  .then(() => process.exit());
+  .then(() => process.exit(isOutputLost && !process.exitCode ? 1 : process.exitCode));

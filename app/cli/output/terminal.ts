@@ -10,6 +10,11 @@ export function escapeControlCharacters(text: string): string {
   return text.replace(controlCharacters, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
+/** Whether a write failed because the reader has ended, as `head` does. */
+export function isClosedPipe(error: Error): boolean {
+  return 'code' in error && ['EPIPE', 'EOF', 'ECONNRESET'].includes(String(error.code));
+}
+
 /** Escapes everything printed through `log` and `error`, which all commands use. */
 export function escapeConsoleOutput(terminal: Pick<Console, 'log' | 'error'>): void {
   for (const name of ['log', 'error'] as const) {
