@@ -200,7 +200,7 @@ test('routine events unfold, and truncated text is shown in full in a tooltip @e
   await clusterPage.open((await start('healthy')).url);
   await expect(clusterPage.event('they stay fenced until')).toHaveCount(0);
   await clusterPage
-    .event(/Show \d+ routine events/)
+    .event(/Show\s+\d+ routine events/)
     .last()
     .click();
   await expect(clusterPage.event('they stay fenced until')).toBeVisible();
