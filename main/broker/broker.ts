@@ -201,6 +201,9 @@ class BrokerNode implements RunningBroker {
     });
     this.#telemetry = this.#createTelemetry();
     reporting.telemetry = this.#telemetry;
+    // Appends add no journal event, so an idle broker would report the first new offsets up to two seconds late. With
+    // an interval of 0, as in the simulation, this would send a report for every append.
+    if (config.telemetryIntervalMs > 0) this.#services.watchReplicaReports(() => this.#telemetry.reportSoon());
   }
 
   async start(): Promise<void> {

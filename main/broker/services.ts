@@ -307,6 +307,10 @@ export class BrokerServices {
     return this.#replicas.takeReports(max);
   }
 
+  watchReplicaReports(listener: () => void): void {
+    this.#replicas.watchReports(listener);
+  }
+
   takeGroupReports(): { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] } {
     return this.#groups.takeReports();
   }

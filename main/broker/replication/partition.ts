@@ -79,7 +79,7 @@ export type PartitionContext = {
   readonly isrCounters: IsrCounters;
   readonly alterPartitions: Pick<AlterPartitionSender, 'submit'>;
   /** The partitions that changed since the last telemetry report. */
-  readonly changed: Set<Partition>;
+  readonly changed: { add(partition: Partition): void; delete(partition: Partition): void };
   /**
    * The leader partitions that the next ISR check must inspect, because a follower may be lagging or outside the ISR.
    */

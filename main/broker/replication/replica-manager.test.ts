@@ -416,6 +416,18 @@ describe('PartitionHost', () => {
 });
 
 describe('telemetry', () => {
+  test('signals the first change after a report, so that an idle broker reports new offsets promptly', async () => {
+    const cluster = new ReplicaCluster({ seed: 23 });
+    await cluster.createTopic(2);
+    const { replicas } = cluster.node(1);
+    let signals = 0;
+    replicas.watchReports(() => (signals += 1));
+    replicas.takeReports(100);
+    await cluster.world.settle(cluster.produce(1, ['a']));
+    await cluster.world.settle(cluster.produce(1, ['b']));
+    expect(signals).toBe(1);
+  });
+
   test('reports only changed and removed replicas', async () => {
     const cluster = new ReplicaCluster({ seed: 23 });
     await cluster.createTopic(2);

@@ -136,7 +136,7 @@ export class ReplicaManager implements PartitionHost {
       journal,
       isrCounters: this.isrCounters,
       alterPartitions: this.alterPartitions,
-      changed: this.reports.changed,
+      changed: this.reports,
       lagging: new Set(),
       truncated: (partition) => this.directories.moves.truncated(partition),
     };
@@ -225,7 +225,7 @@ export class ReplicaManager implements PartitionHost {
       this.directories.moves.futureOf(partition)?.updateConfig(config);
       // Recompute the high watermark, because a lower min.insync.replicas may let it advance.
       partition.raiseHighWatermark();
-      this.reports.changed.add(partition);
+      this.reports.add(partition);
     }
     this.endEvent();
   }
@@ -590,9 +590,14 @@ export class ReplicaManager implements PartitionHost {
     return this.reports.take(max);
   }
 
+  /** Calls `listener` when a replica changes and no earlier change is waiting to be reported. */
+  watchReports(listener: () => void): void {
+    this.reports.watch(listener);
+  }
+
   /** Marks every replica as changed, so that a new telemetry subscriber gets the full state. */
   reportAll(): void {
-    for (const partition of this.partitions()) this.reports.changed.add(partition);
+    for (const partition of this.partitions()) this.reports.add(partition);
   }
 
   /** Stops all replication and fails the pending requests. The logs stay open, because LogDirectory owns them. */

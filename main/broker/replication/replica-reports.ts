@@ -7,8 +7,24 @@ export type ReplicaChanges = { readonly changed: readonly ReplicaReport[]; reado
 
 export class ReplicaChangeTracker {
   /** The partitions that changed since the last report. */
-  readonly changed = new Set<Partition>();
+  private readonly changed = new Set<Partition>();
+  private onFirstChange: (() => void) | null = null;
   private readonly removedNames = new Set<string>();
+
+  /** Calls `listener` on the first change after each report. */
+  watch(listener: () => void): void {
+    this.onFirstChange = listener;
+  }
+
+  add(partition: Partition): void {
+    const isFirst = this.changed.size === 0;
+    this.changed.add(partition);
+    if (isFirst) this.onFirstChange?.();
+  }
+
+  delete(partition: Partition): void {
+    this.changed.delete(partition);
+  }
 
   removed(name: string): void {
     this.removedNames.add(name);
