@@ -6,6 +6,7 @@ import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } fro
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { generateEsmWrapper } from './embed-module.mjs';
+import { bundleReportPlayer } from './report-player.mjs';
 import { root } from '../root.mjs';
 
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -88,7 +89,8 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   rmSync(join(root, 'dist/drills'), { recursive: true, force: true });
   cpSync(join(root, 'main/rehearsal/drills/catalog'), join(root, 'dist/drills'), { recursive: true });
   chmodSync(join(root, 'dist/cli/main.js'), 0o755);
-  return results.flatMap(({ metafile }) => Object.keys(metafile.inputs));
+  const inPlayer = await bundleReportPlayer(join(root, 'dist/drills'));
+  return [...results.flatMap(({ metafile }) => Object.keys(metafile.inputs)), ...inPlayer];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -26,7 +26,7 @@ const layers = {
   'main/rehearsal': 'delivery-checks timeline incidents clients presets program drills labs probe',
   app: 'browser cli electron',
   renderer: 'theme engine text ui state features views dev',
-  'renderer/features': `shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
+  'renderer/features': `stage shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
     drills generate groups connect topics transactions brokers events partition labs learn matrix palette`,
 };
 

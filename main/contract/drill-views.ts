@@ -83,6 +83,11 @@ export type ProducerSample = {
   readonly latencyP99Ms: number | null;
   /** Age of the oldest record that is awaiting a response, or 0 if there is none. */
   readonly unansweredMs: number;
+  /** The number of records awaiting a response. This and the following are absent in runs saved by earlier versions. */
+  readonly pending?: number;
+  /** The topic's name in the cluster. */
+  readonly topic?: string;
+  readonly acks?: string;
 };
 
 export type GroupSample = {
@@ -355,6 +360,8 @@ export type DrillProgress = {
   readonly onCall: OnCallView | null;
   /** True if the drill runs on a dedicated cluster instead of the one that the page shows. */
   readonly isOnOwnCluster?: boolean;
+  /** The dedicated cluster, limited to the drill's topics. Absent on the page's cluster and during an incident. */
+  readonly ownCluster?: ClusterView;
   readonly isOver: boolean;
 };
 
@@ -367,6 +374,12 @@ export type DrillRunRecord = DrillRunView & {
   readonly deltas: readonly { readonly atMs: number; readonly delta: ClusterDelta }[];
   readonly events: readonly (JournalEvent & { readonly atMs: number })[];
 };
+
+/** The part of a finished run that the stage replays. HTML reports embed it. */
+export type ReplayRecord = Pick<
+  DrillRunRecord,
+  'topics' | 'originMs' | 'elapsedMs' | 'samples' | 'marks' | 'snapshot' | 'deltas' | 'events'
+> & { readonly verdict: Pick<DrillVerdict, 'failure' | 'producers' | 'lostRecords' | 'ledgers'> | null };
 
 export type DrillRunSummary = {
   readonly runId: string;

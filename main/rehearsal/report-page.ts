@@ -1,5 +1,5 @@
-// The shared frame of HTML reports: colours, fonts and a content security policy that blocks scripts and external
-// resources.
+// The shared frame of HTML reports: colours, fonts and a content security policy that blocks external resources
+// and unknown scripts.
 
 import { escapeMarkup } from './escape-markup.ts';
 
@@ -18,12 +18,15 @@ export type ReportPage = {
   readonly style: string;
   /** HTML that is already escaped. */
   readonly body: string;
+  /** The hash of the one script that may run. Without it, no script may. */
+  readonly scriptSha256?: string | undefined;
 };
 
 export function renderReportPage(page: ReportPage): string {
+  const scripts = page.scriptSha256 === undefined ? '' : `; script-src 'sha256-${page.scriptSha256}'`;
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scripts}">
 <title>${escapeMarkup(page.title)} – ${page.kind}</title><style>${style}${page.style}</style></head><body>
 <h1>${escapeMarkup(page.title)}</h1>
 ${page.body}

@@ -6,6 +6,7 @@ import type { PreferenceStore } from './preference-store.svelte.ts';
 
 export type Theme = 'system' | 'dark' | 'light';
 export type Density = 'compact' | 'comfortable';
+export type ClusterViewName = 'stage' | 'table';
 
 /** The editor for entering values that are encoded with a schema. */
 export type ValueEditor = 'json' | 'form';
@@ -37,6 +38,14 @@ export class Preferences {
   }
   set density(value: Density) {
     this.#store.set('density', value);
+  }
+
+  /** The view of the Cluster screen that the user last chose, or null to choose by the cluster's size. */
+  get clusterView(): ClusterViewName | null {
+    return this.#store.get('clusterView', v.nullable(v.picklist(['stage', 'table'])), null);
+  }
+  set clusterView(value: ClusterViewName | null) {
+    this.#store.set('clusterView', value);
   }
 
   get showInternal(): boolean {

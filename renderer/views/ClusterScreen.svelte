@@ -1,6 +1,6 @@
 <!--
-  The Cluster screen: the partition matrix, with side panels for the workload (or an external cluster's connection),
-  the groups and the events.
+  The Cluster screen: the stage or the partition matrix, with side panels for the workload (or an external cluster's
+  connection), the groups and the events.
 -->
 <script lang="ts">
   import EventsPanel from '../features/events/EventsPanel.svelte';
@@ -9,8 +9,7 @@
   import FaultsBar from '../features/faults/FaultsBar.svelte';
   import NetworkPanel from '../features/faults/NetworkPanel.svelte';
   import GroupsPanel from '../features/groups/GroupsPanel.svelte';
-  import Matrix from '../features/matrix/Matrix.svelte';
-  import MatrixToolbar from '../features/matrix/MatrixToolbar.svelte';
+  import ClusterViews from '../features/matrix/ClusterViews.svelte';
   import ConnectionPanel from '../features/shell/ConnectionPanel.svelte';
   import Welcome from '../features/shell/Welcome.svelte';
   import WorkloadPanel from '../features/workload/WorkloadPanel.svelte';
@@ -29,8 +28,7 @@
   {#if external === null && router.query('network') === 'shown'}<NetworkPanel />{/if}
   <div class="columns">
     <section class="matrix" aria-label="Brokers and partitions">
-      <MatrixToolbar />
-      <Matrix />
+      <ClusterViews />
     </section>
     <div class="side">
       <div class="first">

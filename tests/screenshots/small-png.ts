@@ -25,6 +25,50 @@ export function shrinkPng(png: Buffer): Buffer {
   ]);
 }
 
+export type AnimationFrame = { readonly png: Buffer; readonly delayMs: number };
+
+/**
+ * Joins screenshots of one size into a looping animated PNG. All frames share one palette, and each stores only the
+ * pixels that differ from the previous frame.
+ */
+export function animatePngs(frames: readonly AnimationFrame[]): Buffer {
+  const images = frames.map(({ png }) => decode(png));
+  const { width = 0, height = 0 } = images[0] ?? {};
+  const transparent = coloursMax - 1;
+  const palette = choosePalette(Buffer.concat(images.map(({ rgb }) => rgb)), transparent);
+  const colours = Buffer.alloc(coloursMax * 3);
+  colours.set(palette.colours.flat());
+  const chunks = [
+    chunk('IHDR', Buffer.concat([integers(width, height), Buffer.from([8, 3, 0, 0, 0])])),
+    chunk('acTL', integers(frames.length, 0)),
+    chunk('PLTE', colours),
+    chunk('tRNS', Buffer.alloc(coloursMax, 255).fill(0, transparent)),
+  ];
+  let sequence = 0;
+  let previous: Buffer | null = null;
+  for (const [index, image] of images.entries()) {
+    const lines = indexed(image, palette.nearest);
+    const before = previous;
+    // The first byte of each line is its filter type, not a pixel.
+    const changed = lines.map((value, at) => (at % (width + 1) > 0 && before?.[at] === value ? transparent : value));
+    const data = deflateSync(changed, { level: 9, memLevel: 9 });
+    // The delay is a fraction of a second. The last two bytes keep the previous frame and draw over it.
+    const timing = Buffer.from([0, 0, 0, 0, 0, 1]);
+    timing.writeUInt16BE(frames[index]?.delayMs ?? 0, 0);
+    timing.writeUInt16BE(1000, 2);
+    chunks.push(chunk('fcTL', Buffer.concat([integers(sequence++, width, height, 0, 0), timing])));
+    chunks.push(before === null ? chunk('IDAT', data) : chunk('fdAT', Buffer.concat([integers(sequence++), data])));
+    previous = lines;
+  }
+  return Buffer.concat([signature, ...chunks, chunk('IEND', Buffer.alloc(0))]);
+}
+
+function integers(...values: readonly number[]): Buffer {
+  const bytes = Buffer.alloc(4 * values.length);
+  values.forEach((value, index) => bytes.writeUInt32BE(value, 4 * index));
+  return bytes;
+}
+
 function decode(png: Buffer): Pixels {
   let width = 0;
   let height = 0;
@@ -92,7 +136,7 @@ function predicted(filter: number | undefined, left: number, up: number, corner:
 type Colour = readonly [number, number, number];
 
 /** Picks the most frequent colors as the palette and maps every other color to its nearest entry. */
-function choosePalette(rgb: Uint8Array): { colours: Colour[]; nearest: Map<number, number> } {
+function choosePalette(rgb: Uint8Array, entriesMax = coloursMax): { colours: Colour[]; nearest: Map<number, number> } {
   const counts = new Map<number, number>();
   for (let at = 0; at < rgb.length; at += 3) {
     const key = keyAt(rgb, at);
@@ -105,7 +149,7 @@ function choosePalette(rgb: Uint8Array): { colours: Colour[]; nearest: Map<numbe
     const colour: Colour = [key >> 16, (key >> 8) & 255, key & 255];
     const [index, distance] = closest(colours, colour);
     // Indistinguishable shades share one entry, which leaves room for rare colors.
-    if (colours.length < coloursMax && distance > 40) nearest.set(key, colours.push(colour) - 1);
+    if (colours.length < entriesMax && distance > 40) nearest.set(key, colours.push(colour) - 1);
     else nearest.set(key, index);
   }
   return { colours, nearest };

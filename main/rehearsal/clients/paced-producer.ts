@@ -183,6 +183,9 @@ export class PacedProducer {
       latencyP50Ms: rounded(at(0.5)),
       latencyP99Ms: rounded(at(0.99)),
       unansweredMs: Math.round(this.unansweredMs(nowMs)),
+      pending: this.sentRecords.length - this.#acknowledged - this.#failed,
+      topic: this.#options.topic,
+      acks: String(this.plan.settings.acks),
     };
     this.#recentLatencies = [];
     this.#sampledMs = nowMs;

@@ -19,6 +19,8 @@ import { CreatedTopics } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
+import type { ClusterView } from '../../contract/views.ts';
+import { readReportPlayer } from './report/replay.ts';
 import { renderHtmlReport } from './report/html-report.ts';
 import { renderJunitReport } from './report/junit-report.ts';
 
@@ -194,7 +196,8 @@ export class DrillHost {
         ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicMade: (id) => this.#made.add(id) }
         : {}),
       onProgress: (told) => {
-        const progress = { ...told, isOnOwnCluster };
+        const shown = own === null || isSecret ? {} : { ownCluster: limitToTopics(own.world.view(), told.topics) };
+        const progress = { ...told, ...shown, isOnOwnCluster };
         this.#progress = joined(this.#progress, progress);
         // The final progress update is pushed by `#onEnd`, once the saved run can be read.
         if (!progress.isOver) this.#options.push(progress);
@@ -232,9 +235,13 @@ export class DrillHost {
 
   #report(runId: string, form: 'html' | 'json' | 'junit'): { readonly fileName: string; readonly text: string } {
     const run = this.#kept.read(runId);
+    const { runtime, catalogDirectory } = this.#options;
     switch (form) {
       case 'html':
-        return { fileName: `${runId}.html`, text: renderHtmlReport(run) };
+        return {
+          fileName: `${runId}.html`,
+          text: renderHtmlReport(run, readReportPlayer(runtime.disk, catalogDirectory)),
+        };
       case 'json':
         return { fileName: `${runId}.json`, text: `${JSON.stringify(run, null, 1)}\n` };
       case 'junit':
@@ -248,6 +255,15 @@ type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
 /** The prefix of an incident's run id. The id omits the drill's name, which would reveal the cause. */
 const incidentRun = 'incident-';
+
+/** The number of a dedicated cluster's latest events that each progress update carries. */
+const ownEventsMax = 300;
+
+function limitToTopics(view: ClusterView, topics: readonly string[]): ClusterView {
+  const partitions = view.partitions.filter(({ topic }) => topics.includes(topic));
+  const events = view.events.filter(({ entry }) => !('topic' in entry) || topics.includes(entry.topic));
+  return { ...view, partitions, events: events.slice(-ownEventsMax) };
+}
 
 /** Merges a progress update into the accumulated progress. */
 function joined(known: DrillProgress | null, added: DrillProgress): DrillProgress {

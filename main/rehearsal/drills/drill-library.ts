@@ -53,7 +53,7 @@ export class DrillLibrary {
       if (this.#disk.exists(path)) return this.#read(path, nameOrPath);
     }
     if (!this.#disk.exists(nameOrPath) || this.#disk.isDirectory(nameOrPath)) {
-      const names = this.#disk.list(this.#directory).map((file) => file.replace(/\.yaml$/, ''));
+      const names = this.#disk.list(this.#directory).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
       const near = closestName(nameOrPath, names);
       throw new ClusterError(
         'UNKNOWN_DRILL',

@@ -1,4 +1,4 @@
-<!-- The live view of a running drill: narration, steps, the partition matrix, and a timeline with charts. -->
+<!-- The live view of a running drill: narration, steps, the stage, and a timeline with charts. -->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import { untrack } from 'svelte';
@@ -9,26 +9,27 @@
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
+  import { buildClusterModel } from '../../state/cluster-model.ts';
+  import DrillStage from '../stage/DrillStage.svelte';
   import Lanes from './Lanes.svelte';
   import Narrator from './Narrator.svelte';
   import RunCharts from './RunCharts.svelte';
-  import RunMatrix from './RunMatrix.svelte';
   import StepList from './StepList.svelte';
 
   const { run }: { run: DrillProgress } = $props();
   const { cluster, router } = getPage();
   const model = getModel();
 
-  /** Whether the drill runs on its own temporary cluster instead of the displayed one. */
-  const isElsewhere = $derived(run.isOnOwnCluster === true);
+  /** The cluster that the drill runs on: the displayed one, or a temporary one of its own. */
+  const shown = $derived(run.ownCluster === undefined ? model.current : buildClusterModel(run.ownCluster));
   const events = $derived(
-    (isElsewhere ? [] : model.current.events)
+    shown.events
       .filter((event) => event.monotonicMs >= run.originMs)
       .map((event): TimedEvent => ({ ...event, atMs: event.monotonicMs - run.originMs })),
   );
   /** The active controller when this view opened. Later changes come from the events. */
-  const controllerBefore = untrack(() => quorumLeaderAndEpoch(model.current.facts));
-  const brokers = $derived(isElsewhere ? [] : model.current.brokers.map((broker) => broker.id));
+  const controllerBefore = untrack(() => quorumLeaderAndEpoch(shown.facts));
+  const brokers = $derived(shown.brokers.map((broker) => broker.id));
   const lanes = $derived(buildRunLanes({ ...run, events, brokers, controllerBefore, gaps: null }));
   let stopping = $state(false);
 
@@ -54,13 +55,8 @@
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="right" tabindex="0" role="region" aria-label="The run">
-    {#if isElsewhere}
-      <p class="elsewhere">
-        It runs on a cluster of its own, which is removed afterwards. Its replay shows the brokers.
-      </p>
-    {:else}
-      <RunMatrix model={model.current} topics={run.topics} />
-    {/if}
+    {#if run.isOnOwnCluster}<p class="elsewhere">It runs on a cluster of its own, which is removed afterwards.</p>{/if}
+    <DrillStage {run} cluster={shown} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs} />
     <Lanes {lanes} toMs={run.elapsedMs} atMs={null} />
     <RunCharts samples={run.samples} toMs={run.elapsedMs} />
   </div>
@@ -69,7 +65,7 @@
 <style>
   .live {
     display: grid;
-    grid-template-columns: minmax(280px, 340px) minmax(0, 1fr);
+    grid-template-columns: clamp(240px, 21vw, 340px) minmax(0, 1fr);
     flex: 1;
     min-height: 0;
     background: var(--surface-1);
@@ -87,6 +83,5 @@
   }
   .right {
     overflow: auto;
-    padding-top: 8px;
   }
 </style>

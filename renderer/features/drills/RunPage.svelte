@@ -3,8 +3,6 @@
   follow, and it ends with the next drill.
 -->
 <script lang="ts">
-  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
-  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Maximize from '@lucide/svelte/icons/maximize-2';
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
@@ -19,7 +17,6 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { laneInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
   import { buildRunCharts, chooseMainChart } from '../../../main/rehearsal/timeline/run-charts.ts';
-  import { RunReplay, narrateRun } from './run-timeline.ts';
   import { outageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { runStateLabels } from './drill-words.ts';
@@ -30,15 +27,14 @@
   import { isTyping } from '../../ui/is-typing.ts';
   import { saveFile } from '../../ui/save-file.ts';
   import IncidentReport from '../incidents/IncidentReport.svelte';
+  import Replay from '../stage/Replay.svelte';
   import CompareTable from './CompareTable.svelte';
   import Evidence from './Evidence.svelte';
   import Lanes from './Lanes.svelte';
   import LedgerChart from './LedgerChart.svelte';
   import NextDrill from './NextDrill.svelte';
   import RunCharts from './RunCharts.svelte';
-  import RunMatrix from './RunMatrix.svelte';
   import StepList from './StepList.svelte';
-  import RunMoment from './RunMoment.svelte';
   import { panTimeWindow, type TimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
   import VerdictDetails from './VerdictDetails.svelte';
   import VerdictHead from './VerdictHead.svelte';
@@ -72,8 +68,7 @@
 
   const run = $derived(loaded.value);
   const other = $derived(otherId === '' ? null : beside.value);
-  const replay = $derived(run === null ? null : new RunReplay(run));
-  const stops = $derived(replay?.stops() ?? []);
+  let replay = $state<Replay>();
   const lanes = $derived(run === null ? [] : buildRunLanes(laneInputFromRun(run)));
   const otherLanes = $derived(other === null ? [] : buildRunLanes(laneInputFromRun(other)));
   const gaps = $derived(run?.verdict?.gaps ?? null);
@@ -89,11 +84,8 @@
     run?.steps.find(({ kind }) => kind === 'fault') ?? run?.steps.find((step) => !isWaitStep(step)),
   );
   const atMs = $derived(Math.min(Number(router.query('at') || (turn?.startMs ?? 0)), run?.elapsedMs ?? 0));
-  const model = $derived(replay?.at(atMs) ?? null);
   const outages = $derived(run === null ? [] : reconstructOutages(run.marks, run.verdict?.elections ?? []));
   const waited = $derived(outageAt(outages, atMs)?.election ?? null);
-  const story = $derived(run === null ? [] : narrateRun(run));
-  const moment = $derived(story.findLast((each) => each.atMs <= atMs)?.sentence ?? 'Before the first step.');
 
   /** The visible time range. */
   const shown = $derived(parseTimeWindow(router.query('from'), router.query('to'), lengthMs));
@@ -111,15 +103,16 @@
     const moment = Math.max(0, Math.round(time));
     router.setQuery({ at: String(moment), ...queryOf(panTimeWindow(shown, moment, lengthMs)) });
   }
-  const next = (among = stops): void => seek(among.find((each) => each > atMs) ?? run?.elapsedMs ?? 0);
-  const previous = (among = stops): void => seek(among.findLast((each) => each < atMs) ?? 0);
+  const next = (among: readonly number[]): void => seek(among.find((each) => each > atMs) ?? run?.elapsedMs ?? 0);
+  const previous = (among: readonly number[]): void => seek(among.findLast((each) => each < atMs) ?? 0);
   const elections = $derived(
     (run?.verdict?.elections ?? []).map((each) => Math.round(each.decidedAtMs)).sort((one, other) => one - other),
   );
 
   const keys: Readonly<Record<string, () => void>> = {
-    ArrowRight: () => next(),
-    ArrowLeft: () => previous(),
+    ArrowRight: () => replay?.step(1),
+    ArrowLeft: () => replay?.step(-1),
+    k: () => replay?.togglePlay(),
     ']': () => next(elections),
     '[': () => previous(elections),
     '+': () => zoom(0.5),
@@ -182,27 +175,11 @@
 {/snippet}
 
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
-{#if run && model}
+{#if run}
   <!-- Use a single scroll area, because in a small window the verdict alone would fill the screen. -->
   <div class="run" data-testid="verdict">
     {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
-    <div class="scrub">
-      <IconButton label="Previous event" tip="Previous event (←)" onclick={() => previous()}
-        ><ChevronLeft size={16} /></IconButton
-      >
-      <input
-        type="range"
-        aria-label="Moment of the run"
-        min="0"
-        max={run.elapsedMs}
-        step="20"
-        value={atMs}
-        aria-valuetext="{(atMs / 1000).toFixed(2)} seconds: {moment}"
-        oninput={(event) => seek(Number(event.currentTarget.value))}
-      />
-      <IconButton label="Next event" tip="Next event (→)" onclick={() => next()}><ChevronRight size={16} /></IconButton>
-      <output>{(atMs / 1000).toFixed(2)} s</output>
-      <p class="truncate">{moment}</p>
+    <Replay bind:this={replay} {run} {atMs} onseek={seek}>
       {#if waited !== null && Math.abs(waited.decidedAtMs - atMs) > 1}
         <Button size="small" onclick={() => seek(waited.decidedAtMs)}
           >To the election that {waited.of} waited for</Button
@@ -220,10 +197,8 @@
         disabled={isWhole}
         onclick={() => look({ fromMs: 0, toMs: lengthMs })}><Maximize size={14} /></IconButton
       >
-    </div>
+    </Replay>
     <div>
-      <RunMatrix {model} topics={run.topics} />
-      <RunMoment {model} topics={run.topics} />
       <section class="main-chart" aria-label="Main chart">
         {#if mainChart === 'records' && run.verdict}
           <LedgerChart verdict={run.verdict} />
@@ -262,32 +237,6 @@
     min-height: 0;
     overflow: auto;
     background: var(--surface-1);
-  }
-  .scrub {
-    position: sticky;
-    top: 0;
-    z-index: 3;
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    flex: none;
-    height: 40px;
-    padding: 0 16px 0 8px;
-    background: var(--surface-2);
-    border-bottom: 1px solid var(--line);
-  }
-  input[type='range'] {
-    width: 240px;
-    accent-color: var(--accent);
-  }
-  output {
-    min-width: 60px;
-    font-variant-numeric: tabular-nums;
-  }
-  .scrub p {
-    flex: 1;
-    min-width: 0;
-    font-weight: 550;
   }
   .columns {
     display: grid;

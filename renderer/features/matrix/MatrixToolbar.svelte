@@ -2,8 +2,6 @@
   The matrix's toolbar: text and health filters, the internal topics switch, and the Network and Create topic buttons.
 -->
 <script lang="ts">
-  import Network from '@lucide/svelte/icons/network';
-  import Plus from '@lucide/svelte/icons/plus';
   import { getModel, getPage } from '../../state/context.ts';
   import {
     type HealthFilter,
@@ -12,13 +10,14 @@
     summarizePartitions,
   } from '../../state/matrix-rows.ts';
   import { formatCount } from '../../text/format.ts';
-  import Button from '../../ui/Button.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Segmented, { type SegmentedControlOption } from '../../ui/Segmented.svelte';
   import Switch from '../../ui/Switch.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
+  import ClusterButtons from './ClusterButtons.svelte';
+  import ViewSwitch from './ViewSwitch.svelte';
 
-  const { screen, preferences, router } = getPage();
+  const { preferences, router } = getPage();
   const model = getModel();
 
   const choices = $derived.by((): readonly SegmentedControlOption<HealthFilter>[] => {
@@ -45,14 +44,14 @@
       { value: 'offline', label: 'No leader', count: formatCount(offline), alarm: offline > 0 ? 'lost' : null },
     ];
   });
-  const isNetworkShown = $derived(router.query('network') === 'shown');
 </script>
 
 <Toolbar label="Which partitions are shown">
+  <ViewSwitch view="table" />
   <SearchBox
     label="Filter partitions"
     value={router.query('filter')}
-    width={200}
+    width={170}
     oninput={(filter) => router.setQuery({ filter })}
   />
   <Segmented
@@ -67,32 +66,5 @@
     tip="Show __consumer_offsets and other internal topics (I)"
     onchange={(checked) => (preferences.showInternal = checked)}
   />
-  <span class="space"></span>
-  {#if model.current.facts.external === null}
-    <Button
-      size="small"
-      tip="Cut, slow down or lose links, one by one or many at once"
-      aria-pressed={isNetworkShown}
-      onclick={() => router.setQuery({ network: isNetworkShown ? null : 'shown' })}
-      ><Network size={14} /> <span class="word">Network</span></Button
-    >
-  {/if}
-  <Button size="small" tip="Create a topic (C)" onclick={() => (screen.createTopicOpen = true)}
-    ><Plus size={14} /> <span class="word">Create topic</span></Button
-  >
+  <ClusterButtons view="table" />
 </Toolbar>
-
-<style>
-  .space {
-    flex: 1;
-  }
-  /* In a narrow toolbar show only the icons, so that nothing wraps when a count grows. */
-  @container (max-width: 680px) {
-    .word {
-      position: absolute;
-      width: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
-  }
-</style>

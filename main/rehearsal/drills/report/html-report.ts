@@ -1,5 +1,5 @@
 // Renders a run as a self-contained HTML file for readers without the app: the verdict, the main chart, the details and
-// the next drill. It loads no external resources and contains no scripts.
+// the next drill. It loads no external resources and its only script is the replay.
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import { renderReportPage, formatReportTime } from '../../report-page.ts';
@@ -14,6 +14,7 @@ import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentCss, incidentHtml } from './incident-html.ts';
 import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
+import { replayHtml, type ReportPlayer } from './replay.ts';
 import { detailsHtml, headlineHtml, ledgerChartHtml, nextStepHtml, verdictCss } from './verdict-html.ts';
 import { runLogText } from './verdict-text.ts';
 
@@ -32,7 +33,7 @@ type Head = string | { readonly words: string };
 const courseMax = 24;
 const grouped = new Intl.NumberFormat('en-US', { maximumFractionDigits: 1 });
 
-export function renderHtmlReport(run: DrillRunRecord): string {
+export function renderHtmlReport(run: DrillRunRecord, player: ReportPlayer | null = null): string {
   const { verdict } = run;
   const lanes = buildRunLanes(laneInputFromRun(run));
   const charts = buildRunCharts({ samples: run.samples, gaps: verdict?.gaps ?? null });
@@ -41,6 +42,7 @@ export function renderHtmlReport(run: DrillRunRecord): string {
     charts.map((chart) => ((chart.kind === mainKind) === isMain ? chartHtml(run, chart, isMain) : '')).join('');
   const body = `<p class="soft">${text(run.drill)} · ${formatReportTime(run.startedWallMs)} · ${text(run.brokers)} brokers · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
 ${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
+${replayHtml(run, player)}
 ${mainKind === 'records' && verdict !== null ? ledgerChartHtml(verdict) : chartsHtml(true)}
 ${verdict?.incident ? incidentHtml(verdict.incident) : ''}
 ${verdict === null ? '' : detailsHtml(verdict)}
@@ -55,7 +57,7 @@ ${rebalancesHtml(run)}
 <details><summary>Full log</summary><pre>${text(runLogText(run))}</pre></details>
 <details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
 ${nextStepHtml(run)}`;
-  return renderReportPage({ title: run.title, kind: 'drill report', style, body });
+  return renderReportPage({ title: run.title, kind: 'drill report', style, body, scriptSha256: player?.sha256 });
 }
 
 /** Renders the drill's description, or nothing if this version cannot parse the drill file. */

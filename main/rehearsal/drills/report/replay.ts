@@ -1,0 +1,101 @@
+// Embeds a run and the stage's player in an HTML report. The player is the report's only script.
+
+import { type DrillRunRecord, isWaitStep, type ReplayRecord } from '../../../contract/drill-views.ts';
+import type { ClusterDelta } from '../../../contract/views.ts';
+import type { Disk } from '../../../runtime/runtime.ts';
+
+export type ReportPlayer = { readonly script: string; readonly sha256: string };
+
+/** Reads the player that the build puts next to the drill files. Returns null when running from source without a build. */
+export function readReportPlayer(disk: Disk, catalogDirectory: string): ReportPlayer | null {
+  const path = `${catalogDirectory}/report-player.json`;
+  return disk.exists(path) ? (JSON.parse(new TextDecoder().decode(disk.readFile(path))) as ReportPlayer) : null;
+}
+
+export function replayHtml(run: DrillRunRecord, player: ReportPlayer | null): string {
+  if (player === null || run.topics.length === 0) return '';
+  const turn = run.steps.find(({ kind }) => kind === 'fault') ?? run.steps.find((step) => !isWaitStep(step));
+  const startMs = Math.floor(turn?.startMs ?? 0);
+  // Without `<`, no text of the run can end the script element or start another element.
+  const data = JSON.stringify({ run: toReplayRecord(run), startMs }).replaceAll('<', '\\u003c');
+  return `<div id="replay"><p class="soft">The replay needs JavaScript.</p></div>
+<script type="application/json" id="replay-data">${data}</script><script>${player.script}</script>`;
+}
+
+/**
+ * Keeps only what the stage shows. Reports are shared, and a drill may have run on a cluster with the user's own topics
+ * and groups, so those are left out, along with paths, addresses and logins.
+ */
+function toReplayRecord(run: DrillRunRecord): ReplayRecord {
+  const { topics, snapshot } = run;
+  const isOwn = ({ topic }: { readonly topic: string }): boolean => topics.includes(topic);
+  const groupIds = new Set(
+    [...snapshot.groups, ...run.deltas.flatMap(({ delta }) => delta.groups ?? [])]
+      .filter(({ partitions }) => partitions.some(isOwn))
+      .map(({ groupId }) => groupId),
+  );
+  const trim = (delta: Omit<ClusterDelta, 'number'>) => ({
+    brokers: (delta.brokers ?? []).map((broker) => ({ ...broker, host: '', logDir: '', problem: null })),
+    topics: (delta.topics ?? []).filter(isOwn),
+    partitions: (delta.partitions ?? []).filter(isOwn),
+    groups: (delta.groups ?? [])
+      .filter(({ groupId }) => groupIds.has(groupId))
+      .map((group) => ({ ...group, partitions: group.partitions.filter(isOwn) })),
+  });
+  return {
+    topics,
+    originMs: run.originMs,
+    elapsedMs: run.elapsedMs,
+    samples: run.samples,
+    marks: run.marks,
+    verdict: run.verdict && {
+      failure: run.verdict.failure,
+      producers: run.verdict.producers,
+      lostRecords: run.verdict.lostRecords,
+      ...(run.verdict.ledgers && { ledgers: run.verdict.ledgers.map((ledger) => ({ ...ledger, records: [] })) }),
+    },
+    snapshot: {
+      ...trim(snapshot),
+      clusterId: '',
+      bootstrap: '',
+      secured: null,
+      dataDir: null,
+      profile: snapshot.profile,
+      external: null,
+      ephemeral: snapshot.ephemeral,
+      state: snapshot.state,
+      readyMs: null,
+      problem: null,
+      quorum: snapshot.quorum,
+      workload: { ...snapshot.workload, running: false, topic: '', lastError: null },
+      faults: snapshot.faults,
+      events: [],
+      monotonicMs: snapshot.monotonicMs,
+      wallMs: snapshot.wallMs,
+    },
+    deltas: run.deltas.map(({ atMs, delta }) => {
+      const { quorum, faults, monotonicMs } = delta.cluster ?? {};
+      return {
+        atMs,
+        delta: {
+          ...trim(delta),
+          number: delta.number,
+          cluster: {
+            ...(quorum && { quorum }),
+            ...(faults && { faults }),
+            ...(monotonicMs !== undefined && { monotonicMs }),
+          },
+          figures: (delta.figures ?? []).filter(isOwn),
+          removedBrokers: delta.removedBrokers ?? [],
+          removedTopics: (delta.removedTopics ?? []).filter((topic) => topics.includes(topic)),
+          removedGroups: (delta.removedGroups ?? []).filter((groupId) => groupIds.has(groupId)),
+        },
+      };
+    }),
+    events: run.events.filter(({ entry }) => {
+      if ('topic' in entry) return isOwn(entry);
+      if ('groupId' in entry) return groupIds.has(entry.groupId) && entry.kind !== 'group.memberHolds';
+      return /^(quorum|broker|process|fault|drill)\./.test(entry.kind);
+    }),
+  };
+}

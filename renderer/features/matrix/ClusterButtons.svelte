@@ -1,0 +1,42 @@
+<!-- The Network and Create topic buttons, at the end of the toolbar of either view of the Cluster screen. -->
+<script lang="ts">
+  import Network from '@lucide/svelte/icons/network';
+  import Plus from '@lucide/svelte/icons/plus';
+  import { getModel, getPage } from '../../state/context.ts';
+  import type { ClusterViewName } from '../../state/preferences.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+
+  const { view }: { view: ClusterViewName } = $props();
+  const { screen, router } = getPage();
+  const model = getModel();
+  const isNetworkShown = $derived(router.query('network') === 'shown');
+</script>
+
+<span class="space"></span>
+{#if model.current.facts.external === null}
+  <Button
+    size="small"
+    tip="Cut, slow down or lose links, one by one or many at once"
+    aria-pressed={isNetworkShown}
+    onclick={() => router.setQuery({ network: isNetworkShown ? null : 'shown', view })}
+    ><Network size={14} /> <span class="word">Network</span></Button
+  >
+{/if}
+<Button size="small" tip="Create a topic (C)" onclick={() => (screen.createTopicOpen = true)}
+  ><Plus size={14} /> <span class="word">Create topic</span></Button
+>
+
+<style>
+  .space {
+    flex: 1;
+  }
+  /* In a narrow toolbar show only the icons, so that nothing wraps when a count grows. */
+  @container (max-width: 900px) {
+    .word {
+      position: absolute;
+      width: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+</style>

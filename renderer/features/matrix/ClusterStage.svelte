@@ -1,0 +1,83 @@
+<!-- The live cluster on the stage, with the menus of its brokers and links. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { getModel, getPage } from '../../state/context.ts';
+  import Menu, { type MenuItem } from '../../ui/Menu.svelte';
+  import Toolbar from '../../ui/Toolbar.svelte';
+  import { brokerMenuNotes, buildBrokerMenu } from '../brokers/broker-menu.ts';
+  import { defaultTopic, LiveStage } from '../stage/live-stage.ts';
+  import { type StageLink, stripsMax } from '../stage/stage-state.ts';
+  import { linkName } from '../stage/stage-text.ts';
+  import Stage from '../stage/Stage.svelte';
+  import StageFocus from '../stage/StageFocus.svelte';
+  import ClusterButtons from './ClusterButtons.svelte';
+  import { buildLinkMenu } from './link-menu.ts';
+  import ViewSwitch from './ViewSwitch.svelte';
+
+  const { cluster, actions, screen, router, preferences } = getPage();
+  const model = getModel();
+
+  const allTopics = $derived(model.current.topics);
+  const workloadTopic = $derived(model.current.facts.workload.running ? model.current.facts.workload.topic : null);
+  // The default changes only with the topics or the workload, so that the stage does not follow every burst of traffic.
+  const fallback = $derived.by(() => {
+    void [allTopics, workloadTopic];
+    return untrack(() => defaultTopic(model.current));
+  });
+  const topic = $derived(model.current.partitions.has(router.query('topic')) ? router.query('topic') : fallback);
+  const topics = $derived(
+    allTopics
+      .filter((each) => !each.internal || preferences.showInternal || each.topic === topic)
+      .map((each) => each.topic),
+  );
+  const partitionCount = $derived(model.current.partitions.get(topic)?.length ?? 0);
+  const first = $derived.by(() => {
+    const wanted = Number(router.query('partition'));
+    return wanted > 0 && wanted < partitionCount ? Math.floor(wanted / stripsMax) * stripsMax : 0;
+  });
+
+  const live = new LiveStage();
+  const stage = $derived(live.at(model.current, { topic, first, ageMs: cluster.extrapolatedMs }));
+
+  let menu = $state.raw<{ target: number | StageLink; anchor: HTMLElement } | null>(null);
+  let isMenuOpen = $state(false);
+  function open(target: number | StageLink, anchor: HTMLElement): void {
+    menu = { target, anchor };
+    isMenuOpen = true;
+  }
+  const items = $derived.by((): readonly MenuItem[] => {
+    const target = menu?.target;
+    if (typeof target === 'object') return buildLinkMenu(target, model.current.facts.faults, actions);
+    const broker = model.current.brokers.find(({ id }) => id === target);
+    return broker === undefined ? [] : buildBrokerMenu(broker, actions, screen);
+  });
+</script>
+
+<Toolbar label="What the stage shows">
+  <ViewSwitch view="stage" />
+  <StageFocus
+    {topics}
+    {topic}
+    {partitionCount}
+    {first}
+    onchange={(name, from) => router.setQuery({ topic: name, partition: from === 0 ? null : String(from) })}
+  />
+  <ClusterButtons view="stage" />
+</Toolbar>
+<Stage
+  {stage}
+  isStill={cluster.freshness !== 'live'}
+  onbroker={open}
+  onlink={model.current.facts.external === null ? open : undefined}
+/>
+{#if menu}
+  {@const { target, anchor } = menu}
+  <Menu
+    heading={typeof target === 'number' ? `Broker ${target}` : linkName(target)}
+    notes={() => (typeof target === 'number' ? brokerMenuNotes(model.current, target) : [])}
+    {items}
+    {anchor}
+    bind:open={isMenuOpen}
+    onclosed={() => anchor.focus()}
+  />
+{/if}

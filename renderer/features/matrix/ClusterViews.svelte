@@ -1,0 +1,28 @@
+<!-- The main region of the Cluster screen: the stage or the partition table. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { getModel, getPage } from '../../state/context.ts';
+  import { requestedView, viewForSize } from './cluster-view-choice.ts';
+  import ClusterStage from './ClusterStage.svelte';
+  import Matrix from './Matrix.svelte';
+  import MatrixToolbar from './MatrixToolbar.svelte';
+
+  const { router, preferences } = getPage();
+  const model = getModel();
+
+  // Decided once, so that creating a topic does not switch the view.
+  const bySize = untrack(() => viewForSize(model.current));
+  // An address that requests no view keeps the current one, for example when the table's filter is cleared.
+  let requested: ReturnType<typeof requestedView> = null;
+  const view = $derived.by(() => {
+    requested = requestedView(router.route.query) ?? requested;
+    return requested ?? preferences.clusterView ?? bySize;
+  });
+</script>
+
+{#if view === 'stage'}
+  <ClusterStage />
+{:else}
+  <MatrixToolbar />
+  <Matrix />
+{/if}

@@ -1,0 +1,27 @@
+<!-- Switches the Cluster screen between the stage and the partition table, and remembers the choice. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { getPage } from '../../state/context.ts';
+  import type { ClusterViewName } from '../../state/preferences.svelte.ts';
+  import Segmented from '../../ui/Segmented.svelte';
+
+  const { view }: { view: ClusterViewName } = $props();
+  const { router, preferences } = getPage();
+
+  const choices = [
+    { value: 'stage', label: 'Stage' },
+    { value: 'table', label: 'Table' },
+  ] as const;
+
+  async function choose(chosen: ClusterViewName): Promise<void> {
+    preferences.clusterView = chosen;
+    router.setQuery({ view: chosen });
+    // Each view has its own toolbar, so the focused button was just replaced.
+    await tick();
+    document.querySelector<HTMLElement>('#cluster-view [aria-pressed="true"]')?.focus();
+  }
+</script>
+
+<div id="cluster-view">
+  <Segmented {choices} value={view} label="View" onchange={(chosen) => void choose(chosen)} />
+</div>

@@ -1,0 +1,50 @@
+// Builds the menu of a link on the stage.
+
+import Hourglass from '@lucide/svelte/icons/hourglass';
+import Link from '@lucide/svelte/icons/link';
+import Unlink from '@lucide/svelte/icons/unlink';
+import type { ActiveFault } from '../../../main/contract/views.ts';
+import { describeFault } from '../../../main/core/fault-text.ts';
+import { affectsLink, isNetworkFault } from '../../../main/core/link-conditions.ts';
+import type { ClusterActions } from '../../state/actions.ts';
+import type { MenuItem } from '../../ui/Menu.svelte';
+import { faultPeerOf, type StageLink } from '../stage/stage-state.ts';
+
+export function buildLinkMenu(
+  link: StageLink,
+  faults: readonly ActiveFault[],
+  actions: ClusterActions,
+): readonly MenuItem[] {
+  const { brokerId } = link;
+  const peer = faultPeerOf(link);
+  const own = faults.filter(
+    ({ fault }) => isNetworkFault(fault) && (affectsLink(fault, peer, brokerId) || affectsLink(fault, brokerId, peer)),
+  );
+  // A broker cannot tell its clients apart, so a fault on one client's link affects all of them.
+  const scope = peer === 'clients' ? `all clients of broker ${brokerId}` : 'both ways';
+  return [
+    {
+      kind: 'action',
+      label: 'Cut',
+      hint: scope,
+      icon: Unlink,
+      blocked: link.label === 'cut' ? 'already cut' : null,
+      run: () => void actions.addFault({ kind: 'cut', brokerId, peer, direction: 'both' }),
+    },
+    {
+      kind: 'action',
+      label: 'Slow down by 200 ms',
+      hint: scope,
+      icon: Hourglass,
+      run: () =>
+        void actions.addFault({ kind: 'delay', brokerId, peer, direction: 'both', delayMs: 200, jitterMs: 50 }),
+    },
+    ...own.map(({ id, fault }): MenuItem => ({
+      kind: 'action',
+      label: 'Heal',
+      hint: describeFault(fault),
+      icon: Link,
+      run: () => void actions.clearFault(id),
+    })),
+  ];
+}

@@ -1,0 +1,36 @@
+<!-- A running drill on the stage. -->
+<script lang="ts">
+  import type { DrillProgress } from '../../../main/contract/drill-views.ts';
+  import type { ClusterModel } from '../../state/cluster-model.ts';
+  import { LiveStage } from './live-stage.ts';
+  import { preferredHeight } from './stage-state.ts';
+  import Stage from './Stage.svelte';
+  import StageFocus from './StageFocus.svelte';
+
+  const { run, cluster, ageMs }: { run: DrillProgress; cluster: ClusterModel; ageMs: number } = $props();
+
+  const live = new LiveStage();
+  let chosen = $state.raw({ topic: '', first: 0 });
+  const topic = $derived(run.topics.includes(chosen.topic) ? chosen.topic : (run.topics[0] ?? ''));
+  const partitionCount = $derived(cluster.partitions.get(topic)?.length ?? 0);
+  const stage = $derived(live.at(cluster, { topic, first: chosen.first, ageMs, drill: run }));
+</script>
+
+<div class="focus">
+  <StageFocus
+    topics={run.topics}
+    {topic}
+    {partitionCount}
+    first={chosen.first}
+    onchange={(name, first) => (chosen = { topic: name, first })}
+  />
+</div>
+<Stage {stage} height={preferredHeight(cluster.brokers.length, partitionCount)} />
+
+<style>
+  .focus {
+    display: flex;
+    gap: 8px;
+    padding: 0 12px;
+  }
+</style>

@@ -1,0 +1,179 @@
+<!-- A finished run on the stage, with play, pause, slow motion and event stepping. -->
+<script lang="ts">
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import Pause from '@lucide/svelte/icons/pause';
+  import Play from '@lucide/svelte/icons/play';
+  import { type Snippet, untrack } from 'svelte';
+  import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
+  import Button from '../../ui/Button.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import Segmented from '../../ui/Segmented.svelte';
+  import { StageReplay } from './stage-replay.ts';
+  import { preferredHeight } from './stage-state.ts';
+  import Stage from './Stage.svelte';
+  import StageFocus from './StageFocus.svelte';
+
+  type Props = {
+    run: ReplayRecord;
+    atMs: number;
+    /** Called when the user moves the position, and a few times per second during playback. */
+    onseek: (atMs: number) => void;
+    /** More controls, shown at the end of the bar. */
+    children?: Snippet;
+  };
+  const { run, atMs, onseek, children }: Props = $props();
+
+  const speeds = [
+    { value: '0.1', label: '0.1×' },
+    { value: '0.25', label: '0.25×' },
+    { value: '1', label: '1×' },
+  ] as const;
+  /** The owner keeps the position in the URL, and browsers limit how often that may change. */
+  const reportEveryMs = 250;
+  /** Playback does not skip ahead after a longer frame, such as the first one after the tab was hidden. */
+  const frameMsMax = 100;
+
+  const replay = $derived(new StageReplay(run));
+  let chosen = $state.raw({ topic: '', first: 0 });
+  const topic = $derived(run.topics.includes(chosen.topic) ? chosen.topic : (run.topics[0] ?? ''));
+  const stops = $derived(replay.stops(topic));
+  let speed = $state<(typeof speeds)[number]['value']>('0.25');
+  /** The position during playback, or null while paused. */
+  let playheadMs = $state<number | null>(null);
+  let reportedMs = 0;
+  const isPlaying = $derived(playheadMs !== null);
+  const nowMs = $derived(playheadMs ?? atMs);
+  const stage = $derived(replay.at(nowMs, topic, chosen.first));
+
+  function seek(toMs: number): void {
+    playheadMs = null;
+    onseek(Math.round(toMs));
+  }
+
+  export function togglePlay(): void {
+    if (playheadMs !== null) return seek(playheadMs);
+    reportedMs = atMs;
+    playheadMs = atMs >= run.elapsedMs ? 0 : atMs;
+  }
+
+  export function step(direction: 1 | -1): void {
+    const stop = direction > 0 ? stops.find((each) => each > nowMs) : stops.findLast((each) => each < nowMs);
+    seek(stop ?? (direction > 0 ? run.elapsedMs : 0));
+  }
+
+  // Pause if something else, such as a click on the timeline, moves the position.
+  $effect(() => {
+    if (atMs !== reportedMs) playheadMs = null;
+  });
+
+  $effect(() => {
+    if (!isPlaying) return;
+    let previousMs = performance.now();
+    let nextReportMs = 0;
+    const advance = (frameMs: number): void => {
+      const elapsedMs = Math.max(0, Math.min(frameMsMax, frameMs - previousMs));
+      const toMs = untrack(() => nowMs + elapsedMs * Number(speed));
+      previousMs = frameMs;
+      if (toMs >= run.elapsedMs) return seek(run.elapsedMs);
+      playheadMs = toMs;
+      frame = requestAnimationFrame(advance);
+      if (frameMs < nextReportMs) return;
+      nextReportMs = frameMs + reportEveryMs;
+      reportedMs = Math.round(toMs);
+      onseek(reportedMs);
+    };
+    let frame = requestAnimationFrame(advance);
+    return () => cancelAnimationFrame(frame);
+  });
+</script>
+
+<div class="controls" role="group" aria-label="Replay">
+  <Button look="primary" size="small" onclick={togglePlay}>
+    {#if isPlaying}<Pause size={12} /><span class="verb">Pause</span>{:else}<Play size={12} /><span class="verb"
+        >Play</span
+      >{/if}
+  </Button>
+  <Segmented choices={speeds} value={speed} label="Speed" onchange={(value) => (speed = value)} />
+  <IconButton label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}
+    ><ChevronLeft size={16} /></IconButton
+  >
+  <div class="track">
+    <input
+      type="range"
+      aria-label="Moment of the run"
+      min="0"
+      max={run.elapsedMs}
+      step="1"
+      value={nowMs}
+      aria-valuetext="{(nowMs / 1000).toFixed(2)} seconds"
+      oninput={(event) => seek(Number(event.currentTarget.value))}
+      onkeydown={(event) => {
+        if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
+        event.preventDefault();
+        step(event.key === 'ArrowLeft' ? -1 : 1);
+      }}
+    />
+    <svg aria-hidden="true" viewBox="0 0 {Math.max(1, run.elapsedMs)} 1" preserveAspectRatio="none">
+      <path d={stops.map((stop) => `M${stop} 0v1`).join('')} />
+    </svg>
+  </div>
+  <IconButton label="Next event" tip="Next event (→)" onclick={() => step(1)}><ChevronRight size={16} /></IconButton>
+  <output aria-live="off">{(nowMs / 1000).toFixed(2)} s</output>
+  <StageFocus
+    topics={run.topics}
+    {topic}
+    partitionCount={replay.partitionCount(topic)}
+    first={chosen.first}
+    onchange={(name, first) => (chosen = { topic: name, first })}
+  />
+  {@render children?.()}
+</div>
+<Stage {stage} height={preferredHeight(stage.brokers.length, replay.partitionCount(topic))} clockMs={nowMs} />
+
+<style>
+  .controls {
+    position: sticky;
+    top: 0;
+    z-index: 3;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 8px;
+    min-height: 40px;
+    padding: 4px 12px;
+    background: var(--surface-2);
+    border-bottom: 1px solid var(--line);
+  }
+  .verb {
+    width: 36px;
+    text-align: left;
+  }
+  .track {
+    position: relative;
+    flex: 1;
+    min-width: 120px;
+  }
+  input {
+    display: block;
+    width: 100%;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+  svg {
+    position: absolute;
+    top: 100%;
+    left: 8px;
+    width: calc(100% - 16px);
+    height: 5px;
+    overflow: visible;
+  }
+  path {
+    stroke: var(--text-3);
+    vector-effect: non-scaling-stroke;
+  }
+  output {
+    min-width: 52px;
+    font-variant-numeric: tabular-nums;
+  }
+</style>

@@ -1,0 +1,21 @@
+<!-- The replay in an HTML report, which has no router to keep its position. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
+  import Replay from './Replay.svelte';
+
+  const { run, startMs }: { run: ReplayRecord; startMs: number } = $props();
+  let atMs = $state(untrack(() => startMs));
+</script>
+
+<div><Replay {run} {atMs} onseek={(toMs) => (atMs = toMs)} /></div>
+
+<style>
+  div {
+    overflow: clip;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-panel);
+    color: var(--text-1);
+    font: 400 var(--size-body) / 18px var(--font-text);
+  }
+</style>

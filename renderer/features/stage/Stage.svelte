@@ -1,0 +1,284 @@
+<!--
+  The stage: a picture of one topic with its producers on the left, the brokers in the middle and its consumer groups on
+  the right. It only draws a `StageState`, and uses no page context, so that the HTML report can include it.
+-->
+<script lang="ts">
+  import type { Attachment } from 'svelte/attachments';
+  import { formatCount } from '../../text/format.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
+  import { layOutStage } from './stage-layout.ts';
+  import type { StageLink, StageState } from './stage-state.ts';
+  import { describeStage } from './stage-text.ts';
+  import StageBroker from './StageBroker.svelte';
+  import StageClient from './StageClient.svelte';
+  import StageLegend from './StageLegend.svelte';
+  import StageLinks from './StageLinks.svelte';
+
+  type Props = {
+    stage: StageState;
+    /** The picture's preferred height. If undefined, the stage fills its flex container. */
+    height?: number;
+    /** The time of a replay. If undefined, the stage is live. */
+    clockMs?: number;
+    /** Stops the traffic of a live stage whose data is paused or stale. */
+    isStill?: boolean;
+    onbroker?: (brokerId: number, anchor: HTMLElement) => void;
+    onlink?: (link: StageLink, anchor: HTMLElement) => void;
+  };
+  const props: Props = $props();
+
+  /** Below this width the picture scrolls horizontally. */
+  const widthMin = 700;
+  let size = $state.raw<{ width: number; height: number } | null>(null);
+  let isText = $state(false);
+  let isInView = $state(true);
+  let visibility = $state<DocumentVisibilityState>('visible');
+  const isSeen = $derived(isInView && visibility === 'visible');
+
+  // Props are lazy. While the stage is hidden it does not read `props.stage`, so the model is not computed at all.
+  let last: StageState | null = null;
+  const stage = $derived.by(() => (last = isSeen || last === null ? props.stage : last));
+  const width = $derived(Math.max(widthMin, size?.width ?? 0));
+  const layout = $derived(layOutStage(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
+  const sides = $derived([
+    {
+      title: 'Producers',
+      none: 'No producer',
+      column: layout.columns.producers,
+      boxes: layout.producers,
+      clients: stage.producers,
+    },
+    {
+      title: 'Consumer groups',
+      none: 'No consumer group',
+      column: layout.columns.groups,
+      boxes: layout.groups,
+      clients: stage.groups,
+    },
+  ]);
+
+  const observeView: Attachment = (element) => {
+    const observer = new IntersectionObserver((entries) => (isInView = entries.at(-1)?.isIntersecting ?? true));
+    observer.observe(element);
+    return () => observer.disconnect();
+  };
+</script>
+
+<svelte:document bind:visibilityState={visibility} />
+<section
+  class="stage"
+  class:fills={props.height === undefined}
+  aria-label="Stage"
+  style:--stage-motion={isSeen && !props.isStill ? 'running' : 'paused'}
+  {@attach observeView}
+>
+  <p class="stage-caption {stage.caption.tone}" aria-live="polite">{stage.caption.text}</p>
+  <!-- A scrollable region must be focusable by keyboard. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div
+    class="view"
+    role="group"
+    aria-label="Picture of the cluster"
+    tabindex={isText || width > (size?.width ?? width) || layout.height > (size?.height ?? Infinity) + 1
+      ? 0
+      : undefined}
+    style:min-height={props.height === undefined ? null : `${layout.height}px`}
+    {@attach observeSize((box) => (size = { width: box.width, height: box.height }))}
+  >
+    <ul class={isText ? 'text' : 'visually-hidden'} aria-label="The stage as text">
+      {#each describeStage(stage) as sentence, index (index)}<li>{sentence}</li>{/each}
+    </ul>
+    {#if size !== null && !isText}
+      <div class="picture" style:width="{width}px" style:height="{layout.height}px">
+        <span class="title" aria-hidden="true" style:left="{layout.columns.brokers.x}px">
+          Brokers{#if stage.controllerId === null && !stage.isExternal}<b>No active controller</b>{/if}
+        </span>
+        {#each layout.racks as rack (rack.name)}
+          <div
+            class="rack"
+            aria-hidden="true"
+            style:left="{rack.x}px"
+            style:top="{rack.y}px"
+            style:width="{rack.width}px"
+            style:height="{rack.height}px"
+          >
+            <span>{rack.name}</span>
+          </div>
+        {/each}
+        {#each stage.brokers as broker (broker.id)}
+          {@const box = layout.brokers.get(broker.id)}
+          {#if box}<StageBroker {stage} {broker} {box} {layout} onopen={props.onbroker} />{/if}
+        {/each}
+        <!-- A leader mark belongs to its partition, not to a broker, so that it travels to the new leader. -->
+        {#each stage.partitions as { partition, leader }, index (`${stage.topic}-${partition}`)}
+          {@const card = layout.brokers.get(leader)}
+          {@const strip = layout.strips[index]}
+          {#if card && strip}
+            <span
+              class="leader {layout.stripSize}"
+              aria-hidden="true"
+              style:left="{card.x + strip.x}px"
+              style:top="{strip.y}px"
+              style:translate="0 {card.y}px"><i></i>{layout.stripSize === 'small' ? '' : 'Leader'}</span
+            >
+          {/if}
+        {/each}
+        {#each sides as { title, none, column, boxes, clients } (title)}
+          <span class="title" aria-hidden="true" style:left="{column.x}px">{title}</span>
+          {#each clients as client (client.name)}
+            {@const box = boxes.get(client.name)}
+            {#if box}<StageClient {client} {box} />{/if}
+          {:else}
+            <span class="none" style:left="{column.x}px" style:width="{column.width}px">{none}</span>
+          {/each}
+          {#if clients.length > boxes.size}
+            <span class="more" style:left="{column.x}px">and {formatCount(clients.length - boxes.size)} more</span>
+          {/if}
+        {/each}
+        <StageLinks links={stage.links} {layout} clockMs={props.clockMs} onopen={props.onlink} />
+      </div>
+    {/if}
+  </div>
+  <StageLegend isExternal={stage.isExternal} bind:isText />
+</section>
+
+<style>
+  .stage {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    background: var(--surface-1);
+    font-variant-numeric: tabular-nums;
+  }
+  .fills,
+  .fills .view {
+    flex: 1;
+    min-height: 0;
+  }
+  .stage-caption {
+    --tone: var(--line-strong);
+    display: flex;
+    flex: none;
+    align-items: center;
+    /* Two lines fit, so that a longer caption does not move the picture. */
+    min-height: 44px;
+    margin: 8px 12px 0;
+    padding: 2px 12px;
+    border-left: 3px solid var(--tone);
+    border-radius: var(--radius-control);
+    background: color-mix(in srgb, var(--tone) 11%, var(--surface-1));
+    font-size: var(--size-headline);
+    line-height: 20px;
+    font-weight: 550;
+    font-variant-numeric: normal;
+  }
+  .ok {
+    --tone: var(--ok);
+  }
+  .degraded {
+    --tone: var(--degraded);
+  }
+  .lost {
+    --tone: var(--lost);
+  }
+  .frozen {
+    --tone: var(--frozen);
+  }
+  .accent {
+    --tone: var(--accent);
+  }
+  .view {
+    position: relative;
+    overflow: auto;
+  }
+  .view:focus-visible {
+    outline-offset: -2px;
+  }
+  .picture {
+    position: relative;
+    overflow: clip;
+    contain: layout paint;
+  }
+  .picture > :is(span, .rack) {
+    position: absolute;
+    font-size: var(--size-caption);
+    line-height: 16px;
+    white-space: nowrap;
+  }
+  .title,
+  .none,
+  .more {
+    font-weight: 500;
+    color: var(--text-3);
+  }
+  .title {
+    top: 5px;
+  }
+  .title b {
+    margin-left: 10px;
+    padding: 1px 8px;
+    border-radius: 999px;
+    background: var(--lost-soft);
+    color: var(--lost-text);
+    font-weight: 650;
+  }
+  .none {
+    top: calc(50% - 12px);
+    padding: 12px 0;
+    border: 1px dashed var(--line-strong);
+    border-radius: 8px;
+    text-align: center;
+  }
+  .more {
+    bottom: 4px;
+  }
+  .rack {
+    border-radius: 10px;
+    background: var(--surface-3);
+    opacity: 0.9;
+  }
+  .rack span {
+    position: absolute;
+    inset: 2px auto 2px 2px;
+    overflow: hidden;
+    writing-mode: vertical-rl;
+    rotate: 180deg;
+    text-align: center;
+    text-overflow: ellipsis;
+    color: var(--text-2);
+  }
+  .leader {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    height: 16px;
+    margin: 2px 0 0 3px;
+    padding: 0 6px;
+    border-radius: 999px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: 650;
+    pointer-events: none;
+    transition: translate 450ms var(--ease);
+  }
+  .leader.large {
+    margin: 3px 0 0 6px;
+  }
+  .leader.small {
+    margin: 0 0 0 4px;
+    padding: 0;
+    background: none;
+    color: var(--accent);
+  }
+  .leader i {
+    width: 6px;
+    height: 6px;
+    background: currentColor;
+    rotate: 45deg;
+  }
+  .text {
+    display: grid;
+    gap: 6px;
+    padding: 12px 16px;
+  }
+</style>

@@ -1,0 +1,53 @@
+<!-- Chooses the topic that the stage shows and, if it has many partitions, the ones that get a strip. -->
+<script lang="ts">
+  import { formatCount } from '../../text/format.ts';
+  import { stripsMax } from './stage-state.ts';
+
+  type Props = {
+    topics: readonly string[];
+    topic: string;
+    partitionCount: number;
+    first: number;
+    onchange: (topic: string, first: number) => void;
+  };
+  const { topics, topic, partitionCount, first, onchange }: Props = $props();
+
+  const pages = $derived(Array.from({ length: Math.ceil(partitionCount / stripsMax) }, (_, page) => page * stripsMax));
+  // A cluster can have thousands of topics and partitions, so the options are created only when they are needed.
+  let isNear = $state(false);
+  const approach = { onpointerenter: () => (isNear = true), onfocus: () => (isNear = true) };
+  const eagerMax = 50;
+</script>
+
+{#if topics.length > 1}
+  <select
+    aria-label="Topic on the stage"
+    value={topic}
+    {...approach}
+    onchange={(event) => onchange(event.currentTarget.value, 0)}
+  >
+    {#each isNear || topics.length <= eagerMax ? topics : [topic] as name (name)}<option value={name}>{name}</option
+      >{/each}
+  </select>
+{/if}
+{#if pages.length > 1}
+  <select
+    aria-label="Partitions on the stage"
+    value={first}
+    {...approach}
+    onchange={(event) => onchange(topic, Number(event.currentTarget.value))}
+  >
+    {#each isNear || pages.length <= eagerMax ? pages : [first] as from (from)}
+      <option value={from}
+        >Partitions {from}–{Math.min(partitionCount, from + stripsMax) - 1} of {formatCount(partitionCount)}</option
+      >
+    {/each}
+  </select>
+{/if}
+
+<style>
+  select {
+    max-width: 220px;
+    font-variant-numeric: normal;
+  }
+</style>

@@ -1,0 +1,83 @@
+<!-- The key to the stage's strips, and the switch between the picture and its text. -->
+<script lang="ts">
+  import { externalLimits } from './stage-text.ts';
+
+  let { isExternal, isText = $bindable() }: { isExternal: boolean; isText: boolean } = $props();
+</script>
+
+<div class="legend">
+  {#if isExternal}
+    <p>{externalLimits}</p>
+  {:else}
+    <span><i class="committed"></i><i class="committed follower"></i>committed</span>
+    <span><i class="watermark"></i>high watermark</span>
+    <span><i class="uncommitted"></i>uncommitted</span>
+    <span><i class="diverged"></i>diverged: not on the leader</span>
+    <span><b>✕</b>truncated</span>
+    <span class="scale">not to scale</span>
+  {/if}
+  <button type="button" aria-pressed={isText} onclick={() => (isText = !isText)}>Show as text</button>
+</div>
+
+<style>
+  .legend {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 0 16px;
+    min-height: 26px;
+    padding: 0 8px 0 16px;
+    font-size: var(--size-caption);
+    line-height: 14px;
+    color: var(--text-2);
+  }
+  span {
+    display: flex;
+    align-items: center;
+    gap: 5px;
+    white-space: nowrap;
+  }
+  i {
+    width: 8px;
+    height: 12px;
+  }
+  .committed {
+    background: var(--accent);
+  }
+  .follower {
+    margin-left: -3px;
+    background: var(--ok);
+  }
+  .watermark {
+    width: 2px;
+    height: 14px;
+    background: var(--text-1);
+  }
+  .uncommitted {
+    border: 1px solid var(--degraded);
+    background: var(--degraded-soft);
+  }
+  .diverged {
+    background: var(--lost);
+  }
+  b {
+    color: var(--lost-text);
+  }
+  .scale {
+    min-width: 0;
+    overflow: hidden;
+    color: var(--text-3);
+  }
+  button {
+    flex: none;
+    height: 24px;
+    margin-left: auto;
+    padding: 0 8px;
+    border-radius: var(--radius-control);
+    color: var(--accent-text);
+  }
+  button:hover,
+  button[aria-pressed='true'] {
+    background: var(--surface-3);
+  }
+</style>

@@ -1,0 +1,203 @@
+// Writes the stage's caption: what happened last, and why it matters for the topic in focus.
+
+import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
+import { describeFault } from '../../../main/core/fault-text.ts';
+import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
+import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
+import { sourceBrokerOf } from './journal-facts.ts';
+import { findMoments, type Moment } from './moments.ts';
+import { isServing, type StageCaption, type StageInput, type StageState, type Tone } from './stage-state.ts';
+
+/** After this long without a moment, the caption describes the current state instead. */
+const momentShownMs = 12_000;
+
+/** The stage without its caption, and with all partitions of the topic. */
+type Scene = Omit<StageState, 'caption' | 'links'>;
+
+export function writeCaption(input: StageInput, scene: Scene): StageCaption {
+  if (input.isOver) return describeOutcome(scene);
+  const groupIds = input.groups.map(({ groupId }) => groupId);
+  const moment = findMoments({ ...input, groupIds }, input.nowMs - momentShownMs, input.nowMs).at(-1);
+  return (moment && describeMoment(moment, scene)) ?? describeState(scene);
+}
+
+const caption = (tone: Tone, ...sentences: readonly string[]): StageCaption => ({
+  tone,
+  text: sentences.filter((sentence) => sentence !== '').join(' '),
+});
+
+function brokersText(ids: readonly number[]): string {
+  const unique = [...new Set(ids)].sort((one, other) => one - other);
+  return `${unique.length === 1 ? 'broker' : 'brokers'} ${formatList(unique)}`;
+}
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+function partitionsText(topic: string, partitions: readonly { readonly partition: number }[]): string {
+  const numbers = [...new Set(partitions.map(({ partition }) => partition))];
+  return numbers.length === 1 ? `${topic}-${numbers.join('')}` : `${plural(numbers.length, 'partition')} of ${topic}`;
+}
+
+function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEvent[], kind: Kind) {
+  return events
+    .map(({ entry }) => entry)
+    .filter((entry): entry is JournalEntry & { kind: Kind } => entry.kind === kind);
+}
+
+function describeMoment(moment: Moment, scene: Scene): StageCaption | null {
+  if (moment.kind === 'mark') {
+    const { client, kind, partition } = moment.mark;
+    const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
+    if (leader < 0) return null;
+    return kind === 'leader'
+      ? caption('accent', `Producer ${client} found the new leader, broker ${leader}, and resends its backlog.`)
+      : caption('ok', `Producer ${client} writes again: broker ${leader} acknowledges its records.`);
+  }
+  const { events } = moment;
+  const event = events.at(-1);
+  if (event === undefined) return null;
+  const { entry } = event;
+  if (moment.kind === 'process') return describeProcess(entry, scene);
+  if (moment.kind === 'failover') return describeFailover(events, scene);
+  if (moment.kind === 'truncation') return describeTruncation(events, scene);
+  if (moment.kind === 'rejoin') {
+    const expanded = entriesOf(events, 'partition.isrExpanded');
+    const who = capitalize(brokersText(expanded.flatMap(({ changed }) => changed)));
+    if (entry.kind === 'broker.unfenced' && expanded.length === 0)
+      return caption('ok', `Broker ${entry.brokerId} sends heartbeats again, so the controller unfenced it.`);
+    return caption('ok', `${who} caught up and rejoined the ISR of ${partitionsText(scene.topic, expanded)}.`);
+  }
+  if (entry.kind === 'fault.added') {
+    const { fault } = entry;
+    if (fault.kind !== 'cut' || scene.brokers.find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
+      return caption('degraded', `Fault: ${describeFault(fault)}.`);
+    const leads = scene.partitions.some(({ leader }) => leader === fault.brokerId);
+    const effect = leads ? 'It still runs, but cannot replicate, so it cannot commit new records.' : '';
+    return caption('lost', `The network cut broker ${fault.brokerId} off from the other brokers.`, effect);
+  }
+  if (entry.kind === 'fault.cleared') return caption('ok', `Healed: ${describeFault(entry.fault)}.`);
+  if (entry.kind === 'quorum.candidate')
+    return caption(
+      'degraded',
+      `No controller responds, so broker ${sourceBrokerOf(event)} asks the voters to elect it.`,
+    );
+  if (entry.kind === 'quorum.leaderElected')
+    return caption('accent', `Broker ${entry.leader} won a majority of the votes and is the active controller.`);
+  if (entry.kind === 'client.recovered')
+    return caption('ok', `Writes resumed after ${formatDuration(entry.unavailableMs)}.`);
+  if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
+  const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
+  return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
+}
+
+function describeProcess(entry: JournalEntry, scene: Scene): StageCaption | null {
+  if (!('brokerId' in entry)) return null;
+  const who = `Broker ${entry.brokerId}`;
+  if (entry.kind === 'process.started') return caption('plain', `${who} is starting again with the log on its disk.`);
+  if (entry.kind === 'process.stopping') return caption('degraded', `${who} is shutting down. Its leaders move first.`);
+  if (entry.kind === 'process.resumed') return caption('plain', `${who} is no longer frozen.`, describeWait(scene));
+  if (entry.kind === 'process.paused') {
+    const frozen = scene.brokers.filter(({ process }) => process === 'paused').map(({ id }) => id);
+    const subject = frozen.length > 1 ? `${capitalize(brokersText(frozen))} are` : `${who} is`;
+    const blocksCommits = scene.partitions.some(({ inSyncReplicas }) => inSyncReplicas.includes(entry.brokerId));
+    const effect = blocksCommits
+      ? 'New records are not copied to every in-sync replica, so they stay uncommitted.'
+      : '';
+    return caption('frozen', `${subject} frozen.`, describeWait(scene) || effect);
+  }
+  const what =
+    entry.kind === 'process.killed' ? 'was killed' : entry.kind === 'process.exited' ? 'crashed' : 'lost power';
+  const fallback = 'The controller notices when its session ends.';
+  return caption('lost', `${who} ${what}.`, describeWait(scene) || fallback);
+}
+
+/** Describes what the cluster is waiting for, or returns '' if it has a controller and all leaders respond. */
+function describeWait({ topic, brokers, partitions, controllerId, isExternal }: Scene): string {
+  const silent = brokers.filter((broker) => !isServing(broker)).map(({ id }) => id);
+  const stuck = partitions.filter(({ leader }) => silent.includes(leader));
+  const blocked = stuck.length === 0 ? '' : `Writes to ${partitionsText(topic, stuck)} wait`;
+  if (isExternal) return blocked === '' ? '' : `${blocked} for a new leader.`;
+  if (controllerId === null || silent.includes(controllerId)) {
+    if (blocked !== '') return `${blocked}, and there is no active controller to choose a new leader.`;
+    return 'There is no active controller until the voters elect one. The partition leaders keep working.';
+  }
+  const leaders = brokersText(stuck.map(({ leader }) => leader));
+  return blocked === '' ? '' : `${blocked} until the session of ${leaders} ends and a new leader is chosen.`;
+}
+
+function describeFailover(events: readonly JournalEvent[], { topic, producers }: Scene): StageCaption {
+  const fenced = entriesOf(events, 'broker.fenced');
+  const elections = entriesOf(events, 'partition.leaderElected');
+  const shrunk = entriesOf(events, 'partition.isrShrunk');
+  const [first] = fenced;
+  const reason = first?.reason === 'session timeout' ? 'its session ended' : first?.reason;
+  const cause = first ? `The controller fenced ${brokersText(fenced.map(({ brokerId }) => brokerId))}: ${reason}.` : '';
+  const offline = elections.filter(({ leader }) => leader < 0);
+  if (offline.length > 0)
+    return caption('lost', cause, `No in-sync replica is left to lead ${partitionsText(topic, offline)}.`);
+  const [election] = elections;
+  if (election !== undefined) {
+    const leaders = brokersText(elections.map(({ leader }) => leader));
+    const epoch = elections.length === 1 ? ` in epoch ${election.leaderEpoch}` : '';
+    const change = `${capitalize(leaders)} took over ${partitionsText(topic, elections)}${epoch}.`;
+    if (elections.some(({ unclean }) => unclean))
+      return caption('lost', cause, change, 'The election was unclean, so committed records may be lost.');
+    const lost = countLost(producers) ?? 0;
+    if (lost > 0) return caption('lost', cause, change, `It lacks ${plural(lost, 'acknowledged record')}.`);
+    return caption('accent', cause, change);
+  }
+  if (shrunk.length === 0) return caption('degraded', cause, `No leader of ${topic} changes.`);
+  const who = capitalize(brokersText(shrunk.flatMap(({ changed }) => changed)));
+  return caption('degraded', cause, `${who} left the ISR of ${partitionsText(topic, shrunk)}.`);
+}
+
+function describeTruncation(events: readonly JournalEvent[], { producers }: Scene): StageCaption {
+  const records = entriesOf(events, 'replica.truncated').reduce((sum, { from, to }) => sum + from - to, 0);
+  const who = capitalize(brokersText(events.map(sourceBrokerOf)));
+  const what = `${who} truncated ${plural(records, 'record')} that the new leader does not have.`;
+  const lost = countLost(producers);
+  if (lost === null) return caption('degraded', what, 'Any that had been acknowledged are lost.');
+  if (lost === 0) return caption('degraded', what, 'None had been acknowledged, so nothing is lost.');
+  return caption('lost', what, `In total, ${plural(lost, 'acknowledged record')} ${lost === 1 ? 'is' : 'are'} lost.`);
+}
+
+function countLost(producers: Scene['producers']): number | null {
+  if (producers.length === 0 || producers.some(({ lost }) => lost === null)) return null;
+  return producers.reduce((sum, { lost }) => sum + (lost ?? 0), 0);
+}
+
+function describeOutcome({ producers, topic }: Scene): StageCaption {
+  const lost = countLost(producers);
+  if (lost === null) return caption('plain', 'The run is over.');
+  if (lost === 0) return caption('ok', `The run is over. Every acknowledged record is in ${topic}: none was lost.`);
+  const losers = producers.filter((producer) => (producer.lost ?? 0) > 0);
+  const who = formatList(losers.map(({ name, detail }) => `${name} (${detail})`));
+  return caption('lost', `The run is over. Producer ${who} lost ${plural(lost, 'acknowledged record')}.`);
+}
+
+function describeState(scene: Scene): StageCaption {
+  const { topic, partitions, brokers } = scene;
+  const [first] = partitions;
+  if (first === undefined)
+    return caption('plain', topic === '' ? 'There is no topic yet.' : `${topic} does not exist yet.`);
+  const offline = partitions.filter(({ leader }) => leader < 0);
+  if (offline.length > 0)
+    return caption('lost', `No replica leads ${partitionsText(topic, offline)}, so reads and writes fail.`);
+  const wait = describeWait(scene);
+  if (wait !== '') return caption('lost', wait);
+  const behind = brokers.filter(({ outOfSync }) => outOfSync > 0).map(({ id }) => id);
+  if (behind.length > 0)
+    return caption('degraded', `Replicas on ${brokersText(behind)} are out of sync. The others keep serving ${topic}.`);
+  const followers = first.replicas.length - 1;
+  const leaders = [...new Set(partitions.map(({ leader }) => leader))];
+  const who = leaders.length > 3 ? `${formatCount(leaders.length)} brokers` : capitalize(brokersText(leaders));
+  const copies =
+    followers === 0
+      ? 'There are no followers, so each record has one copy.'
+      : 'A record is committed once every in-sync follower has copied it.';
+  return caption(
+    'ok',
+    `${who} ${leaders.length === 1 ? 'leads' : 'lead'} ${partitionsText(topic, partitions)}.`,
+    copies,
+  );
+}

@@ -1,0 +1,183 @@
+// Brings a sample of the cluster up to date with the journal. Samples arrive about every 100 ms and a failover takes a
+// few milliseconds, so only the journal has the order of its steps.
+
+import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../../../main/contract/views.ts';
+import type { StageInput } from './stage-state.ts';
+
+/**
+ * A broker's event overrides a sample for this long. After that the sample includes the change, and it must win because
+ * a killed broker may never have reported a later event.
+ */
+const reportDelayMsMax = 2000;
+
+export type Truncation = { readonly from: number; readonly to: number; readonly atMs: number };
+
+export type PartitionHistory = {
+  /** The leader's log end offset at the start of each leader epoch. */
+  readonly epochStarts: Map<number, number>;
+  /** The latest leader epoch that each replica has applied. */
+  readonly appliedEpochs: Map<number, number>;
+  readonly truncations: Map<number, Truncation>;
+  /** Each replica's first truncation after the current time. Only a replay has any. */
+  readonly nextTruncations: Map<number, Truncation>;
+  election: { readonly atMs: number; readonly previousLeader: number } | null;
+  leadership: Pick<PartitionView, 'leader' | 'leaderEpoch'> | null;
+  isr: Pick<PartitionView, 'inSyncReplicas' | 'leaderEpoch'> | null;
+};
+
+export type ControllerElection = {
+  readonly epoch: number;
+  readonly candidate: number;
+  readonly voters: Set<number>;
+  atMs: number;
+  isWon: boolean;
+};
+
+export type JournalFacts = {
+  readonly processes: Map<number, BrokerView['process']>;
+  readonly fenced: Map<number, boolean>;
+  /** When each broker was last killed or frozen. */
+  readonly silentSinceMs: Map<number, number>;
+  readonly startedMs: Map<number, number>;
+  /** When each voter that has no leader last requested pre-votes. */
+  readonly preVotesMs: Map<number, number>;
+  readonly partitions: Map<number, PartitionHistory>;
+  faults: readonly ActiveFault[];
+  controllerId: number | null;
+  quorumEpoch: number;
+  /** A new controller starts every broker's session again. */
+  controllerSinceMs: number;
+  election: ControllerElection | null;
+};
+
+export function readJournal({ cluster, events, nowMs, topic }: StageInput): JournalFacts {
+  const { brokers, facts: sample } = cluster;
+  const facts: JournalFacts = {
+    processes: new Map(brokers.map(({ id, process }) => [id, process])),
+    fenced: new Map(brokers.map(({ id, registration }) => [id, registration === 'fenced'])),
+    silentSinceMs: new Map(),
+    startedMs: new Map(),
+    preVotesMs: new Map(),
+    partitions: new Map(),
+    faults: sample.faults,
+    controllerId: sample.quorum.leaderId,
+    quorumEpoch: sample.quorum.epoch,
+    controllerSinceMs: -Infinity,
+    election: null,
+  };
+  for (const event of events) {
+    const { entry, monotonicMs } = event;
+    if ('topic' in entry && entry.topic !== topic) continue;
+    if (monotonicMs > nowMs) {
+      noteNextTruncation(facts, event);
+      continue;
+    }
+    const isRecent = monotonicMs > sample.monotonicMs - reportDelayMsMax;
+    // The supervisor takes the samples, so a sample already includes all of the supervisor's earlier events.
+    if (monotonicMs > sample.monotonicMs) applySupervisorEvent(facts, event);
+    if (entry.kind === 'process.killed' || entry.kind === 'process.paused' || entry.kind === 'process.powerLost')
+      facts.silentSinceMs.set(entry.brokerId, facts.silentSinceMs.get(entry.brokerId) ?? monotonicMs);
+    else if (entry.kind === 'process.exited' && !entry.wanted) facts.silentSinceMs.set(entry.brokerId, monotonicMs);
+    else if (entry.kind === 'process.resumed' || entry.kind === 'process.started')
+      facts.silentSinceMs.delete(entry.brokerId);
+    else if (isRecent && (entry.kind === 'broker.fenced' || entry.kind === 'broker.unfenced'))
+      facts.fenced.set(entry.brokerId, entry.kind === 'broker.fenced');
+    if (entry.kind === 'process.started') facts.startedMs.set(entry.brokerId, monotonicMs);
+    applyQuorumEvent(facts, event, isRecent);
+    applyPartitionEvent(facts, event, isRecent);
+  }
+  return facts;
+}
+
+/** Returns the id of the broker that recorded the event, or −1 for any other source. */
+export function sourceBrokerOf({ source }: JournalEvent): number {
+  return source.startsWith('broker-') ? Number(source.slice('broker-'.length)) : -1;
+}
+
+function applySupervisorEvent(facts: JournalFacts, { entry, monotonicMs, wallMs }: JournalEvent): void {
+  const { processes } = facts;
+  if (entry.kind === 'process.killed' || entry.kind === 'process.powerLost') processes.set(entry.brokerId, 'killed');
+  else if (entry.kind === 'process.paused') processes.set(entry.brokerId, 'paused');
+  else if (entry.kind === 'process.resumed') processes.set(entry.brokerId, 'running');
+  else if (entry.kind === 'process.stopping') processes.set(entry.brokerId, 'stopping');
+  else if (entry.kind === 'process.started') processes.set(entry.brokerId, 'starting');
+  else if (entry.kind === 'process.exited' && processes.get(entry.brokerId) !== 'killed')
+    processes.set(entry.brokerId, entry.wanted ? 'stopped' : 'crashed');
+  else if (entry.kind === 'fault.added' || entry.kind === 'fault.cleared') {
+    const others = facts.faults.filter(({ id }) => id !== entry.faultId);
+    const added = { id: entry.faultId, fault: entry.fault, sinceWallMs: wallMs, sinceMonotonicMs: monotonicMs };
+    facts.faults = entry.kind === 'fault.added' ? [...others, added] : others;
+  }
+}
+
+function applyQuorumEvent(facts: JournalFacts, event: JournalEvent, isRecent: boolean): void {
+  const { entry, monotonicMs: atMs } = event;
+  const node = sourceBrokerOf(event);
+  const electionOf = (epoch: number, candidate: number): ControllerElection => {
+    if (facts.election?.epoch !== epoch || facts.election.candidate !== candidate)
+      facts.election = { epoch, candidate, voters: new Set(), atMs, isWon: false };
+    facts.election.atMs = atMs;
+    facts.preVotesMs.clear();
+    return facts.election;
+  };
+  const isDecided = (epoch: number): boolean => facts.election?.isWon === true && facts.election.epoch >= epoch;
+  if (entry.kind === 'quorum.prospective') facts.preVotesMs.set(node, atMs);
+  else if (entry.kind === 'quorum.following') facts.preVotesMs.delete(node);
+  else if (entry.kind === 'quorum.candidate' && !isDecided(entry.epoch)) electionOf(entry.epoch, node);
+  else if (entry.kind === 'quorum.voteAnswered' && entry.granted && !entry.preVote && !isDecided(entry.epoch))
+    electionOf(entry.epoch, entry.candidate).voters.add(entry.voter);
+  else if (entry.kind === 'quorum.leaderElected') {
+    electionOf(entry.epoch, entry.leader).isWon = true;
+    facts.controllerSinceMs = atMs;
+    if (isRecent && entry.epoch >= facts.quorumEpoch) {
+      facts.controllerId = entry.leader;
+      facts.quorumEpoch = entry.epoch;
+    }
+  } else if (entry.kind === 'quorum.resigned' && isRecent && entry.epoch >= facts.quorumEpoch) {
+    if (facts.controllerId === node) facts.controllerId = null;
+  }
+}
+
+function applyPartitionEvent(facts: JournalFacts, event: JournalEvent, isRecent: boolean): void {
+  const { entry, monotonicMs: atMs } = event;
+  // A topic that is created again under the same name starts with new logs and epochs.
+  if (entry.kind === 'topic.deleted') facts.partitions.clear();
+  if (!('partition' in entry) || !('leaderEpoch' in entry)) return;
+  const history = historyOf(facts, entry.partition);
+  const { leaderEpoch } = entry;
+  if ('inSyncReplicas' in entry && isRecent) history.isr = { inSyncReplicas: entry.inSyncReplicas, leaderEpoch };
+  if (entry.kind === 'partition.leaderElected') {
+    if (isRecent) history.leadership = { leader: entry.leader, leaderEpoch };
+    if (entry.previousLeader < 0) return;
+    history.election = { atMs, previousLeader: entry.previousLeader };
+    if (!history.appliedEpochs.has(entry.previousLeader))
+      history.appliedEpochs.set(entry.previousLeader, leaderEpoch - 1);
+  } else if (entry.kind === 'replica.truncated')
+    history.truncations.set(sourceBrokerOf(event), { from: entry.from, to: entry.to, atMs });
+  else if (entry.kind === 'replica.leading' || entry.kind === 'replica.following') {
+    history.appliedEpochs.set(sourceBrokerOf(event), leaderEpoch);
+    if (entry.kind === 'replica.leading') history.epochStarts.set(leaderEpoch, entry.logEndOffset);
+  }
+}
+
+function noteNextTruncation(facts: JournalFacts, event: JournalEvent): void {
+  const { entry, monotonicMs: atMs } = event;
+  if (entry.kind !== 'replica.truncated') return;
+  const { nextTruncations } = historyOf(facts, entry.partition);
+  const brokerId = sourceBrokerOf(event);
+  if (!nextTruncations.has(brokerId)) nextTruncations.set(brokerId, { from: entry.from, to: entry.to, atMs });
+}
+
+function historyOf({ partitions }: JournalFacts, partition: number): PartitionHistory {
+  const history = partitions.get(partition) ?? {
+    epochStarts: new Map(),
+    appliedEpochs: new Map(),
+    truncations: new Map(),
+    nextTruncations: new Map(),
+    election: null,
+    leadership: null,
+    isr: null,
+  };
+  partitions.set(partition, history);
+  return history;
+}

@@ -1,0 +1,63 @@
+// Feeds the stage from a running cluster, with or without a drill.
+
+import type { DrillProgress } from '../../../main/contract/drill-views.ts';
+import type { JournalEvent } from '../../../main/contract/views.ts';
+import type { ClusterModel } from '../../state/cluster-model.ts';
+import { buildStage } from './build-stage.ts';
+import { commitWindowMs, findClusterClients, findDrillClients, toClientMarks } from './stage-clients.ts';
+import type { StageInput, StageState } from './stage-state.ts';
+
+/** The minimum time between two samples that are kept for rates. */
+const keptEveryMs = 200;
+
+export type LiveStageOptions = Pick<StageInput, 'topic' | 'first'> & {
+  /** The time since the cluster model was received. */
+  readonly ageMs: number;
+  readonly drill?: Pick<DrillProgress, 'samples' | 'marks' | 'originMs'>;
+};
+
+export class LiveStage {
+  #samples: ClusterModel[] = [];
+  #journal: { readonly source: readonly JournalEvent[]; readonly sorted: readonly JournalEvent[] } | null = null;
+
+  at(cluster: ClusterModel, { topic, first, ageMs, drill }: LiveStageOptions): StageState {
+    const sampledMs = cluster.facts.monotonicMs;
+    this.#keep(cluster);
+    const earlier = (age: number): ClusterModel | null => {
+      const sample = this.#samples.findLast(({ facts }) => facts.monotonicMs <= sampledMs - age) ?? this.#samples[0];
+      return sample !== undefined && sample.facts.monotonicMs < sampledMs ? sample : null;
+    };
+    if (this.#journal?.source !== cluster.events) {
+      const sorted = cluster.events.toSorted((one, other) => one.monotonicMs - other.monotonicMs);
+      this.#journal = { source: cluster.events, sorted };
+    }
+    const events = this.#journal.sorted;
+    const nowMs = Math.max(sampledMs + ageMs, events.at(-1)?.monotonicMs ?? 0);
+    const clients = drill
+      ? findDrillClients({ cluster, topic, samples: drill.samples, atMs: nowMs - drill.originMs })
+      : findClusterClients(cluster, earlier(commitWindowMs), topic);
+    const marks = drill ? toClientMarks(drill.marks, drill.originMs) : [];
+    return buildStage({ ...clients, cluster, earlier, events, nowMs, topic, first, marks, isOver: false });
+  }
+
+  #keep(cluster: ClusterModel): void {
+    const { monotonicMs, clusterId } = cluster.facts;
+    const last = this.#samples.at(-1)?.facts;
+    if (last?.clusterId !== clusterId) this.#samples = [];
+    else if (monotonicMs - last.monotonicMs < keptEveryMs) return;
+    this.#samples.push(cluster);
+    while ((this.#samples[1]?.facts.monotonicMs ?? Infinity) < monotonicMs - commitWindowMs) this.#samples.shift();
+  }
+}
+
+/** Returns the topic to show unless the user chooses one: the workload's, or else the user topic with the most traffic. */
+export function defaultTopic({ topics, partitions, facts }: ClusterModel): string {
+  if (facts.workload.running && partitions.has(facts.workload.topic)) return facts.workload.topic;
+  let best = { topic: '', rate: -1 };
+  for (const { topic, internal } of topics) {
+    if (internal) continue;
+    const rate = (partitions.get(topic) ?? []).reduce((sum, each) => sum + (each.messagesInPerSecond ?? 0), 0);
+    if (rate > best.rate) best = { topic, rate };
+  }
+  return best.topic;
+}

@@ -1,0 +1,78 @@
+// Picks the moments that the stage explains, and that a replay steps through. The events of one decision, such as a
+// fencing with the elections that it causes, form one moment.
+
+import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
+import type { ClientMark, StageInput } from './stage-state.ts';
+
+/** Events of one kind of moment that are at most this far apart are merged. */
+const mergeMs = 80;
+/** A drill step is no moment of its own if its effect follows within this time. */
+const effectMs = 400;
+
+type EventMomentKind = 'process' | 'fault' | 'failover' | 'vote' | 'controller' | 'truncation' | 'rejoin' | 'client';
+
+export type Moment =
+  | { readonly kind: EventMomentKind | 'step'; atMs: number; readonly events: JournalEvent[] }
+  | { readonly kind: 'mark'; readonly atMs: number; readonly mark: ClientMark };
+
+const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
+  'process.killed': 'process',
+  'process.paused': 'process',
+  'process.resumed': 'process',
+  'process.stopping': 'process',
+  'process.started': 'process',
+  'process.powerLost': 'process',
+  'log.directoryFailed': 'client',
+  'fault.added': 'fault',
+  'fault.cleared': 'fault',
+  'broker.fenced': 'failover',
+  'partition.leaderElected': 'failover',
+  'partition.isrShrunk': 'failover',
+  'quorum.candidate': 'vote',
+  'quorum.leaderElected': 'controller',
+  'replica.truncated': 'truncation',
+  'broker.unfenced': 'rejoin',
+  'partition.isrExpanded': 'rejoin',
+  'client.recovered': 'client',
+  'group.rebalancing': 'client',
+  'group.stable': 'client',
+  'group.memberRemoved': 'client',
+  'drill.step': 'step',
+};
+
+type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & { readonly groupIds: readonly string[] };
+
+/** Returns the moments from `fromMs` to `toMs` in time order. A moment has the time of its last event. */
+export function findMoments({ events, marks, topic, groupIds }: MomentsInput, fromMs: number, toMs: number): Moment[] {
+  const moments: Moment[] = [];
+  /** Brokers that were fenced after they had been running. Every broker is also unfenced once when the cluster starts. */
+  const fenced = new Set<number>();
+  for (const event of events) {
+    const { entry, monotonicMs: atMs } = event;
+    if (entry.kind === 'broker.fenced') fenced.add(entry.brokerId);
+    if (atMs < fromMs || atMs > toMs) continue;
+    if ('topic' in entry && entry.topic !== topic) continue;
+    if ('groupId' in entry && !groupIds.includes(entry.groupId)) continue;
+    if (entry.kind === 'broker.unfenced' && !fenced.has(entry.brokerId)) continue;
+    const last = moments.at(-1);
+    const isNear = last !== undefined && atMs - last.atMs <= mergeMs;
+    // The new leader's log end offset decides which records are orphaned, so a failover ends when it takes over.
+    if (entry.kind === 'replica.leading' && isNear && last.kind === 'failover') last.atMs = atMs;
+    const kind = entry.kind === 'process.exited' && !entry.wanted ? 'process' : momentKinds[entry.kind];
+    if (kind === undefined) continue;
+    if (isNear && last.kind === kind && kind !== 'step') {
+      last.events.push(event);
+      last.atMs = atMs;
+      continue;
+    }
+    if (last?.kind === 'step' && atMs - last.atMs < effectMs) moments.pop();
+    moments.push({ kind, atMs, events: [event] });
+  }
+  for (const mark of marks) {
+    const { kind, monotonicMs: atMs, partition } = mark;
+    const isAboutTopic = partition?.slice(0, partition.lastIndexOf('-')) === topic;
+    if ((kind === 'leader' || kind === 'recovered') && isAboutTopic && atMs >= fromMs && atMs <= toMs)
+      moments.push({ kind: 'mark', atMs, mark });
+  }
+  return moments.sort((one, other) => one.atMs - other.atMs);
+}

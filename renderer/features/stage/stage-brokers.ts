@@ -1,0 +1,86 @@
+// Computes each broker's status for the stage: its process, its session with the controller and its vote.
+
+import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
+import { affectsLink, computeLinkCondition, isNetworkFault } from '../../../main/core/link-conditions.ts';
+import { formatList } from '../../text/format.ts';
+import type { ControllerElection, JournalFacts } from './journal-facts.ts';
+import { isDown, type StageBroker, type StageInput, type StagePartition } from './stage-state.ts';
+
+/** The `broker.session.timeout.ms` of each timing profile. */
+const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
+/** An election takes milliseconds, so its votes stay visible for this long. */
+const votesShownMs = 2500;
+
+/** Returns the active controller. A controller whose process has ended is none, although the quorum has yet to notice. */
+export function activeController({ controllerId, processes }: JournalFacts): number | null {
+  const process = controllerId === null ? undefined : processes.get(controllerId);
+  return process !== undefined && (isDown({ process }) || process === 'starting') ? null : controllerId;
+}
+
+export function recentElection({ election }: JournalFacts, nowMs: number): ControllerElection | null {
+  return election !== null && nowMs - election.atMs < votesShownMs ? election : null;
+}
+
+export function buildStageBrokers(
+  input: StageInput,
+  facts: JournalFacts,
+  partitions: readonly StagePartition[],
+): readonly StageBroker[] {
+  const { brokers } = input.cluster;
+  const counts = new Map(brokers.map(({ id }) => [id, { leaders: 0, replicas: 0, outOfSync: 0 }]));
+  for (const { replicas } of partitions) {
+    for (const { brokerId, role } of replicas) {
+      const count = counts.get(brokerId);
+      if (count === undefined) continue;
+      count.replicas += 1;
+      if (role === 'leader') count.leaders += 1;
+      else if (role !== 'in-sync') count.outOfSync += 1;
+    }
+  }
+  const isCut = (from: number, to: number): boolean => computeLinkCondition(facts.faults, from, to).isCut;
+  return brokers
+    .map(({ id, rack, process }): StageBroker => ({
+      id,
+      rack,
+      process: facts.processes.get(id) ?? process,
+      isFenced: facts.fenced.get(id) === true,
+      isController: activeController(facts) === id,
+      isIsolated:
+        brokers.length > 1 && brokers.every((other) => other.id === id || (isCut(id, other.id) && isCut(other.id, id))),
+      session: estimateSession(id, input, facts),
+      vote: describeVote(id, facts, input.nowMs),
+      faults: facts.faults.flatMap(({ fault }) =>
+        fault.brokerId === id && !isNetworkFault(fault) ? [faultKindDefinition(fault.kind).state(fault)] : [],
+      ),
+      leaders: counts.get(id)?.leaders ?? 0,
+      replicas: counts.get(id)?.replicas ?? 0,
+      outOfSync: counts.get(id)?.outOfSync ?? 0,
+    }))
+    .sort(
+      (one, other) => (one.rack ?? '').localeCompare(other.rack ?? '', 'en', { numeric: true }) || one.id - other.id,
+    );
+}
+
+/** Brokers do not report their heartbeats, so the session is counted from the fault that stopped them. */
+function estimateSession(id: number, { cluster, nowMs }: StageInput, facts: JournalFacts): StageBroker['session'] {
+  const { profile } = cluster.facts;
+  const controllerId = activeController(facts);
+  if (profile === null || controllerId === null || controllerId === id || facts.fenced.get(id) === true) return null;
+  // A frozen controller cannot expire a session.
+  if (facts.processes.get(controllerId) === 'paused') return null;
+  const cuts = facts.faults.filter(({ fault }) => fault.kind === 'cut' && affectsLink(fault, id, controllerId));
+  const silentMs = Math.min(facts.silentSinceMs.get(id) ?? Infinity, ...cuts.map((cut) => cut.sinceMonotonicMs));
+  if (silentMs === Infinity) return null;
+  const timeoutMs = sessionTimeoutsMs[profile];
+  return { leftMs: Math.max(0, Math.max(silentMs, facts.controllerSinceMs) + timeoutMs - nowMs), timeoutMs };
+}
+
+function describeVote(id: number, facts: JournalFacts, nowMs: number): string | null {
+  if (facts.processes.get(id) !== 'running') return null;
+  if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return 'Asks for pre-votes';
+  const election = recentElection(facts, nowMs);
+  if (election === null) return null;
+  if (election.candidate !== id) return election.voters.has(id) ? `Voted for broker ${election.candidate}` : null;
+  const voters = [...new Set([id, ...election.voters])].sort((one, other) => one - other);
+  return election.isWon ? `Elected by ${formatList(voters)}` : 'Candidate for controller';
+}

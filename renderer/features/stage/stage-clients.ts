@@ -1,0 +1,145 @@
+// Finds the producers and consumer groups of a topic, either in a drill's samples or in the cluster view.
+
+import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../../main/contract/drill-views.ts';
+import type { GroupView } from '../../../main/contract/views.ts';
+import type { ClusterModel } from '../../state/cluster-model.ts';
+import { plural } from '../../text/format.ts';
+import type { ClientMark, StageGroup, StageInput, StageProducer } from './stage-state.ts';
+
+type Clients = Pick<StageInput, 'producers' | 'groups'>;
+
+/** A producer whose oldest record has waited this long is shown as stalled. */
+const stalledFromMs = 200;
+/** A drill's rates are averaged over this many samples. */
+const averagedSamples = 4;
+/** Consumers commit every 5 s by default, so a rate derived from commits needs a longer window. */
+export const commitWindowMs = 10_000;
+/** The client id of the built-in workload. */
+const workloadClientId = 'highwater-demo';
+
+export function toClientMarks(marks: readonly ClientTimelineEvent[], originMs: number): readonly ClientMark[] {
+  return marks.map((mark) => ({ ...mark, monotonicMs: originMs + mark.atMs }));
+}
+
+export type DrillClientsInput = {
+  readonly cluster: ClusterModel;
+  readonly topic: string;
+  readonly samples: readonly DrillSample[];
+  readonly atMs: number;
+  /** Returns what a finished run knows about a producer. */
+  readonly verdictOf?: (name: string) => { acks: ProducerVerdict['acks']; lost: number | null } | undefined;
+};
+
+export function findDrillClients({ cluster, topic, samples, atMs, verdictOf }: DrillClientsInput): Clients {
+  const end = samples.findLastIndex((sample) => sample.atMs <= atMs) + 1;
+  const recent = samples.slice(Math.max(0, end - averagedSamples), end);
+  const latest = recent.at(-1);
+  /** A stall must show at once, so the rate is 0 if the last two samples are. */
+  const average = (rateOf: (sample: DrillSample) => number | undefined): number => {
+    const rates = recent.flatMap((sample) => rateOf(sample) ?? []);
+    return rates.slice(-2).every((rate) => rate === 0) ? 0 : rates.reduce((sum, rate) => sum + rate, 0) / rates.length;
+  };
+  const producers = Object.entries(latest?.producers ?? {})
+    .filter(([, sample]) => (sample.topic ?? topic) === topic)
+    .map(([name, sample]): StageProducer => {
+      const verdict = verdictOf?.(name);
+      const acks = sample.acks ?? verdict?.acks;
+      const isStalled = sample.unansweredMs >= stalledFromMs;
+      return {
+        name,
+        detail: acks === undefined ? '' : `acks=${acks}`,
+        perSecond:
+          isStalled && sample.acknowledgedPerSecond === 0
+            ? 0
+            : average((each) => each.producers[name]?.acknowledgedPerSecond),
+        backlog: sample.pending ?? null,
+        stalledMs: isStalled ? sample.unansweredMs + atMs - (latest?.atMs ?? atMs) : 0,
+        lost: verdict?.lost ?? null,
+      };
+    });
+  const groups = Object.entries(latest?.groups ?? {}).flatMap(([name, { members, lag }]): StageGroup[] => {
+    const view = cluster.groups.find(({ groupId }) => groupId === `drill-${name}`) ?? findGroup(cluster, name);
+    if (view !== undefined && view.partitions.length > 0 && !reads(view, topic)) return [];
+    const perSecond = average((each) => each.groups[name]?.consumedPerSecond);
+    const detail = describeGroup(members, view?.state ?? '');
+    return [{ name, groupId: view?.groupId ?? name, detail, perSecond, isEstimated: false, lag }];
+  });
+  const hasOwnProducers = samples.some((sample) => Object.keys(sample.producers).length > 0) && producers.length > 0;
+  const observed = findClusterClients(cluster, null, topic);
+  return {
+    producers: hasOwnProducers ? producers : observed.producers,
+    // Copiers and programs under test have no samples, but the cluster knows their groups.
+    groups: [...groups, ...observed.groups.filter(({ groupId }) => !groups.some((own) => own.groupId === groupId))],
+  };
+}
+
+/** `before` is a sample from about `commitWindowMs` ago. */
+export function findClusterClients(cluster: ClusterModel, before: ClusterModel | null, topic: string): Clients {
+  const { workload } = cluster.facts;
+  const hasWorkload = workload.running && workload.topic === topic;
+  const rates = (cluster.partitions.get(topic) ?? []).flatMap(({ messagesInPerSecond }) => messagesInPerSecond ?? []);
+  const total = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0);
+  const unnamed = (name: string, perSecond: number | null): StageProducer => ({
+    name,
+    detail: 'from log growth',
+    perSecond,
+    backlog: null,
+    stalledMs: 0,
+    lost: null,
+  });
+  const producers: StageProducer[] = [];
+  if (hasWorkload) {
+    const stalledMs = workload.unavailableForMs ?? 0;
+    producers.push({
+      name: 'Workload',
+      detail: 'acks=all',
+      perSecond: stalledMs > 0 ? 0 : workload.acknowledgedPerSecond,
+      backlog: Math.max(0, workload.sent - workload.acknowledged - workload.failed),
+      stalledMs,
+      lost: null,
+    });
+    // The two rates are sampled separately, so only a clear excess is attributed to other producers.
+    const own = Math.max(workload.acknowledgedPerSecond, workload.targetPerSecond);
+    if (total !== null && total > 2 * own) producers.push(unnamed('Other producers', total - own));
+  } else if (cluster.partitions.has(topic)) producers.push(unnamed('Producers', total));
+
+  const groups = cluster.groups
+    .filter((group) => reads(group, topic))
+    .map((group): StageGroup => {
+      const isWorkload = hasWorkload && group.members.some(({ clientId }) => clientId === workloadClientId);
+      const lags = group.partitions.filter((each) => each.topic === topic).map(({ lag }) => lag);
+      return {
+        name: group.groupId,
+        groupId: group.groupId,
+        detail: describeGroup(group.members.length, group.state),
+        perSecond: isWorkload ? workload.consumedPerSecond : commitRate(group, cluster, before, topic),
+        isEstimated: !isWorkload,
+        lag: lags.includes(null) ? null : lags.reduce<number>((sum, lag) => sum + (lag ?? 0), 0),
+      };
+    });
+  return { producers, groups };
+}
+
+const findGroup = ({ groups }: ClusterModel, id: string): GroupView | undefined =>
+  groups.find(({ groupId }) => groupId === id);
+
+const reads = ({ partitions }: GroupView, topic: string): boolean => partitions.some((each) => each.topic === topic);
+
+function describeGroup(members: number, state: string): string {
+  return /rebalanc|reconcil|assigning/i.test(state) ? 'rebalancing' : plural(members, 'member');
+}
+
+function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {
+  const earlier = before === null ? undefined : findGroup(before, group.groupId);
+  if (before === null || earlier === undefined) return null;
+  const offsets = new Map(
+    earlier.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.committedOffset]),
+  );
+  let records = 0;
+  for (const { topic: name, partition, committedOffset } of group.partitions) {
+    const from = name === topic ? (offsets.get(partition) ?? null) : null;
+    if (from !== null && committedOffset !== null) records += Math.max(0, committedOffset - from);
+  }
+  const seconds = (now.facts.monotonicMs - before.facts.monotonicMs) / 1000;
+  return seconds > 0 ? records / seconds : null;
+}

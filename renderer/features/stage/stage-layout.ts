@@ -1,0 +1,195 @@
+// Places the stage's parts. Brokers are stacked in the middle, so that the logs of one partition line up and their ends
+// can be compared. Pure.
+
+import type { StageLink, StageState } from './stage-state.ts';
+
+export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
+
+/** How much text fits around a replica's strip. */
+export type StripSize = 'large' | 'medium' | 'small';
+
+export type LinkShape = {
+  /** An SVG path from the link's peer to its broker. */
+  readonly path: string;
+  /** Arrowheads at the two ends, as SVG paths. */
+  readonly atBroker: string;
+  readonly atPeer: string;
+  readonly middle: { readonly x: number; readonly y: number };
+};
+
+export type StageLayout = {
+  readonly height: number;
+  /** True if a broker's heading is beside its strips instead of above them. */
+  readonly isDense: boolean;
+  readonly stripSize: StripSize;
+  readonly columns: { readonly producers: Box; readonly brokers: Box; readonly groups: Box };
+  readonly racks: readonly (Box & { readonly name: string })[];
+  readonly brokers: ReadonlyMap<number, Box>;
+  /** One box per displayed partition, relative to a broker's box. */
+  readonly strips: readonly Box[];
+  /** Clients that do not fit have no box. */
+  readonly producers: ReadonlyMap<string, Box>;
+  readonly groups: ReadonlyMap<string, Box>;
+};
+
+const margin = 12;
+const top = 26;
+const headingHeight = 30;
+export const denseHeadingWidth = 118;
+const stripHeightMax = 60;
+const stripHeightMin = 28;
+const denseHeightMin = 34;
+const rackLabelWidth = 20;
+const clientHeights = { producers: 104, groups: 84, least: 46 } as const;
+
+const clamp = (value: number, least: number, most: number): number =>
+  Math.round(Math.max(least, Math.min(most, value)));
+
+/** `room` is the available height. The result is taller only if the brokers cannot be read in less. */
+export function layOutStage(stage: StageState, width: number, room: number): StageLayout {
+  const side = clamp(width * 0.145, 116, 172);
+  const left = clamp(width * 0.085, 52, 130);
+  const right = clamp(width * 0.125, 80, 170);
+  const brokerWidth = clamp(width - 2 * (margin + side) - left - right, 280, 760);
+  const x = Math.max(margin, Math.round((width - brokerWidth - left - right) / 2) - side);
+  const column = (from: number, wide: number): Box => ({ x: from, y: 0, width: wide, height: top });
+  const columns = {
+    producers: column(x, side),
+    brokers: column(x + side + left, brokerWidth),
+    groups: column(x + side + left + brokerWidth + right, side),
+  };
+
+  const count = Math.max(1, stage.brokers.length);
+  const rackNames = [...new Set(stage.brokers.map(({ rack }) => rack))];
+  const hasRacks = rackNames.some((name) => name !== null);
+  const gap = count > 5 ? 4 : 12;
+  const rackGap = hasRacks ? 10 : 0;
+  const gaps = gap * (count - 1) + rackGap * (rackNames.length - 1);
+  const cardWidth = brokerWidth - (hasRacks ? rackLabelWidth : 0);
+  const card = layOutCard(cardWidth, (room - top - margin - gaps) / count, stage.partitions.length);
+  const used = card.height * count + gaps;
+  const height = Math.max(room, top + used + margin);
+  const firstY = top + Math.floor((height - top - margin - used) / 2);
+  const brokers = new Map(
+    stage.brokers.map(({ id, rack }, index): [number, Box] => [
+      id,
+      {
+        x: columns.brokers.x + brokerWidth - cardWidth,
+        y: firstY + index * (card.height + gap) + rackNames.indexOf(rack) * rackGap,
+        width: cardWidth,
+        height: card.height,
+      },
+    ]),
+  );
+  const racks = (hasRacks ? rackNames : []).map((name) => {
+    const ys = stage.brokers.filter(({ rack }) => rack === name).map(({ id }) => brokers.get(id)?.y ?? 0);
+    const y = Math.min(...ys) - 4;
+    return {
+      name: name ?? 'no rack',
+      x: columns.brokers.x,
+      y,
+      width: brokerWidth + 4,
+      height: Math.max(...ys) + card.height + 4 - y,
+    };
+  });
+  return {
+    height,
+    isDense: card.isDense,
+    stripSize: card.stripSize,
+    columns,
+    racks,
+    brokers,
+    strips: card.strips,
+    producers: stack(stage.producers, columns.producers, height, clientHeights.producers),
+    groups: stack(stage.groups, columns.groups, height, clientHeights.groups),
+  };
+}
+
+/** Chooses the grid that gives the strips the best shape in a broker's card. */
+function layOutCard(width: number, room: number, partitions: number) {
+  const count = Math.max(1, partitions);
+  const grids = Array.from({ length: count }, (_, index) => {
+    const columns = index + 1;
+    const rows = Math.ceil(count / columns);
+    const height = Math.floor(Math.min(stripHeightMax, (room - headingHeight - 4) / rows));
+    return { columns, rows, x: 6, y: headingHeight, width: Math.floor((width - 8) / columns), height };
+  }).filter(({ height }) => height >= stripHeightMin);
+  const score = (grid: Box): number => Math.min(grid.height / stripHeightMax, grid.width / 300);
+  const [best] = grids.sort((one, other) => score(other) - score(one));
+  const grid = best ?? {
+    columns: count,
+    rows: 1,
+    x: denseHeadingWidth,
+    y: 3,
+    width: Math.floor((width - denseHeadingWidth) / count),
+    height: clamp(room, denseHeightMin, 48) - 4,
+  };
+  const stripSize: StripSize =
+    grid.height >= 54 && grid.width >= 300 ? 'large' : grid.width >= 170 ? 'medium' : 'small';
+  return {
+    isDense: best === undefined,
+    stripSize,
+    height: grid.y + grid.rows * grid.height + (best === undefined ? 1 : 4),
+    strips: Array.from({ length: partitions }, (_, index) => ({
+      x: grid.x + (index % grid.columns) * grid.width,
+      y: grid.y + Math.floor(index / grid.columns) * grid.height,
+      width: grid.width - 4,
+      height: grid.height - 2,
+    })),
+  };
+}
+
+function stack(clients: readonly { readonly name: string }[], column: Box, height: number, most: number) {
+  // Leave a line for the number of clients that do not fit.
+  const room = height - top - margin - 16;
+  const shown = clients.slice(0, Math.max(1, Math.floor(room / (clientHeights.least + 8))));
+  const each = clamp(room / shown.length - 8, clientHeights.least, most);
+  const step = Math.min(each + 24, Math.floor(room / shown.length));
+  const y = top + Math.round((height - top - margin - step * (shown.length - 1) - each) / 2);
+  return new Map(
+    shown.map(({ name }, index): [string, Box] => [
+      name,
+      { x: column.x, y: y + index * step, width: column.width, height: each },
+    ]),
+  );
+}
+
+/** Returns null if one end of the link is not displayed. */
+export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayout): LinkShape | null {
+  const broker = layout.brokers.get(brokerId);
+  const clients = kind === 'produce' ? layout.producers : layout.groups;
+  const other = typeof peer === 'number' ? layout.brokers.get(peer) : clients.get(peer);
+  if (broker === undefined || other === undefined) return null;
+  const middleOf = ({ y, height }: Box): number => y + height / 2;
+  /** `direction` is 1 for an arrow that points right. */
+  const arrow = (x: number, y: number, direction: number): string => `M${x} ${y}l${-8 * direction} -4.5v9z`;
+  const edge = broker.x + broker.width;
+  if (kind === 'replicate') {
+    const distance = middleOf(broker) - middleOf(other);
+    const ys = [...layout.brokers.values()].map(({ y }) => y);
+    const reach = Math.abs(distance) / Math.max(1, Math.max(...ys) - Math.min(...ys));
+    const bulge = (layout.columns.groups.x - edge) * (0.12 + 0.78 * reach);
+    // Links between near brokers attach near the facing corners, so that longer links pass around them.
+    const inset = Math.sign(distance) * broker.height * (0.46 - 0.32 * reach);
+    const [from, to] = [middleOf(other) + inset, middleOf(broker) - inset];
+    return {
+      path: `M${edge} ${from}C${edge + bulge} ${from} ${edge + bulge} ${to} ${edge} ${to}`,
+      atBroker: arrow(edge, to, -1),
+      atPeer: arrow(edge, from, -1),
+      middle: { x: edge + bulge * 0.75, y: (from + to) / 2 },
+    };
+  }
+  const [fromX, toX] = kind === 'produce' ? [other.x + other.width, broker.x] : [other.x, edge];
+  const fromY = middleOf(other);
+  const toY =
+    middleOf(broker) +
+    (kind === 'produce' ? Math.max(-0.2, Math.min(0.2, (fromY - middleOf(broker)) / 900)) * broker.height : 0);
+  // A fetch link turns late, so that it stays clear of the links between brokers.
+  const turnX = kind === 'produce' ? (fromX + toX) / 2 : fromX + (toX - fromX) * 0.25;
+  return {
+    path: `M${fromX} ${fromY}C${turnX} ${fromY} ${turnX} ${toY} ${toX} ${toY}`,
+    atBroker: arrow(toX, toY, 1),
+    atPeer: arrow(fromX, fromY, 1),
+    middle: { x: (fromX + toX) / 8 + turnX * 0.75, y: (fromY + toY) / 2 },
+  };
+}

@@ -1,0 +1,167 @@
+// Computes the stage's links and their traffic. A link carries records only if both ends respond and it is not cut.
+
+import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
+import { computeLinkCondition, type LinkEnd, linkFaults } from '../../../main/core/link-conditions.ts';
+import type { JournalFacts } from './journal-facts.ts';
+import { recentElection } from './stage-brokers.ts';
+import {
+  faultPeerOf,
+  isServing,
+  type StageInput,
+  type StageLink,
+  type StagePartition,
+  type StageProducer,
+} from './stage-state.ts';
+
+/** Up to this many brokers, idle links between brokers are drawn too, so that any of them can be cut. */
+const fullMeshBrokersMax = 5;
+const replicationWindowMs = 600;
+
+type Ends = Pick<StageLink, 'kind' | 'peer' | 'brokerId'>;
+type Traffic = Ends & { toBroker: number; fromBroker: number; isUsed: boolean; isStalled: boolean };
+
+export function buildStageLinks(
+  input: StageInput,
+  facts: JournalFacts,
+  partitions: readonly StagePartition[],
+): readonly StageLink[] {
+  const links = new Map<string, Traffic>();
+  const linkOf = (kind: Ends['kind'], peer: Ends['peer'], brokerId: number): Traffic => {
+    const key = `${kind} ${peer} ${brokerId}`;
+    const link = links.get(key) ?? {
+      kind,
+      peer,
+      brokerId,
+      toBroker: 0,
+      fromBroker: 0,
+      isUsed: false,
+      isStalled: false,
+    };
+    links.set(key, link);
+    return link;
+  };
+  const between = (one: number, other: number): Traffic =>
+    linkOf('replicate', Math.min(one, other), Math.max(one, other));
+
+  const shares = trafficShares(input, facts, partitions);
+  const replicated = replicationRates(input);
+  partitions.forEach((partition, index) => {
+    const { leader } = partition;
+    const share = shares[index] ?? 0;
+    for (const producer of input.producers) {
+      const target = produceTarget(producer, partition, input, facts);
+      if (target < 0) continue;
+      const link = linkOf('produce', producer.name, target);
+      link.isUsed = true;
+      if (target === leader) link.toBroker += (producer.perSecond ?? 0) * share;
+      link.isStalled ||= producer.stalledMs > 0;
+    }
+    if (leader < 0) return;
+    for (const group of input.groups) {
+      const link = linkOf('fetch', group.name, leader);
+      link.isUsed = true;
+      link.fromBroker += (group.perSecond ?? 0) * share;
+    }
+    for (const { brokerId, divergesAt } of partition.replicas) {
+      if (brokerId === leader) continue;
+      const link = between(leader, brokerId);
+      link.isUsed = true;
+      if (divergesAt === null) link[brokerId > leader ? 'toBroker' : 'fromBroker'] += replicated(index, brokerId);
+    }
+  });
+
+  const ids = input.cluster.brokers.map(({ id }) => id);
+  const election = recentElection(facts, input.nowMs);
+  const isVote = (one: number, other: number): boolean =>
+    (election?.candidate === one && election.voters.has(other)) ||
+    (election?.candidate === other && election.voters.has(one));
+  for (const one of ids) {
+    for (const other of ids) {
+      if (one >= other) continue;
+      if (ids.length <= fullMeshBrokersMax || isVote(one, other) || faultOn(facts, one, other) !== null)
+        between(one, other);
+    }
+  }
+  return [...links]
+    .filter(([, { peer, brokerId }]) => ids.includes(brokerId) && (typeof peer === 'string' || ids.includes(peer)))
+    .map(([key, link]) =>
+      finishLink(key, link, facts, typeof link.peer === 'number' && isVote(link.peer, link.brokerId)),
+    )
+    .sort((one, other) => (one.key < other.key ? -1 : 1));
+}
+
+function finishLink(key: string, link: Traffic, facts: JournalFacts, isVote: boolean): StageLink {
+  const { kind, peer, brokerId } = link;
+  const fault = faultOn(facts, faultPeerOf(link), brokerId);
+  const isAlive = responds(facts, brokerId) && (typeof peer === 'string' || responds(facts, peer));
+  const flows = isAlive && fault?.state !== 'cut';
+  const isBlocked = !isAlive || (link.isStalled && link.toBroker === 0);
+  return {
+    key,
+    kind,
+    peer,
+    brokerId,
+    toBroker: flows ? link.toBroker : 0,
+    fromBroker: flows ? link.fromBroker : 0,
+    state: fault?.state ?? (link.isUsed ? (isBlocked ? 'blocked' : 'open') : 'idle'),
+    label: fault?.label ?? (isVote ? 'vote' : null),
+  };
+}
+
+function responds({ processes }: JournalFacts, brokerId: number): boolean {
+  return isServing({ process: processes.get(brokerId) ?? 'absent' });
+}
+
+function faultOn({ faults }: JournalFacts, one: LinkEnd, other: number): Pick<StageLink, 'state' | 'label'> | null {
+  if (faults.length === 0) return null;
+  const there = computeLinkCondition(faults, one, other);
+  const back = computeLinkCondition(faults, other, one);
+  if (there.isCut || back.isCut) return { state: 'cut', label: there.isCut && back.isCut ? 'cut' : 'cut one way' };
+  const [fault] = [...linkFaults(there), ...linkFaults(back)];
+  return fault === undefined ? null : { state: 'slow', label: networkMatrixLabel(fault) };
+}
+
+/** Returns each partition's share of the topic's traffic. A partition whose leader does not respond has none. */
+function trafficShares(input: StageInput, facts: JournalFacts, partitions: readonly StagePartition[]): number[] {
+  const views = input.cluster.partitions.get(input.topic) ?? [];
+  const served = partitions.map(({ leader }) => (responds(facts, leader) ? 1 : 0));
+  const rates = served.map((isServed, index) => isServed * (views[index]?.messagesInPerSecond ?? 0));
+  const weights: readonly number[] = rates.some((rate) => rate > 0) ? rates : served;
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  return weights.map((weight) => (total === 0 ? 0 : weight / total));
+}
+
+/** Returns a function that gives the growth of a follower's log in records per second, or 0 if it is unknown. */
+function replicationRates(input: StageInput): (partitionIndex: number, brokerId: number) => number {
+  const { cluster, topic } = input;
+  const before = input.earlier(replicationWindowMs);
+  if (before === null || cluster.facts.external !== null) return () => 0;
+  const seconds = (cluster.facts.monotonicMs - before.facts.monotonicMs) / 1000;
+  const samples = [cluster, before].map(({ partitions }) => partitions.get(topic));
+  return (index, brokerId) => {
+    const [now = null, then = null] = samples.map(
+      (partitions) => partitions?.[index]?.replicas.find((replica) => replica.brokerId === brokerId)?.logEndOffset,
+    );
+    return now === null || then === null || seconds <= 0 ? 0 : Math.max(0, now - then) / seconds;
+  };
+}
+
+/** Returns the broker that the producer sends to. A drill's producer keeps the old leader until it reports the new one. */
+function produceTarget(
+  { name, stalledMs }: StageProducer,
+  { partition, leader }: StagePartition,
+  { marks, topic, nowMs }: StageInput,
+  facts: JournalFacts,
+): number {
+  const election = facts.partitions.get(partition)?.election ?? null;
+  if (election === null || stalledMs === 0 || election.atMs < nowMs - stalledMs) return leader;
+  const own = marks.filter(({ client }) => client === name);
+  const hasFound = own.some(
+    (mark) =>
+      (mark.kind === 'leader' || mark.kind === 'recovered') &&
+      mark.partition === `${topic}-${partition}` &&
+      mark.monotonicMs >= election.atMs &&
+      mark.monotonicMs <= nowMs,
+  );
+  return hasFound ? leader : election.previousLeader;
+}

@@ -1,0 +1,81 @@
+// Computes each replica's role and log for the stage, including the records that a leader change has orphaned.
+
+import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
+import type { JournalFacts, PartitionHistory } from './journal-facts.ts';
+import { isDown, isServing, type StagePartition, type StageReplica } from './stage-state.ts';
+
+/** How long truncated records stay visible. */
+const truncationShownMs = 30_000;
+/** A replica's sampled offsets can be this much older than its events. */
+const sampleDelayMs = 250;
+/** A follower truncates within this time of learning of a new leader. */
+const firstFetchMs = 1000;
+
+export function buildStagePartition(view: PartitionView, facts: JournalFacts, nowMs: number): StagePartition {
+  const history = facts.partitions.get(view.partition);
+  const { leader, leaderEpoch } =
+    history?.leadership && history.leadership.leaderEpoch >= view.leaderEpoch ? history.leadership : view;
+  const { inSyncReplicas } = history?.isr && history.isr.leaderEpoch >= leaderEpoch ? history.isr : view;
+  const leadership = { leader, leaderEpoch, inSyncReplicas };
+  const replicas = view.replicas.map((replica) => buildReplica(replica, leadership, history, facts, nowMs));
+  // Brokers report at different times. The leader has at least what its in-sync followers have fetched from it.
+  const fetched = replicas.flatMap(({ role, divergesAt, logEndOffset }) =>
+    role === 'in-sync' && logEndOffset !== null ? [divergesAt ?? logEndOffset] : [],
+  );
+  const reported = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? null;
+  const leaderEnd =
+    reported === null ? null : Math.max(reported, history?.epochStarts.get(leaderEpoch) ?? 0, ...fetched);
+  const watermarks = view.replicas.flatMap(({ highWatermark }) => highWatermark ?? []);
+  const highWatermark = view.highWatermark ?? (watermarks.length === 0 ? null : Math.max(...watermarks));
+  return {
+    partition: view.partition,
+    leader,
+    leaderEpoch,
+    inSyncReplicas,
+    logStartOffset: view.logStartOffset ?? 0,
+    highWatermark: highWatermark === null ? null : Math.min(highWatermark, leaderEnd ?? Infinity),
+    replicas: replicas.map((replica) =>
+      replica.role === 'leader' ? { ...replica, logEndOffset: leaderEnd } : replica,
+    ),
+  };
+}
+
+function buildReplica(
+  { brokerId, logEndOffset: sampled }: ReplicaView,
+  { leader, leaderEpoch, inSyncReplicas }: Pick<StagePartition, 'leader' | 'leaderEpoch' | 'inSyncReplicas'>,
+  history: PartitionHistory | undefined,
+  facts: JournalFacts,
+  nowMs: number,
+): StageReplica {
+  const broker = { process: facts.processes.get(brokerId) ?? 'absent' };
+  const isInSync = leader >= 0 && inSyncReplicas.includes(brokerId);
+  const role = brokerId === leader ? 'leader' : isInSync ? 'in-sync' : 'out-of-sync';
+  if (history === undefined)
+    return { brokerId, role, leaderEpoch, logEndOffset: sampled, divergesAt: null, truncated: null };
+
+  const applied = isInSync ? leaderEpoch : Math.min(leaderEpoch, history.appliedEpochs.get(brokerId) ?? leaderEpoch);
+  const last = history.truncations.get(brokerId);
+  const next = history.nextTruncations.get(brokerId);
+  let logEndOffset = sampled;
+  if (last !== undefined && nowMs - last.atMs < sampleDelayMs && (sampled ?? 0) <= last.from) logEndOffset = last.to;
+  // A replica that missed leader changes agrees with the leader only up to the start of the first epoch that it missed.
+  const missed = [...history.epochStarts].filter(([epoch]) => epoch > applied).map(([, offset]) => offset);
+  let divergesAt = Math.min(...missed);
+  if (next !== undefined) {
+    const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
+    if (isImminent && role !== 'leader') divergesAt = next.to;
+    // A killed broker's last writes are in no sample. A replay learns of them from the truncation that follows.
+    const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
+    if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
+  }
+  const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
+  const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
+  return {
+    brokerId,
+    role: isStale && isServing(broker) && !hasRestarted ? 'stale-leader' : role,
+    leaderEpoch: applied,
+    logEndOffset,
+    divergesAt: logEndOffset !== null && logEndOffset > divergesAt ? divergesAt : null,
+    truncated: last !== undefined && nowMs - last.atMs < truncationShownMs ? { from: last.from, to: last.to } : null,
+  };
+}

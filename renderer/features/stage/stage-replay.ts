@@ -1,0 +1,121 @@
+// Feeds the stage from a saved run, at any point in time.
+
+import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
+import type { JournalEvent } from '../../../main/contract/views.ts';
+import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
+import { buildStage } from './build-stage.ts';
+import { findMoments } from './moments.ts';
+import { findDrillClients, toClientMarks } from './stage-clients.ts';
+import type { ClientMark, StageState } from './stage-state.ts';
+
+export class StageReplay {
+  readonly #run: ReplayRecord;
+  /** The cluster after each delta. Unchanged parts are shared between the models. */
+  readonly #samples: { readonly atMs: number; readonly cluster: ClusterModel }[] = [];
+  readonly #first: ClusterModel;
+  readonly #events: readonly JournalEvent[];
+  readonly #marks: readonly ClientMark[];
+  /** When each producer that lost records lost them. */
+  readonly #lostAtMs = new Map<string, number>();
+
+  constructor(run: ReplayRecord) {
+    this.#run = run;
+    // Use each event's time in the run, so that seeking to the event's rounded time includes it.
+    this.#events = run.events
+      .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
+      .map((event) => ({ ...event, monotonicMs: event.atMs }));
+    this.#marks = toClientMarks(run.marks, 0);
+    let cluster = buildClusterModel({ ...run.snapshot, events: [] });
+    const initial = cluster;
+    let latestMs = 0;
+    const samples = run.deltas.map(({ atMs, delta }) => {
+      cluster = applyDelta(cluster, { ...delta, events: [] });
+      // A delta's `atMs` is the time of its earliest event. Using it would show later changes before their events.
+      const sampledMs = delta.cluster?.monotonicMs;
+      latestMs = Math.max(latestMs, sampledMs === undefined ? atMs : Math.round(sampledMs - run.originMs));
+      return { atMs: latestMs, cluster };
+    });
+    const topicIds = new Map(cluster.topics.map(({ topic, topicId }) => [topic, topicId]));
+    this.#first = toRunTime(initial, 0, run.originMs, topicIds);
+    for (const { atMs, cluster: each } of samples)
+      this.#samples.push({ atMs, cluster: toRunTime(each, atMs, run.originMs, topicIds) });
+    for (const { producer, lost } of run.verdict?.producers ?? [])
+      if (lost > 0) this.#lostAtMs.set(producer, this.#findLoss(producer));
+  }
+
+  at(atMs: number, topic: string, first = 0): StageState {
+    const { samples, verdict, elapsedMs } = this.#run;
+    const cluster = this.#clusterAt(atMs);
+    // The losses are unknown if the logs could not be read back. Runs of earlier versions have no ledgers at all.
+    const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
+    const verdictOf = (name: string) => {
+      const own = verdict?.producers.find(({ producer }) => producer === name);
+      if (own === undefined) return undefined;
+      return { acks: own.acks, lost: !isCounted ? null : atMs >= (this.#lostAtMs.get(name) ?? 0) ? own.lost : 0 };
+    };
+    return buildStage({
+      ...findDrillClients({ cluster, topic, samples, atMs, verdictOf }),
+      cluster,
+      earlier: (ageMs) => this.#clusterAt(cluster.facts.monotonicMs - ageMs),
+      events: this.#events,
+      nowMs: atMs,
+      topic,
+      first,
+      marks: this.#marks,
+      isOver: atMs >= elapsedMs,
+    });
+  }
+
+  /** Returns the times that event stepping visits, in order. */
+  stops(topic: string): readonly number[] {
+    const groupIds = this.#clusterAt(Infinity).groups.map(({ groupId }) => groupId);
+    const moments = findMoments({ events: this.#events, marks: this.#marks, topic, groupIds }, 0, this.#run.elapsedMs);
+    return [...new Set(moments.map(({ atMs }) => atMs))];
+  }
+
+  partitionCount(topic: string): number {
+    return this.#clusterAt(Infinity).partitions.get(topic)?.length ?? 0;
+  }
+
+  #clusterAt(atMs: number): ClusterModel {
+    return this.#samples.findLast((sample) => sample.atMs <= atMs)?.cluster ?? this.#first;
+  }
+
+  /** Records are lost when a replica without them starts to lead. If none did, the loss shows at the end of the run. */
+  #findLoss(producer: string): number {
+    const record = this.#run.verdict?.lostRecords.find((each) => each.producer === producer);
+    const takeover = this.#events.find(
+      ({ entry, monotonicMs }) =>
+        entry.kind === 'replica.leading' &&
+        record !== undefined &&
+        monotonicMs >= record.acknowledgedAtMs &&
+        this.#run.topics.includes(entry.topic) &&
+        entry.partition === record.partition &&
+        entry.logEndOffset <= (record.offset ?? Infinity),
+    );
+    return takeover?.monotonicMs ?? this.#run.elapsedMs;
+  }
+}
+
+/** Shifts a sample's times to the run's clock, and hides the topics that an earlier run left under the same names. */
+function toRunTime(
+  cluster: ClusterModel,
+  atMs: number,
+  originMs: number,
+  topicIds: ReadonlyMap<string, string>,
+): ClusterModel {
+  const leftovers = cluster.topics.filter(({ topic, topicId }) => (topicIds.get(topic) ?? topicId) !== topicId);
+  const isLeftover = (name: string): boolean => leftovers.some(({ topic }) => topic === name);
+  const faults = cluster.facts.faults.map((fault) => ({
+    ...fault,
+    sinceMonotonicMs: fault.sinceMonotonicMs - originMs,
+  }));
+  return {
+    ...cluster,
+    facts: { ...cluster.facts, monotonicMs: atMs, faults, external: cluster.facts.external ?? null },
+    partitions:
+      leftovers.length === 0
+        ? cluster.partitions
+        : new Map([...cluster.partitions].filter(([topic]) => !isLeftover(topic))),
+  };
+}

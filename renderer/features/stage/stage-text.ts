@@ -1,0 +1,116 @@
+// The stage's labels, and its text equivalent for screen readers.
+
+import { formatCount, formatDuration, formatList, formatRate, plural } from '../../text/format.ts';
+import type { StageBroker, StageLink, StagePartition, StageReplica, StageState, Tone } from './stage-state.ts';
+
+export type Label = { readonly text: string; readonly tone: Tone };
+
+const processLabels: Readonly<Record<StageBroker['process'], Label | null>> = {
+  running: null,
+  starting: { text: 'Starting', tone: 'degraded' },
+  paused: { text: 'Frozen', tone: 'frozen' },
+  stopping: { text: 'Shutting down', tone: 'degraded' },
+  stopped: { text: 'Stopped', tone: 'lost' },
+  killed: { text: 'Killed', tone: 'lost' },
+  crashed: { text: 'Crashed', tone: 'lost' },
+  absent: { text: 'Gone', tone: 'lost' },
+  unreachable: { text: 'No response', tone: 'lost' },
+};
+
+export const roleLabels: Readonly<Record<StageReplica['role'], string>> = {
+  leader: 'Leader',
+  'stale-leader': 'Old leader',
+  'in-sync': 'Follower',
+  'out-of-sync': 'Out of ISR',
+};
+
+export const externalLimits =
+  'A client sees leaders, ISRs and high watermarks. Followers’ logs, uncommitted records, sessions and votes are not visible from outside.';
+
+/** Returns the broker's status labels, the most important first. */
+export function brokerLabels({ process, isIsolated, isFenced, vote, faults }: StageBroker): readonly Label[] {
+  const labels: (Label | null)[] = [
+    processLabels[process],
+    isIsolated ? { text: 'Cut off', tone: 'lost' } : null,
+    isFenced ? { text: 'Fenced', tone: 'degraded' } : null,
+    vote === null ? null : { text: vote, tone: 'accent' },
+    ...faults.map((text): Label => ({ text, tone: 'degraded' })),
+  ];
+  return labels.filter((label) => label !== null);
+}
+
+export function sessionText({ leftMs }: NonNullable<StageBroker['session']>): string {
+  return leftMs > 0 ? `Session ends in ≈ ${(Math.ceil(leftMs / 100) / 10).toFixed(1)} s` : 'Session is ending';
+}
+
+/** Returns the most important fact about the end of a replica's log, if there is any. */
+export function replicaNote({ highWatermark }: StagePartition, replica: StageReplica): Label | null {
+  const { logEndOffset, divergesAt, truncated } = replica;
+  if (logEndOffset !== null && divergesAt !== null)
+    return { text: `${formatCount(logEndOffset - divergesAt)} diverged`, tone: 'lost' };
+  if (truncated !== null) return { text: `${formatCount(truncated.from - truncated.to)} truncated`, tone: 'lost' };
+  if (logEndOffset === null || highWatermark === null) return null;
+  if (logEndOffset > highWatermark)
+    return { text: `${formatCount(logEndOffset - highWatermark)} uncommitted`, tone: 'degraded' };
+  const isBehind = replica.role === 'out-of-sync' && logEndOffset < highWatermark;
+  return isBehind ? { text: `${formatCount(highWatermark - logEndOffset)} behind`, tone: 'plain' } : null;
+}
+
+export function describeReplica(topic: string, partition: StagePartition, replica: StageReplica): string {
+  const { role, leaderEpoch, logEndOffset } = replica;
+  const note = replicaNote(partition, replica);
+  const end = logEndOffset === null ? 'not reported' : formatCount(logEndOffset);
+  const watermark = role === 'leader' ? `, high watermark ${formatCount(partition.highWatermark)}` : '';
+  return `${topic}-${partition.partition}: ${roleLabels[role]}, epoch ${leaderEpoch}, log end ${end}${watermark}${note ? `, ${note.text}` : ''}`;
+}
+
+export function linkName({ kind, peer, brokerId }: StageLink): string {
+  if (kind === 'replicate') return `Link between brokers ${peer} and ${brokerId}`;
+  return kind === 'produce' ? `Link from ${peer} to broker ${brokerId}` : `Link from broker ${brokerId} to ${peer}`;
+}
+
+/** Returns the link's fault, state or rate, or '' if there is nothing to report. */
+export function linkLabel({ label, state, toBroker, fromBroker, kind }: StageLink): string {
+  if (label !== null) return label;
+  if (state === 'blocked') return kind === 'produce' ? 'blocked' : '';
+  return toBroker + fromBroker > 0 ? `${formatRate(toBroker + fromBroker)}/s` : '';
+}
+
+/** Returns everything that the picture shows, as one sentence per producer, broker, faulty link and group. */
+export function describeStage({ topic, producers, brokers, partitions, links, groups }: StageState): readonly string[] {
+  const sentence = (subject: string, facts: readonly (string | false)[]): string =>
+    `${subject}: ${facts.filter((fact) => fact !== false && fact !== '').join(', ')}.`;
+  return [
+    ...producers.map(({ name, detail, perSecond, backlog, stalledMs, lost }) => {
+      const targets = links.filter(({ kind, peer }) => kind === 'produce' && peer === name);
+      return sentence(`Producer ${name}`, [
+        detail,
+        `${formatRate(perSecond)} records per second`,
+        targets.length > 0 && `sends to broker ${formatList(targets.map(({ brokerId }) => brokerId))}`,
+        stalledMs > 0 && `blocked for ${formatDuration(stalledMs)}`,
+        stalledMs > 0 && backlog !== null && `${plural(backlog, 'record')} waiting`,
+        lost !== null && `${plural(lost, 'acknowledged record')} lost`,
+      ]);
+    }),
+    ...brokers.map((broker) => {
+      const labels = brokerLabels(broker).map(({ text }) => text);
+      const status = sentence(`Broker ${broker.id}`, [
+        labels.join(', ') || 'Running',
+        broker.isController && 'active controller',
+        broker.rack !== null && `rack ${broker.rack}`,
+        broker.session !== null && sessionText(broker.session),
+        `leads ${formatCount(broker.leaders)} of ${plural(broker.replicas, 'replica')}`,
+      ]);
+      const replicas = partitions.flatMap((partition) =>
+        partition.replicas
+          .filter(({ brokerId }) => brokerId === broker.id)
+          .map((replica) => `${describeReplica(topic, partition, replica)}.`),
+      );
+      return [status, ...replicas].join(' ');
+    }),
+    ...links.filter(({ label }) => label !== null).map((link) => sentence(linkName(link), [linkLabel(link)])),
+    ...groups.map(({ name, detail, perSecond, lag }) =>
+      sentence(`Group ${name}`, [detail, `${formatRate(perSecond)} records per second`, `lag ${formatCount(lag)}`]),
+    ),
+  ];
+}

@@ -1,0 +1,23 @@
+// The script of the HTML report. It shows the report's run on the stage, with the same replay component as the app.
+// build/building/report-player.mjs bundles it.
+
+import { mount } from 'svelte';
+import type { ReplayRecord } from '../main/contract/drill-views.ts';
+import ReportReplay from './features/stage/ReportReplay.svelte';
+
+/** The app's design tokens and base styles, inserted by the build. */
+declare const __PLAYER_STYLES__: string;
+
+const host = document.getElementById('replay');
+const data = document.getElementById('replay-data')?.textContent;
+if (host !== null && data) {
+  const { run, startMs } = JSON.parse(data) as { run: ReplayRecord; startMs: number };
+  // A shadow root keeps the report's styles and the stage's styles apart.
+  const root = host.attachShadow({ mode: 'open' });
+  root.append(Object.assign(document.createElement('style'), { textContent: __PLAYER_STYLES__ }));
+  const dark = matchMedia('(prefers-color-scheme: dark)');
+  const applyTheme = (): void => void (host.dataset['theme'] = dark.matches ? 'dark' : 'light');
+  dark.addEventListener('change', applyTheme);
+  applyTheme();
+  mount(ReportReplay, { target: root, props: { run, startMs } });
+}
