@@ -9,6 +9,7 @@ import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
+import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const password = 'pa,ss=w"ord';
@@ -67,6 +68,7 @@ test('a production cluster can be tested and connected, and the connection guard
   await expect(clusters.row('Shop')).toContainText('production');
 
   await clusters.details('Shop').getByRole('button', { name: 'Open' }).click();
+  await new ClusterPage(page).showTable();
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toContainText('invoices');
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).not.toContainText('_schemas');
   await expectAccessibleInBothThemes(page);

@@ -274,7 +274,7 @@ test('shows the error of a config change that is rejected after its editor was c
 });
 
 test('the leader label stays visible next to a six-digit offset @extended', async ({ page, open, server }) => {
-  await open('#/cluster');
+  await open('#/cluster?view=table');
   server.freeze(true);
   const cell = page.getByRole('gridcell', { name: /: leader, log end/ }).first();
   const isWhole = await cell.evaluate((element) => {

@@ -42,6 +42,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await run(page, 'A leader dies', ['No']);
   const steps = page.getByRole('list', { name: 'Steps' });
   await expect(steps).toContainText('Kill the leader of payments-0');
+  await expect(page.getByRole('region', { name: 'Stage' })).toContainText('drill-payments-0');
   await expectAccessible(page, 'live');
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
@@ -57,12 +58,16 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   // Move the replay to before the fault, when the ISR was complete, and then to after the election.
   await steps.getByRole('button', { name: 'Kill the leader of payments-0' }).click();
   await page.getByRole('button', { name: 'Previous event' }).click();
-  const matrix = page.getByRole('table', { name: 'Partitions of the drill by broker' });
-  await expect(matrix).toContainText('3 of 3');
+  const stage = page.getByRole('list', { name: 'The stage as text' });
+  await expect(stage).not.toContainText(/Killed|Out of ISR/);
   await steps.getByRole('button', { name: 'Start “victim”' }).click();
   await expect(page).toHaveURL(/at=\d+/);
-  await expect(matrix).toContainText('2 of 3');
-  await expect(matrix).toContainText('offline');
+  await expect(stage).toContainText('Out of ISR');
+  await expect(stage).toContainText('Leader, epoch 1');
+  await page.getByRole('button', { name: '1×', exact: true }).click();
+  await page.getByRole('button', { name: 'Play' }).click();
+  await expect(page.getByRole('region', { name: 'Stage' })).toContainText('The run is over');
+  await expect(stage).not.toContainText('Out of ISR');
 
   // Zoom in with the button and by dragging, then reset the zoom.
   const timeline = page.getByRole('img', { name: 'Timeline' });
@@ -127,7 +132,13 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await page.getByRole('button', { name: 'Report' }).click();
   const report = readFileSync(await (await download).path(), 'utf8');
   expect(report).toContain('acks=1 and acks=all, side by side');
-  expect(report).not.toMatch(/<script|(src|href)="/);
+  expect(report).not.toMatch(/(src|href)="/);
+  // The report replays the run with no network and under its own content security policy.
+  const reader = await page.context().newPage();
+  await reader.setContent(report);
+  await reader.getByRole('slider', { name: 'Moment of the run' }).press('End');
+  await expect(reader.getByRole('region', { name: 'Stage' })).toContainText(/Producer quick \(acks=1\) lost \d+/);
+  await reader.close();
 
   // Third drill: stopping it manually clears its faults and saves the run.
   await page.getByRole('link', { name: 'Drills' }).first().click();

@@ -42,9 +42,9 @@ test('the packaged app shows its cluster, kills and restarts a broker, and shuts
     const cluster = new ClusterPage(page);
     await expect(cluster.header()).toContainText('Ready');
     await cluster.brokerAction(2, 'Kill');
-    await expect(cluster.brokerHead(2)).toContainText('Killed');
+    await expect(cluster.brokerOnStage(2)).toContainText('Killed');
     await cluster.brokerAction(2, 'Start');
-    await expect(cluster.brokerHead(2)).not.toContainText('Killed');
+    await expect(cluster.brokerOnStage(2)).not.toContainText('Killed');
     await browser.close();
     const { brokers } = JSON.parse(readFileSync(join(temporary.path, 'data/highwater/running.json'), 'utf8')) as {
       brokers: { pid: number }[];

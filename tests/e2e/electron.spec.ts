@@ -55,6 +55,7 @@ async function answerQuestionsWith(response: number): Promise<void> {
 test('the window shows the live cluster, with requests and pushes sent over IPC', async () => {
   const cluster = new ClusterPage(page);
   await expect(cluster.header()).toContainText('Ready');
+  await cluster.showTable();
   const row = cluster.partition('orders', 0);
   await expect(cluster.leader(row)).toHaveCount(1);
   const figure = await cluster.leader(row).textContent();
@@ -141,7 +142,7 @@ test('the page cannot navigate to another origin or open windows', async () => {
   // another one starts. On the double, the abort of the blocked navigation may still be in flight and can cancel the
   // reload.
   await expect(async () => void (await page.reload())).toPass();
-  await expect(new ClusterPage(page).grid()).toBeVisible();
+  await expect(new ClusterPage(page).matrix()).toBeVisible();
 
   for (const url of [
     'http://kafka.apache.org/',

@@ -5,6 +5,7 @@ import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
 import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
+import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const test = base.extend<{ url: string; theirs: TestCluster }>({
@@ -45,6 +46,9 @@ test('shows a frozen broker as unreachable within 5 s, and keeps the last known 
   await form.getByRole('button', { name: 'Add cluster' }).click();
   await expect(clusters.row('Shop')).toContainText('Connected');
   await clusters.details('Shop').getByRole('button', { name: 'Open' }).click();
+
+  await expect(new ClusterPage(page).stage()).toContainText('not visible from outside');
+  await new ClusterPage(page).showTable();
 
   const head = (id: number) => page.getByRole('columnheader').filter({ hasText: `Broker ${id}` });
   const bar = page.getByRole('contentinfo');

@@ -44,7 +44,7 @@ test('a probe finds the fault that breaks a program, and the finding can be repl
     .getByRole('link', { name: /killed after/ })
     .first()
     .click();
-  await expect(page.getByRole('table', { name: 'Partitions of the drill by broker' })).toContainText('orders-0');
+  await expect(page.getByRole('region', { name: 'Stage' })).toContainText('orders-0');
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Killed after it');
   await expectAccessible(page, 'replay');
 

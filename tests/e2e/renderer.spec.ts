@@ -359,3 +359,30 @@ for (const [scenario, words] of [
     await expectAccessible(page, scenario, null);
   });
 }
+
+test('a small cluster opens on the stage, where the keyboard cuts a link and kills a broker', async ({
+  start,
+  clusterPage,
+}) => {
+  const { page } = clusterPage;
+  const { url } = await start('healthy');
+  await page.goto(url);
+  const stage = clusterPage.stage();
+  await expect(clusterPage.brokerOnStage(1)).toContainText('Leader, epoch');
+  const link = stage.getByRole('button', { name: 'Link between brokers 1 and 2' });
+  await link.press('Enter');
+  await page.getByRole('menuitem', { name: /^Cut/ }).press('Enter');
+  await expect(stage).toContainText('Link between brokers 1 and 2: cut.');
+  await expect(link).toBeFocused();
+  await page.keyboard.press('2');
+  await page.getByRole('menuitem', { name: /^Kill/ }).press('Enter');
+  await expect(clusterPage.brokerOnStage(2)).toContainText('Killed, Fenced');
+  await expect(clusterPage.brokerOnStage(2)).not.toContainText('Leader');
+  await expectAccessible(page, 'stage');
+
+  // An address from before the stage existed still shows the table, also after its filter is cleared.
+  await page.goto(`${url}#/cluster?filter=orders`);
+  await page.getByRole('textbox', { name: 'Filter partitions' }).clear();
+  await expect(page).toHaveURL(/#\/cluster$/);
+  await expect(clusterPage.grid()).toBeVisible();
+});

@@ -40,7 +40,7 @@ test('screens can be opened by URL, keyboard shortcut, browser history, command 
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'inventory.changes' })).toBeVisible();
   await page.getByRole('link', { name: 'Cluster', exact: true }).click();
-  await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible();
 });
 
 test('the topic list sorts, opens a topic by keyboard, and marks under-replicated topics', async ({

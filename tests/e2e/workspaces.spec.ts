@@ -6,6 +6,7 @@ import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { cliPath, eventually } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
+import { ClusterPage } from './pages/cluster-page.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const test = base.extend<{ url: string }>({
@@ -64,6 +65,7 @@ test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ 
   await produce(fromElsewhere, 'invoices', 3);
   await clusters.details('Orders dev').getByRole('button', { name: 'Open' }).click();
   await expect(page).toHaveURL(/#\/@orders-dev\/cluster$/);
+  await new ClusterPage(page).showTable();
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toContainText('invoices');
 
   // The topic must not appear in the other cluster.

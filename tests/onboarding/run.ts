@@ -92,7 +92,7 @@ async function byHand(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Actions for broker 1', exact: true }).click();
   await page.getByRole('menuitem', { name: /^Kill / }).click();
   reached('by hand: broker 1 is killed from its menu', 1);
-  await page.getByRole('columnheader', { name: 'Broker 1' }).getByText('Killed', { exact: true }).waitFor();
+  await page.getByRole('region', { name: 'Stage' }).getByText('Killed', { exact: true }).waitFor();
   await page
     .locator('.narrator p')
     .filter({ hasText: /Broker 1|leads|leader|Writes resumed/ })

@@ -35,11 +35,14 @@ const text = (page: Page, words: string | RegExp): Promise<unknown> =>
   page.locator('main').getByText(words).first().waitFor();
 
 export const screenshotTargets: readonly ScreenshotTarget[] = [
-  at('cluster', '#/cluster', (page) => page.getByRole('banner').getByText('Ready', { exact: true }).waitFor()),
+  at('cluster', '#/cluster?view=stage', (page) =>
+    page.getByRole('banner').getByText('Ready', { exact: true }).waitFor(),
+  ),
+  at('cluster-table', '#/cluster?view=table', (page) => row(page, /orders/)),
   {
     name: 'failover',
     show: async (page) => {
-      await navigateToHash(page, '#/cluster');
+      await navigateToHash(page, '#/cluster?view=stage');
       await ask(page, 'Kill');
       await page.locator('.narrator p').filter({ hasText: 'Writes resumed' }).waitFor();
     },

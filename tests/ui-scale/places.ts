@@ -36,13 +36,17 @@ export const screens: readonly { readonly name: string; readonly hash: string; r
   { name: 'Events', hash: '#/events', ready: row1('Events, newest first') },
   { name: 'Settings', hash: '#/settings', ready: '[aria-label="Settings"]' },
   { name: 'Clusters', hash: '#/workspaces', ready: row1('Clusters') },
-  { name: 'Cluster', hash: '#/cluster', ready: '[aria-label="Partitions by broker"] [role="rowheader"][aria-label]' },
+  {
+    name: 'Cluster',
+    hash: '#/cluster?view=table',
+    ready: '[aria-label="Partitions by broker"] [role="rowheader"][aria-label]',
+  },
   { name: 'The network', hash: '#/cluster?network=shown', ready: '[aria-label="Links from each to each"]' },
 ];
 
 /** The lists that are longer than the window, each with the selector of its scroll container. */
 export const longLists: readonly { readonly name: string; readonly hash: string; readonly scroller: string }[] = [
-  { name: 'the matrix', hash: '#/cluster', scroller: `.matrix:has(> [aria-label="Partitions by broker"])` },
+  { name: 'the matrix', hash: '#/cluster?view=table', scroller: `.matrix:has(> [aria-label="Partitions by broker"])` },
   { name: 'the topics', hash: '#/topics', scroller: tableOf('Topics') },
   {
     name: 'the partitions of a topic',

@@ -37,6 +37,7 @@
       lines: [
         { keys: ['←', '→'], does: 'from event to event' },
         { keys: ['[', ']'], does: 'from election to election' },
+        { keys: ['k'], does: 'play or pause the replay' },
         { keys: ['+', '-', '0'], does: 'zoom in, zoom out, show all' },
       ],
     },

@@ -23,7 +23,7 @@
     /** Stops the traffic of a live stage whose data is paused or stale. */
     isStill?: boolean;
     onbroker?: (brokerId: number, anchor: HTMLElement) => void;
-    onlink?: (link: StageLink, anchor: HTMLElement) => void;
+    onlink?: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
   };
   const props: Props = $props();
 

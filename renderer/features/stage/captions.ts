@@ -86,6 +86,7 @@ function describeMoment(moment: Moment, scene: Scene): StageCaption | null {
   if (entry.kind === 'client.recovered')
     return caption('ok', `Writes resumed after ${formatDuration(entry.unavailableMs)}.`);
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
+  // The second topic has no drill prefix, so that the narrator covers all groups and not only those of a drill.
   const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }

@@ -5,7 +5,7 @@ import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../..
 import type { StageInput } from './stage-state.ts';
 
 /**
- * A broker's event overrides a sample for this long. After that the sample includes the change, and it must win because
+ * An event overrides a sample for this long. After that the sample includes the change, and it must win because
  * a killed broker may never have reported a later event.
  */
 const reportDelayMsMax = 2000;
@@ -73,8 +73,12 @@ export function readJournal({ cluster, events, nowMs, topic }: StageInput): Jour
       continue;
     }
     const isRecent = monotonicMs > sample.monotonicMs - reportDelayMsMax;
-    // The supervisor takes the samples, so a sample already includes all of the supervisor's earlier events.
-    if (monotonicMs > sample.monotonicMs) applySupervisorEvent(facts, event);
+    if (isRecent) applySupervisorEvent(facts, event);
+    // No event marks the end of a broker's start, so only a later sample can show it running.
+    if (entry.kind === 'process.started' && monotonicMs < sample.monotonicMs) {
+      if (brokers.some(({ id, process }) => id === entry.brokerId && process === 'running'))
+        facts.processes.set(entry.brokerId, 'running');
+    }
     if (entry.kind === 'process.killed' || entry.kind === 'process.paused' || entry.kind === 'process.powerLost')
       facts.silentSinceMs.set(entry.brokerId, facts.silentSinceMs.get(entry.brokerId) ?? monotonicMs);
     else if (entry.kind === 'process.exited' && !entry.wanted) facts.silentSinceMs.set(entry.brokerId, monotonicMs);

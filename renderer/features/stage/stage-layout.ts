@@ -38,7 +38,7 @@ const headingHeight = 30;
 export const denseHeadingWidth = 118;
 const stripHeightMax = 60;
 const stripHeightMin = 28;
-const denseHeightMin = 34;
+const denseHeightMin = 32;
 const rackLabelWidth = 20;
 const clientHeights = { producers: 104, groups: 84, least: 46 } as const;
 
@@ -122,7 +122,7 @@ function layOutCard(width: number, room: number, partitions: number) {
     x: denseHeadingWidth,
     y: 3,
     width: Math.floor((width - denseHeadingWidth) / count),
-    height: clamp(room, denseHeightMin, 48) - 4,
+    height: clamp(Math.floor(room), denseHeightMin, 48) - 4,
   };
   const stripSize: StripSize =
     grid.height >= 54 && grid.width >= 300 ? 'large' : grid.width >= 170 ? 'medium' : 'small';

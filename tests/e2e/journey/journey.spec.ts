@@ -128,7 +128,8 @@ for (const [kind, prefix] of [
 
     test('live screens update without restarting their queries', async ({ page, journey, watch }) => {
       const screens: Record<string, Locator> = {
-        cluster: page.getByRole('main').getByText('orders').first(),
+        cluster: page.getByRole('region', { name: 'Stage' }).getByText('orders').first(),
+        'cluster?view=table': page.getByRole('grid').getByText('orders').first(),
         'groups/billing': page.getByRole('row', { name: 'orders' }).first(),
         ...(kind === 'local' ? { requests: page.getByRole('row', { name: 'Produce' }).first() } : {}),
       };

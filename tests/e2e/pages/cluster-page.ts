@@ -15,10 +15,28 @@ export class ClusterPage {
     this.page = page;
   }
 
+  /** Opens the page on the partition table. */
   async open(url: string): Promise<void> {
     // Without an address, the app would reopen the screen that an earlier test left.
     await this.page.goto(url.includes('#') ? url : `${url}#/cluster`);
+    await this.showTable();
+  }
+
+  /** Switches to the partition table. The app remembers the choice. */
+  async showTable(): Promise<void> {
+    await this.page.getByRole('group', { name: 'View' }).getByRole('button', { name: 'Table' }).click();
     await expect(this.grid()).toBeVisible();
+  }
+
+  stage(): Locator {
+    return this.page.getByRole('region', { name: 'Stage' });
+  }
+
+  /** The sentence about a broker in the stage's text equivalent. */
+  brokerOnStage(brokerId: number): Locator {
+    return this.stage()
+      .getByRole('listitem')
+      .filter({ hasText: new RegExp(`^Broker ${brokerId}:`) });
   }
 
   grid(): Locator {

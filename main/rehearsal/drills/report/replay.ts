@@ -40,14 +40,18 @@ function toReplayRecord(run: DrillRunRecord): ReplayRecord {
     partitions: (delta.partitions ?? []).filter(isOwn),
     groups: (delta.groups ?? [])
       .filter(({ groupId }) => groupIds.has(groupId))
-      .map((group) => ({ ...group, partitions: group.partitions.filter(isOwn) })),
+      .map((group) => ({
+        ...group,
+        members: group.members.map((member) => ({ ...member, host: '' })),
+        partitions: group.partitions.filter(isOwn),
+      })),
   });
   return {
     topics,
     originMs: run.originMs,
     elapsedMs: run.elapsedMs,
     samples: run.samples,
-    marks: run.marks,
+    marks: run.marks.map((mark) => ({ ...mark, text: '' })),
     verdict: run.verdict && {
       failure: run.verdict.failure,
       producers: run.verdict.producers,

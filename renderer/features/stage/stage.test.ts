@@ -1,0 +1,122 @@
+import { expect, test } from 'vitest';
+import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
+import { buildClusterModel } from '../../state/cluster-model.ts';
+import { testClusterView, testEvent, testPartition, testTopic } from '../../state/fixtures.test-data.ts';
+import { LiveStage } from './live-stage.ts';
+import { type Box, layOutStage } from './stage-layout.ts';
+import { StageReplay } from './stage-replay.ts';
+import { type StageState, stripsMax } from './stage-state.ts';
+import { stripCells } from './strip-cells.ts';
+
+const brokers = (count: number, racks = 0): BrokerView[] =>
+  Array.from({ length: count }, (_, index) => ({
+    id: index + 1,
+    pid: 1,
+    host: '',
+    port: 0,
+    controllerPort: null,
+    metricsPort: null,
+    logDir: null,
+    rack: racks === 0 ? null : `rack-${index % racks}`,
+    process: 'running',
+    registration: 'active',
+    isController: index === 0,
+    brokerEpoch: 1,
+    residentBytes: null,
+    cpuShare: null,
+    bytesInPerSecond: null,
+    bytesOutPerSecond: null,
+    messagesInPerSecond: 0,
+    leaderCount: 0,
+    replicaCount: 0,
+    startedWallMs: null,
+    problem: null,
+  }));
+
+const partitions = (count: number) => Array.from({ length: count }, (_, index) => testPartition('orders', index));
+
+function stageOf(changes: Partial<ClusterView>, live = new LiveStage(), first = 0): StageState {
+  const cluster = buildClusterModel(testClusterView({ brokers: brokers(3), partitions: partitions(1), ...changes }));
+  return live.at(cluster, { topic: 'orders', first, ageMs: 0 });
+}
+
+test('an idle cluster has no traffic, and a follower’s link carries the growth of its log', () => {
+  const live = new LiveStage();
+  expect(stageOf({}, live).links.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
+  const grown = testPartition('orders', 0, { messagesInPerSecond: 50 });
+  const replicas = grown.replicas.map((each) => ({ ...each, logEndOffset: each.brokerId === 3 ? 100 : 150 }));
+  const { links } = stageOf({ monotonicMs: 1000, partitions: [{ ...grown, replicas }] }, live);
+  expect(Object.fromEntries(links.map(({ key, toBroker }) => [key, toBroker]))).toEqual({
+    'produce Producers 1': 50,
+    'replicate 1 2': 50,
+    'replicate 1 3': 0,
+    'replicate 2 3': 0,
+  });
+});
+
+test('a later sample overrides an old event whose successor was never reported', () => {
+  const shrunk = { topic: 'orders', partition: 0, changed: [3], inSyncReplicas: [1, 2], leaderEpoch: 0 };
+  const events = [testEvent(1, 1000, { kind: 'partition.isrShrunk', ...shrunk })];
+  expect(stageOf({ events, monotonicMs: 1000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2]);
+  expect(stageOf({ events, monotonicMs: 9000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2, 3]);
+});
+
+test('with thousands of partitions, a few get strips and the brokers’ totals count all', () => {
+  const stage = stageOf({ partitions: partitions(5000) }, new LiveStage(), 600);
+  expect(stage.partitions.map(({ partition }) => partition)).toEqual([600, 601, 602, 603, 604, 605]);
+  expect(stage.brokers[0]).toMatchObject({ leaders: 5000, replicas: 5000 });
+});
+
+test('one uncommitted record is visible next to a million committed ones', () => {
+  const base = testPartition('orders', 0, { highWatermark: 1_000_000 });
+  const replicas = base.replicas.map((each) => ({
+    ...each,
+    logEndOffset: each.brokerId === 1 ? 1_000_001 : 1_000_000,
+  }));
+  const [partition] = stageOf({ partitions: [{ ...base, replicas }] }).partitions;
+  const cells = partition?.replicas.map((replica) => stripCells(partition, replica, 20));
+  expect(cells?.map(({ committed, uncommitted }) => [committed.to, uncommitted.to - uncommitted.from])).toEqual([
+    [12, 1],
+    [12, 0],
+    [12, 0],
+  ]);
+});
+
+test('from 1 to 12 brokers, with and without racks, the cards fit a small window and do not overlap', () => {
+  const overlaps = (one: Box, other: Box) =>
+    one !== other && one.y < other.y + other.height && other.y < one.y + one.height;
+  for (let count = 1; count <= 12; count++) {
+    for (const racks of [0, 3]) {
+      const layout = layOutStage(
+        stageOf({ brokers: brokers(count, racks), partitions: partitions(stripsMax) }),
+        828,
+        490,
+      );
+      const cards = [...layout.brokers.values()];
+      expect(layout.height).toBe(490);
+      expect(cards.filter((one) => cards.some((other) => overlaps(one, other)))).toEqual([]);
+      for (const { x, y, width, height } of layout.strips)
+        expect(cards.every((card) => x + width <= card.width && y + height <= card.height)).toBe(true);
+    }
+  }
+});
+
+test('a replay ignores an earlier run’s topic of the same name until the drill creates the topic', () => {
+  const left = { ...testTopic('orders', 1), topicId: 'of the run before' };
+  const replay = new StageReplay({
+    topics: ['orders'],
+    originMs: 0,
+    elapsedMs: 1000,
+    samples: [],
+    marks: [],
+    verdict: null,
+    events: [],
+    snapshot: testClusterView({ brokers: brokers(3), topics: [left], partitions: partitions(1) }),
+    deltas: [
+      { atMs: 100, delta: { number: 1, removedTopics: ['orders'] } },
+      { atMs: 200, delta: { number: 2, topics: [testTopic('orders', 1)], partitions: partitions(1) } },
+    ],
+  });
+  expect(replay.at(0, 'orders').partitions).toEqual([]);
+  expect(replay.at(300, 'orders').partitions).toHaveLength(1);
+});

@@ -1,0 +1,173 @@
+// Checks the stage against the journals of real drill runs, in a replay and as a live page receives them. The runs in
+// recorded-runs/ were saved before the stage existed, so they also show that such runs still open.
+
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import type { DrillRunRecord, ReplayRecord } from '../../main/contract/drill-views.ts';
+import type { JournalEvent } from '../../main/contract/views.ts';
+import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
+import { parseRunFile } from '../../main/rehearsal/drills/run-file.ts';
+import { LiveStage } from '../../renderer/features/stage/live-stage.ts';
+import { StageReplay } from '../../renderer/features/stage/stage-replay.ts';
+import { isDown, type StageState } from '../../renderer/features/stage/stage-state.ts';
+import { applyDelta, buildClusterModel } from '../../renderer/state/cluster-model.ts';
+
+const topic = 'payments';
+
+function load(drill: string): DrillRunRecord {
+  const file = readFileSync(new URL(`recorded-runs/${drill}.hwrun.jsonl.gz`, import.meta.url));
+  return parseRunFile(gunzipSync(file).toString(), drill);
+}
+
+const inOrder = (run: DrillRunRecord) => run.events.toSorted((one, other) => one.monotonicMs - other.monotonicMs);
+
+/** The state that the events establish, by name. It is computed without the stage's code and without samples. */
+function journalState(events: readonly JournalEvent[]): Record<string, unknown> {
+  const state: Record<string, unknown> = {};
+  const processes = { killed: 'down', paused: 'paused', resumed: 'up', started: 'up' };
+  for (const { entry, source } of events) {
+    if ('topic' in entry && entry.topic !== topic) continue;
+    for (const [verb, process] of Object.entries(processes))
+      if (entry.kind === `process.${verb}` && 'brokerId' in entry) state[`broker ${entry.brokerId}`] = process;
+    if (entry.kind === 'process.killed' && state['controller'] === entry.brokerId) state['controller'] = null;
+    if (entry.kind === 'quorum.leaderElected') state['controller'] = entry.leader;
+    if (entry.kind === 'broker.fenced' || entry.kind === 'broker.unfenced')
+      state[`fenced ${entry.brokerId}`] = entry.kind === 'broker.fenced';
+    if (entry.kind === 'fault.added' || entry.kind === 'fault.cleared')
+      state[`isolated ${entry.fault.brokerId}`] = entry.kind === 'fault.added';
+    if (entry.kind === 'partition.leaderElected')
+      state[`leader ${entry.partition}`] = [entry.leader, entry.leaderEpoch];
+    if ('inSyncReplicas' in entry) state[`isr ${entry.partition}`] = entry.inSyncReplicas;
+    if (entry.kind === 'replica.truncated') state[`truncated ${entry.partition} ${source}`] = [entry.from, entry.to];
+  }
+  return state;
+}
+
+function shownState({ brokers, partitions, controllerId }: StageState): Record<string, unknown> {
+  const state: Record<string, unknown> = { controller: controllerId };
+  for (const broker of brokers) {
+    state[`broker ${broker.id}`] = isDown(broker) ? 'down' : broker.process === 'paused' ? 'paused' : 'up';
+    state[`fenced ${broker.id}`] = broker.isFenced;
+    state[`isolated ${broker.id}`] = broker.isIsolated;
+  }
+  for (const { partition, leader, leaderEpoch, inSyncReplicas, replicas } of partitions) {
+    state[`leader ${partition}`] = [leader, leaderEpoch];
+    state[`isr ${partition}`] = inSyncReplicas;
+    for (const { brokerId, truncated } of replicas)
+      state[`truncated ${partition} broker-${brokerId}`] = truncated && [truncated.from, truncated.to];
+  }
+  return state;
+}
+
+describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controller-crash'])('%s', (drill) => {
+  const run = load(drill);
+  const events = inOrder(run);
+  const replay = new StageReplay(run);
+
+  test('the replay equals the journal at each event, and shows no change before its event', () => {
+    for (const { atMs } of events.filter((event) => event.atMs > 0)) {
+      for (const time of [atMs - 1, atMs]) {
+        const expected = journalState(events.filter((event) => event.atMs <= time));
+        expect(shownState(replay.at(time, topic)), `at ${time} ms`).toMatchObject(expected);
+      }
+    }
+    expect(Object.keys(journalState(events)).length).toBeGreaterThan(2);
+  });
+
+  test('the live stage equals the journal at each event', () => {
+    const live = new LiveStage();
+    let model = buildClusterModel(run.snapshot);
+    const samples = run.deltas.map(({ delta }) => delta);
+    events.forEach((event, index) => {
+      for (let next = samples[0]; next && (next.cluster?.monotonicMs ?? 0) < event.monotonicMs; next = samples[0]) {
+        model = applyDelta(model, next);
+        samples.shift();
+      }
+      model = applyDelta(model, { number: index, events: [event] });
+      const stage = live.at(model, { topic, first: 0, ageMs: 0, drill: run });
+      if (event.atMs > 0) expect(shownState(stage), event.id).toMatchObject(journalState(events.slice(0, index + 1)));
+    });
+  });
+
+  test('no record moves over a dead link, and no follower is ahead of its leader unless it has diverged', () => {
+    for (let atMs = 0; atMs <= run.elapsedMs; atMs += 50) {
+      const { links, brokers, partitions } = replay.at(atMs, topic);
+      const silent = brokers.filter(({ process }) => process !== 'running').map(({ id }): number | string => id);
+      const dead = links.filter(
+        (link) => link.state === 'cut' || [link.peer, link.brokerId].some((end) => silent.includes(end)),
+      );
+      expect(dead.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
+      for (const { replicas } of partitions) {
+        const leaderEnd = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? Infinity;
+        const followers = replicas.filter(({ role }) => role === 'in-sync');
+        expect(followers.filter((each) => (each.divergesAt ?? each.logEndOffset ?? 0) > leaderEnd)).toEqual([]);
+      }
+    }
+  });
+
+  test('the record in the HTML report gives the same stage as the full run', () => {
+    const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
+    const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
+    const embedded = new StageReplay((JSON.parse(data) as { run: ReplayRecord }).run);
+    for (const atMs of [...replay.stops(topic), run.elapsedMs])
+      expect(embedded.at(atMs, topic)).toEqual(replay.at(atMs, topic));
+    expect(data.match(/.{20}(__consumer_offsets|127\.0\.0\.1|\/data)/g)).toBeNull();
+  });
+});
+
+function captionsOf(run: DrillRunRecord): readonly string[] {
+  const replay = new StageReplay(run);
+  return [...replay.stops(topic), run.elapsedMs].map((atMs) => replay.at(atMs, topic).caption.text);
+}
+
+test('with acks=1, the old leader’s tail is uncommitted, then diverged, then truncated, and the loss is counted', () => {
+  const run = load('acks-one-loses');
+  const replay = new StageReplay(run);
+  const oldLeader = (atMs: number) => replay.at(atMs, topic).partitions[0]?.replicas[0];
+  const lost = (atMs: number) => replay.at(atMs, topic).producers.map((producer) => producer.lost);
+  expect(oldLeader(2000)).toMatchObject({ role: 'leader', logEndOffset: 336, divergesAt: null });
+  expect(lost(2000)).toEqual([0, 0]);
+  expect(oldLeader(2263)).toMatchObject({ role: 'out-of-sync', leaderEpoch: 0, logEndOffset: 336, divergesAt: 271 });
+  expect(lost(2263)).toEqual([59, 0]);
+  expect(oldLeader(4398)).toMatchObject({ logEndOffset: 336, divergesAt: 271, truncated: null });
+  expect(oldLeader(4399)).toMatchObject({ logEndOffset: 271, divergesAt: null, truncated: { from: 336, to: 271 } });
+  expect(captionsOf(run).at(-1)).toBe('The run is over. Producer quick (acks=1) lost 59 acknowledged records.');
+});
+
+test('a loss is unknown, not zero, if the logs could not be read back', () => {
+  const run = load('minority-partition');
+  const unread = { ...run, verdict: run.verdict && { ...run.verdict, ledgers: [] } };
+  expect(captionsOf(unread).at(-1)).toBe('The run is over.');
+  expect(captionsOf(unread).join()).not.toContain('nothing is lost');
+  expect(captionsOf(run).join()).toContain('nothing is lost');
+});
+
+test('a cut-off leader’s session runs out, and the producer stays with it until it finds the new leader', () => {
+  const replay = new StageReplay(load('minority-partition'));
+  const at = (atMs: number) => replay.at(atMs, topic);
+  const targets = (atMs: number) =>
+    at(atMs).links.flatMap(({ kind, brokerId }) => (kind === 'produce' ? [brokerId] : []));
+  expect(at(1784).brokers[1]?.session?.leftMs).toBeCloseTo(500, -1);
+  expect(at(2500).brokers[1]).toMatchObject({ session: null, isFenced: true, isIsolated: true });
+  expect(at(2500).partitions[0]?.replicas.find(({ brokerId }) => brokerId === 2)?.role).toBe('stale-leader');
+  expect([targets(2500), targets(2801)]).toEqual([[2], [1]]);
+});
+
+test('a controller election shows its votes, and the dead broker’s session starts with the new controller', () => {
+  const replay = new StageReplay(load('controller-crash'));
+  expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
+  expect(replay.at(1596, topic).brokers).toMatchObject([
+    { vote: null, session: { leftMs: 1000 } },
+    { vote: 'Voted for broker 3' },
+    { vote: 'Elected by 2 and 3', isController: true },
+  ]);
+});
+
+test('the report allows only the player’s script, and no text of the run can end the data element', () => {
+  const run = load('leader-crash');
+  const marks = run.marks.map((mark) => ({ ...mark, client: '</script><img src=x>' }));
+  const report = renderHtmlReport({ ...run, marks }, { script: 'play()', sha256: 'hash' });
+  expect(report).toContain(`script-src 'sha256-hash'"`);
+  expect(report).not.toContain('<img');
+});
