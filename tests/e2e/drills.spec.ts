@@ -65,7 +65,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await expect(stage).toContainText('Out of ISR');
   await expect(stage).toContainText('Leader, epoch 1');
   await page.getByRole('button', { name: '1×', exact: true }).click();
-  await page.getByRole('button', { name: 'Play' }).click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('region', { name: 'Stage' })).toContainText('The run is over');
   await expect(stage).not.toContainText('Out of ISR');
 

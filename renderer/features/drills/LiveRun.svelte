@@ -1,4 +1,4 @@
-<!-- The live view of a running drill: narration, steps, the stage, and a timeline with charts. -->
+<!-- The live view of a running drill: its steps, the stage, and a timeline with charts. -->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import { untrack } from 'svelte';
@@ -12,7 +12,6 @@
   import { buildClusterModel } from '../../state/cluster-model.ts';
   import DrillStage from '../stage/DrillStage.svelte';
   import Lanes from './Lanes.svelte';
-  import Narrator from './Narrator.svelte';
   import RunCharts from './RunCharts.svelte';
   import StepList from './StepList.svelte';
 
@@ -49,7 +48,6 @@
     <Button look="danger" disabled={stopping} onclick={stop}><Square size={12} /> Stop and heal</Button>
   {/snippet}
 </PageHead>
-<Narrator>{run.narration}</Narrator>
 <div class="live">
   <div class="left"><StepList steps={run.steps} /></div>
   <!-- A scrollable region must be focusable by keyboard. -->

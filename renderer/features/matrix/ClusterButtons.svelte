@@ -19,18 +19,18 @@
     tip="Cut, slow down or lose links, one by one or many at once"
     aria-pressed={isNetworkShown}
     onclick={() => router.setQuery({ network: isNetworkShown ? null : 'shown', view })}
-    ><Network size={14} /> <span class="word">Network</span></Button
+    ><Network size={14} /> <span class:word={view === 'table'}>Network</span></Button
   >
 {/if}
 <Button size="small" tip="Create a topic (C)" onclick={() => (screen.createTopicOpen = true)}
-  ><Plus size={14} /> <span class="word">Create topic</span></Button
+  ><Plus size={14} /> <span class:word={view === 'table'}>Create topic</span></Button
 >
 
 <style>
   .space {
     flex: 1;
   }
-  /* In a narrow toolbar show only the icons, so that nothing wraps when a count grows. */
+  /* The table's toolbar is full. When it is narrow, show only the icons, so that nothing wraps when a count grows. */
   @container (max-width: 900px) {
     .word {
       position: absolute;

@@ -55,6 +55,8 @@
 
 <Toolbar label="What the stage shows">
   <ViewSwitch view="stage" />
+  {#if topic !== ''}<span class="caption">Topic</span>{/if}
+  {#if topics.length === 1}<span>{topic}</span>{/if}
   <StageFocus
     {topics}
     {topic}

@@ -13,7 +13,11 @@
   let chosen = $state.raw({ topic: '', first: 0 });
   const topic = $derived(run.topics.includes(chosen.topic) ? chosen.topic : (run.topics[0] ?? ''));
   const partitionCount = $derived(cluster.partitions.get(topic)?.length ?? 0);
-  const stage = $derived(live.at(cluster, { topic, first: chosen.first, ageMs, drill: run }));
+  const stage = $derived.by(() => {
+    const state = live.at(cluster, { topic, first: chosen.first, ageMs, drill: run });
+    // Before and after its steps, the run itself reports what it is doing.
+    return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
+  });
 </script>
 
 <div class="focus">

@@ -10,7 +10,7 @@
   const { topic, partition, replica, box, size }: Props = $props();
 
   const pitch = $derived({ large: 11, medium: 7, small: 5 }[size]);
-  const height = $derived(size === 'large' ? 16 : Math.min(12, box.height - 21));
+  const height = $derived(size === 'large' || box.height >= 46 ? 16 : Math.min(12, box.height - 20));
   const count = $derived(Math.max(1, Math.floor((box.width - (size === 'small' ? 6 : 12)) / pitch)));
   const cells = $derived(stripCells(partition, replica, count));
   const note = $derived(replicaNote(partition, replica));
@@ -25,7 +25,7 @@
   const hollow = (x: number): string => `M${x + 0.5} .5h${cellWidth - 1}v${height - 1}h${1 - cellWidth}z`;
   const cross = (y: number, tall: number) => (x: number) =>
     `M${x + 1} ${y}l${cellWidth - 2} ${tall}m0 ${-tall}l${2 - cellWidth} ${tall}`;
-  /** The notes start under the records that they describe, unless they would not fit there. */
+  /** A note starts under the records that it describes, or as far right as it fits. */
   const noteX = $derived(
     (hasGhost
       ? cells.truncated.to
@@ -35,7 +35,6 @@
       pitch +
       4,
   );
-  const isNoteAfter = $derived(noteX + 96 < box.width - 12);
   const showsWatermark = $derived(replica.role === 'leader' && cells.watermark !== null && !hasGhost);
 </script>
 
@@ -86,19 +85,10 @@
   </svg>
   {#if size === 'large'}
     <div class="notes">
-      {#if showsWatermark}
-        <span class="before" style:width="{Math.max(130, (cells.watermark ?? 0) * pitch - 4)}px"
-          >high watermark <b>{formatCount(partition.highWatermark)}</b></span
-        >
-      {/if}
-      {#if note}
-        <span
-          class="note {note.tone}"
-          style:left={isNoteAfter ? `${showsWatermark ? Math.max(138, noteX) : noteX}px` : null}
-          style:right={isNoteAfter ? null : hasGhost ? `${box.width - 8 - cells.truncated.from * pitch}px` : '0'}
-          >{note.text}</span
-        >
-      {/if}
+      <span class="space" style:flex-basis="{showsWatermark ? (cells.watermark ?? 0) * pitch - 4 : noteX - 8}px">
+        {#if showsWatermark}high watermark <b>{formatCount(partition.highWatermark)}</b>{/if}
+      </span>
+      {#if note}<span class="note {note.tone}">{note.text}</span>{/if}
     </div>
   {/if}
 </div>
@@ -224,14 +214,20 @@
     }
   }
   .notes {
-    position: relative;
+    display: flex;
+    gap: 8px;
     margin-top: 1px;
   }
-  .notes span {
-    position: absolute;
-  }
-  .before {
+  .space {
     text-align: right;
+  }
+  .note {
+    position: relative;
+    flex: none;
+  }
+  .note.lost {
+    padding-left: 2px;
+    background: var(--card);
   }
   .degraded {
     color: var(--degraded-text);

@@ -34,7 +34,7 @@
   class:dense={layout.isDense}
   class:down={isDown(broker) || broker.process === 'starting'}
   class:dead={isDown(broker)}
-  class:frozen={broker.process === 'paused'}
+  class:paused={broker.process === 'paused'}
   class:isolated={broker.isIsolated}
   class:clickable={onopen !== undefined}
   style:left="{box.x}px"
@@ -58,7 +58,7 @@
     {/each}
     {#if !layout.isDense && broker.session}
       <span class="session">{sessionText(broker.session)}</span>
-    {:else if stage.partitionCount > 1 && (!layout.isDense || labels.length === 0)}
+    {:else if stage.partitionCount > 1 && broker.vote === null && (!layout.isDense || labels.length === 0)}
       <span class="totals"
         >leads {formatCount(broker.leaders)} of {formatCount(broker.replicas)}{layout.isDense || broker.outOfSync === 0
           ? ''
@@ -98,7 +98,8 @@
     --edge: var(--line-strong);
     position: absolute;
     border-radius: 8px;
-    background: var(--surface-2);
+    --card: var(--surface-2);
+    background: var(--card);
     outline: 1px solid var(--edge);
     outline-offset: -1px;
     transition: background 160ms var(--ease);
@@ -112,7 +113,7 @@
   .down {
     --silent-log: var(--line-strong);
     --leader-tint: transparent;
-    background: var(--surface-0);
+    --card: var(--surface-0);
     outline-style: dashed;
   }
   .dead,
@@ -121,13 +122,13 @@
     outline-width: 2px;
   }
   .dead {
-    background: color-mix(in srgb, var(--lost-soft) 35%, var(--surface-0));
+    --card: color-mix(in srgb, var(--lost-soft) 35%, var(--surface-0));
   }
-  .frozen {
+  .paused {
     --edge: var(--frozen);
     --silent-log: var(--frozen);
     --leader-tint: transparent;
-    background: var(--frozen-soft);
+    --card: var(--frozen-soft);
     outline-width: 2px;
   }
   .heading {
@@ -198,7 +199,6 @@
   .label.frozen {
     color: var(--surface-1);
     background: var(--frozen-text);
-    outline: none;
   }
   .label.degraded {
     color: var(--degraded-text);

@@ -29,7 +29,9 @@
   {#if box.height >= 80}<div class="detail truncate">{client.detail}</div>{/if}
   <div class="rate">
     {#if producer && isStalled && client.perSecond === 0}
-      blocked {formatDuration(Math.round(producer.stalledMs / 100) * 100)}
+      blocked {producer.stalledMs < 1000
+        ? `${(producer.stalledMs / 1000).toFixed(1)} s`
+        : formatDuration(producer.stalledMs)}
     {:else}
       {isEstimated ? '≈ ' : ''}{formatRate(client.perSecond)}<small> records/s</small>
     {/if}

@@ -75,7 +75,7 @@
 </svg>
 {#each shaped as { link, shape } (link.key)}
   {@const text = linkLabel(link)}
-  {@const isQuiet = text === '' || (isCrowded && link.label === null)}
+  {@const isQuiet = text === '' || ((isCrowded || link.kind === 'fetch') && link.label === null)}
   <svelte:element
     this={onopen ? 'button' : 'span'}
     {...onopen

@@ -5,7 +5,14 @@ import { readJournal } from './journal-facts.ts';
 import { activeController, buildStageBrokers } from './stage-brokers.ts';
 import { buildStageLinks } from './stage-links.ts';
 import { buildStagePartition } from './stage-partitions.ts';
-import { type StageInput, type StageState, stripsMax } from './stage-state.ts';
+import {
+  type StageGroup,
+  type StageInput,
+  type StageLink,
+  type StageProducer,
+  type StageState,
+  stripsMax,
+} from './stage-state.ts';
 
 export function buildStage(input: StageInput): StageState {
   const { cluster, topic, nowMs, first, producers, groups } = input;
@@ -21,10 +28,19 @@ export function buildStage(input: StageInput): StageState {
     producers,
     groups,
   };
+  const links = buildStageLinks(input, facts, partitions);
+  // Rates are averages and take a moment to fall. A client whose links are all dead moves no records.
+  const withRate = <Client extends StageProducer | StageGroup>(client: Client, kind: StageLink['kind']): Client => {
+    const own = links.filter((link) => link.kind === kind && link.peer === client.name);
+    const isDead = own.length > 0 && own.every(({ state }) => state === 'blocked' || state === 'cut');
+    return isDead && client.perSecond !== null ? { ...client, perSecond: 0 } : client;
+  };
   return {
     ...scene,
+    producers: producers.map((producer) => withRate(producer, 'produce')),
+    groups: groups.map((group) => withRate(group, 'fetch')),
     partitions: partitions.slice(first, first + stripsMax),
-    links: buildStageLinks(input, facts, partitions),
+    links,
     caption: writeCaption(input, scene),
   };
 }

@@ -17,7 +17,8 @@ type Scene = Omit<StageState, 'caption' | 'links'>;
 export function writeCaption(input: StageInput, scene: Scene): StageCaption {
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
-  const moment = findMoments({ ...input, groupIds }, input.nowMs - momentShownMs, input.nowMs).at(-1);
+  const hasWorkload = input.cluster.facts.workload.topic === input.topic;
+  const moment = findMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(-1);
   return (moment && describeMoment(moment, scene)) ?? describeState(scene);
 }
 

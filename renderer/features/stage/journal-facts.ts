@@ -74,7 +74,9 @@ export function readJournal({ cluster, events, nowMs, topic }: StageInput): Jour
     }
     const isRecent = monotonicMs > sample.monotonicMs - reportDelayMsMax;
     if (isRecent) applySupervisorEvent(facts, event);
-    // No event marks the end of a broker's start, so only a later sample can show it running.
+    // A started broker runs once it has registered, or once a later sample reports it.
+    if (entry.kind === 'broker.registered' && isRecent && facts.processes.get(entry.brokerId) === 'starting')
+      facts.processes.set(entry.brokerId, 'running');
     if (entry.kind === 'process.started' && monotonicMs < sample.monotonicMs) {
       if (brokers.some(({ id, process }) => id === entry.brokerId && process === 'running'))
         facts.processes.set(entry.brokerId, 'running');

@@ -40,10 +40,15 @@ const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
   'drill.step': 'step',
 };
 
-type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & { readonly groupIds: readonly string[] };
+type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
+  readonly groupIds: readonly string[];
+  /** Whether the built-in workload writes to the topic. Its events do not name their topic. */
+  readonly hasWorkload?: boolean;
+};
 
 /** Returns the moments from `fromMs` to `toMs` in time order. A moment has the time of its last event. */
-export function findMoments({ events, marks, topic, groupIds }: MomentsInput, fromMs: number, toMs: number): Moment[] {
+export function findMoments(input: MomentsInput, fromMs: number, toMs: number): Moment[] {
+  const { events, marks, topic, groupIds, hasWorkload = false } = input;
   const moments: Moment[] = [];
   /** Brokers that were fenced after they had been running. Every broker is also unfenced once when the cluster starts. */
   const fenced = new Set<number>();
@@ -54,18 +59,20 @@ export function findMoments({ events, marks, topic, groupIds }: MomentsInput, fr
     if ('topic' in entry && entry.topic !== topic) continue;
     if ('groupId' in entry && !groupIds.includes(entry.groupId)) continue;
     if (entry.kind === 'broker.unfenced' && !fenced.has(entry.brokerId)) continue;
+    if (entry.kind === 'client.recovered' && !hasWorkload) continue;
     const last = moments.at(-1);
     const isNear = last !== undefined && atMs - last.atMs <= mergeMs;
     // The new leader's log end offset decides which records are orphaned, so a failover ends when it takes over.
     if (entry.kind === 'replica.leading' && isNear && last.kind === 'failover') last.atMs = atMs;
     const kind = entry.kind === 'process.exited' && !entry.wanted ? 'process' : momentKinds[entry.kind];
-    if (kind === undefined) continue;
+    if (kind === undefined || (kind === 'step' && hasEffect(events, atMs))) continue;
+    // A group's first rebalance is part of starting up.
+    if (last === undefined && 'generation' in entry && entry.generation <= 1) continue;
     if (isNear && last.kind === kind && kind !== 'step') {
       last.events.push(event);
       last.atMs = atMs;
       continue;
     }
-    if (last?.kind === 'step' && atMs - last.atMs < effectMs) moments.pop();
     moments.push({ kind, atMs, events: [event] });
   }
   for (const mark of marks) {
@@ -75,4 +82,11 @@ export function findMoments({ events, marks, topic, groupIds }: MomentsInput, fr
       moments.push({ kind: 'mark', atMs, mark });
   }
   return moments.sort((one, other) => one.atMs - other.atMs);
+}
+
+function hasEffect(events: readonly JournalEvent[], stepMs: number): boolean {
+  return events.some(
+    ({ entry, monotonicMs }) =>
+      monotonicMs >= stepMs && monotonicMs < stepMs + effectMs && /^(process|fault)\./.test(entry.kind),
+  );
 }

@@ -40,7 +40,7 @@ const stripHeightMax = 60;
 const stripHeightMin = 28;
 const denseHeightMin = 32;
 const rackLabelWidth = 20;
-const clientHeights = { producers: 104, groups: 84, least: 46 } as const;
+const clientHeights = { producers: 112, groups: 94, least: 46 } as const;
 
 const clamp = (value: number, least: number, most: number): number =>
   Math.round(Math.max(least, Math.min(most, value)));
@@ -190,6 +190,7 @@ export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayo
     path: `M${fromX} ${fromY}C${turnX} ${fromY} ${turnX} ${toY} ${toX} ${toY}`,
     atBroker: arrow(toX, toY, 1),
     atPeer: arrow(fromX, fromY, 1),
-    middle: { x: (fromX + toX) / 8 + turnX * 0.75, y: (fromY + toY) / 2 },
+    // The links between brokers have their labels in the middle of the right side, so a fetch link's is near its broker.
+    middle: kind === 'produce' ? { x: turnX, y: (fromY + toY) / 2 } : { x: toX + 24, y: toY + (fromY - toY) * 0.03 },
   };
 }

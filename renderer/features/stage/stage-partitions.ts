@@ -27,16 +27,20 @@ export function buildStagePartition(view: PartitionView, facts: JournalFacts, no
     reported === null ? null : Math.max(reported, history?.epochStarts.get(leaderEpoch) ?? 0, ...fetched);
   const watermarks = view.replicas.flatMap(({ highWatermark }) => highWatermark ?? []);
   const highWatermark = view.highWatermark ?? (watermarks.length === 0 ? null : Math.max(...watermarks));
+  const committed = highWatermark === null ? null : Math.min(highWatermark, leaderEnd ?? Infinity);
+  const endOf = ({ role, logEndOffset }: StageReplica): number | null => {
+    if (role === 'leader') return leaderEnd;
+    // Likewise, every replica in the ISR has all committed records.
+    return role === 'in-sync' && logEndOffset !== null ? Math.max(logEndOffset, committed ?? 0) : logEndOffset;
+  };
   return {
     partition: view.partition,
     leader,
     leaderEpoch,
     inSyncReplicas,
     logStartOffset: view.logStartOffset ?? 0,
-    highWatermark: highWatermark === null ? null : Math.min(highWatermark, leaderEnd ?? Infinity),
-    replicas: replicas.map((replica) =>
-      replica.role === 'leader' ? { ...replica, logEndOffset: leaderEnd } : replica,
-    ),
+    highWatermark: committed,
+    replicas: replicas.map((replica) => ({ ...replica, logEndOffset: endOf(replica) })),
   };
 }
 

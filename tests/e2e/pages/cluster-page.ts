@@ -24,7 +24,7 @@ export class ClusterPage {
 
   /** Switches to the partition table. The app remembers the choice. */
   async showTable(): Promise<void> {
-    await this.page.getByRole('group', { name: 'View' }).getByRole('button', { name: 'Table' }).click();
+    await this.page.getByRole('group', { name: 'View', exact: true }).getByRole('button', { name: 'Table' }).click();
     await expect(this.grid()).toBeVisible();
   }
 
