@@ -241,6 +241,7 @@
     position: absolute;
     inset: 2px auto 2px 2px;
     overflow: hidden;
+    font-variant-numeric: normal;
     writing-mode: vertical-rl;
     rotate: 180deg;
     text-align: center;

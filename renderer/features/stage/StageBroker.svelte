@@ -58,7 +58,7 @@
     {/each}
     {#if !layout.isDense && broker.session}
       <span class="session">{sessionText(broker.session)}</span>
-    {:else if stage.partitionCount > 1 && broker.vote === null && (!layout.isDense || labels.length === 0)}
+    {:else if stage.partitionCount > 1 && broker.replicas > 0 && broker.vote === null && (!layout.isDense || labels.length === 0)}
       <span class="totals"
         >leads {formatCount(broker.leaders)} of {formatCount(broker.replicas)}{layout.isDense || broker.outOfSync === 0
           ? ''

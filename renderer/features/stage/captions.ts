@@ -84,8 +84,10 @@ function describeMoment(moment: Moment, scene: Scene): StageCaption | null {
     );
   if (entry.kind === 'quorum.leaderElected')
     return caption('accent', `Broker ${entry.leader} won a majority of the votes and is the active controller.`);
-  if (entry.kind === 'client.recovered')
-    return caption('ok', `Writes resumed after ${formatDuration(entry.unavailableMs)}.`);
+  if (entry.kind === 'client.recovered') {
+    const { tone, text } = describeState(scene);
+    return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
+  }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
   // The second topic has no drill prefix, so that the narrator covers all groups and not only those of a drill.
   const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
@@ -102,10 +104,9 @@ function describeProcess(entry: JournalEntry, scene: Scene): StageCaption | null
     const frozen = scene.brokers.filter(({ process }) => process === 'paused').map(({ id }) => id);
     const subject = frozen.length > 1 ? `${capitalize(brokersText(frozen))} are` : `${who} is`;
     const blocksCommits = scene.partitions.some(({ inSyncReplicas }) => inSyncReplicas.includes(entry.brokerId));
-    const effect = blocksCommits
-      ? 'New records are not copied to every in-sync replica, so they stay uncommitted.'
-      : '';
-    return caption('frozen', `${subject} frozen.`, describeWait(scene) || effect);
+    const isLeader = scene.partitions.some(({ leader }) => frozen.includes(leader));
+    const effect = 'New records are not copied to every in-sync replica, so they stay uncommitted.';
+    return caption('frozen', `${subject} frozen.`, isLeader || !blocksCommits ? describeWait(scene) : effect);
   }
   const what =
     entry.kind === 'process.killed' ? 'was killed' : entry.kind === 'process.exited' ? 'crashed' : 'lost power';

@@ -179,7 +179,7 @@ export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayo
       middle: { x: edge + bulge * 0.75, y: (from + to) / 2 },
     };
   }
-  const [fromX, toX] = kind === 'produce' ? [other.x + other.width, broker.x] : [other.x, edge];
+  const [fromX, toX] = kind === 'produce' ? [other.x + other.width, layout.columns.brokers.x] : [other.x, edge];
   const fromY = middleOf(other);
   const toY =
     middleOf(broker) +

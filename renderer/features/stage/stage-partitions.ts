@@ -25,8 +25,12 @@ export function buildStagePartition(view: PartitionView, facts: JournalFacts, no
   const reported = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? null;
   const leaderEnd =
     reported === null ? null : Math.max(reported, history?.epochStarts.get(leaderEpoch) ?? 0, ...fetched);
-  const watermarks = view.replicas.flatMap(({ highWatermark }) => highWatermark ?? []);
-  const highWatermark = view.highWatermark ?? (watermarks.length === 0 ? null : Math.max(...watermarks));
+  // Followers learn the high watermark from the leader, so theirs is valid even if the leader's last report is older.
+  const watermarks = view.replicas
+    .filter(({ brokerId }) => leader < 0 || inSyncReplicas.includes(brokerId))
+    .flatMap(({ highWatermark }) => highWatermark ?? [])
+    .concat(view.highWatermark ?? []);
+  const highWatermark = watermarks.length === 0 ? null : Math.max(...watermarks);
   const committed = highWatermark === null ? null : Math.min(highWatermark, leaderEnd ?? Infinity);
   const endOf = ({ role, logEndOffset }: StageReplica): number | null => {
     if (role === 'leader') return leaderEnd;
@@ -74,6 +78,9 @@ function buildReplica(
   }
   const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
   const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
+  // The new leader fetched its log from the old one, whose last report may be older.
+  if (isStale && !hasRestarted && logEndOffset !== null && divergesAt < Infinity)
+    logEndOffset = Math.max(logEndOffset, divergesAt);
   return {
     brokerId,
     role: isStale && isServing(broker) && !hasRestarted ? 'stale-leader' : role,

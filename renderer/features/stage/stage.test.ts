@@ -120,3 +120,14 @@ test('a replay ignores an earlier run’s topic of the same name until the drill
   expect(replay.at(0, 'orders').partitions).toEqual([]);
   expect(replay.at(300, 'orders').partitions).toHaveLength(1);
 });
+
+test('a leader’s outdated report does not make the records that its followers committed look uncommitted', () => {
+  const base = testPartition('orders', 0, { highWatermark: 0 });
+  const replicas = base.replicas.map((each) =>
+    each.brokerId === 1 ? { ...each, logEndOffset: 9, highWatermark: 0 } : each,
+  );
+  expect(stageOf({ partitions: [{ ...base, replicas }] }).partitions[0]).toMatchObject({
+    highWatermark: 100,
+    replicas: [{ logEndOffset: 100 }, {}, {}],
+  });
+});
