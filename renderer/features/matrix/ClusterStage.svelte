@@ -12,6 +12,7 @@
   import StageFocus from '../stage/StageFocus.svelte';
   import ClusterButtons from './ClusterButtons.svelte';
   import { buildLinkMenu } from './link-menu.ts';
+  import MatrixEmpty from './MatrixEmpty.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
 
   const { cluster, actions, screen, router, preferences } = getPage();
@@ -66,6 +67,7 @@
   />
   <ClusterButtons view="stage" />
 </Toolbar>
+{#if topic === '' || model.current.facts.state === 'failed'}<MatrixEmpty isOnStage />{/if}
 <Stage
   {stage}
   isStill={cluster.freshness !== 'live'}

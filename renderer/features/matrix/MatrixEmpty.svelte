@@ -1,4 +1,4 @@
-<!-- The matrix's empty state, which explains why there are no rows and what to do. -->
+<!-- The empty state of the matrix and the stage, which explains why there are no partitions and what to do. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
+  const { isOnStage = false }: { isOnStage?: boolean } = $props();
   const { screen, preferences, router } = getPage();
   const model = getModel();
   const filter = $derived(router.query('filter').trim());
@@ -22,8 +23,8 @@
   const narrowed = $derived(filter !== '' || condition !== 'all');
 </script>
 
-<div class="empty">
-  {#if narrowed && model.current.topics.length > 0}
+<div class="empty" class:on-stage={isOnStage}>
+  {#if narrowed && !isOnStage && model.current.topics.length > 0}
     <h2>{emptyListTitle('partition', filter, condition)}</h2>
     <p>
       Looked at {plural(lookedAt, 'partition')}{leavesOut ? '; internal topics are hidden' : ''}.
@@ -40,8 +41,12 @@
   {:else}
     <h2>No topics yet</h2>
     <p>
-      Each partition becomes a row, each broker's copy of it a cell: leader or follower, in sync or not, and its log
-      end.
+      {#if isOnStage}
+        A topic's replicas appear inside the brokers, with its producers and consumers beside them.
+      {:else}
+        Each partition becomes a row, each broker's copy of it a cell: leader or follower, in sync or not, and its log
+        end.
+      {/if}
     </p>
     <div class="buttons">
       <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button>
@@ -66,6 +71,10 @@
     text-align: center;
     color: var(--text-2);
     text-wrap: balance;
+  }
+  .on-stage {
+    max-width: 640px;
+    margin: 16px auto 8px;
   }
   h2 {
     font-size: var(--size-headline);

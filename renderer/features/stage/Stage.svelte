@@ -35,9 +35,10 @@
   let visibility = $state<DocumentVisibilityState>('visible');
   const isSeen = $derived(isInView && visibility === 'visible');
 
-  // Props are lazy. While the stage is hidden it does not read `props.stage`, so the model is not computed at all.
+  // Props are lazy. While a live stage is hidden it does not read `props.stage`, so the model is not computed at all.
+  // A replay changes only when the user moves it, and its text must stay current for screen readers.
   let last: StageState | null = null;
-  const stage = $derived.by(() => (last = isSeen || last === null ? props.stage : last));
+  const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
   const layout = $derived(layOutStage(stage, width, props.height ?? Math.floor(size?.height ?? 0)));
   const sides = $derived([

@@ -24,8 +24,11 @@ export class ClusterPage {
 
   /** Switches to the partition table. The app remembers the choice. */
   async showTable(): Promise<void> {
-    await this.page.getByRole('group', { name: 'View', exact: true }).getByRole('button', { name: 'Table' }).click();
+    const button = this.page.getByRole('group', { name: 'View', exact: true }).getByRole('button', { name: 'Table' });
+    await button.click();
     await expect(this.grid()).toBeVisible();
+    // Leave nothing focused, so that Space and the arrow keys act as they do on a page that was just opened.
+    await button.blur();
   }
 
   stage(): Locator {
