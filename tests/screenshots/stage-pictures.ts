@@ -60,7 +60,12 @@ try {
 function record(drill: string): DrillRunRecord {
   mkdirSync(values.runs, { recursive: true });
   const path = join(values.runs, `${drill}.jsonl`);
-  if (!existsSync(path)) execFileSync(process.execPath, ['dist/cli/main.js', 'drill', 'run', drill, '--journal', path]);
+  if (!existsSync(path)) {
+    // Start with more traffic, so that all clients have settled before the fault.
+    const file = join(values.runs, `${drill}.yaml`);
+    writeFileSync(file, readFileSync(`dist/drills/${drill}.yaml`, 'utf8').replace(/more: \d+/, 'more: 1800'));
+    execFileSync(process.execPath, ['dist/cli/main.js', 'drill', 'run', file, '--journal', path]);
+  }
   return parseRunFile(readFileSync(path, 'utf8'), path);
 }
 

@@ -85,7 +85,10 @@
   </svg>
   {#if size === 'large'}
     <div class="notes">
-      <span class="space" style:flex-basis="{showsWatermark ? (cells.watermark ?? 0) * pitch - 4 : noteX - 8}px">
+      <span
+        class="space"
+        style:flex-basis="{Math.max(0, showsWatermark ? (cells.watermark ?? 0) * pitch - 4 : noteX - 8)}px"
+      >
         {#if showsWatermark}high watermark <b>{formatCount(partition.highWatermark)}</b>{/if}
       </span>
       {#if note}<span class="note {note.tone}">{note.text}</span>{/if}
