@@ -19,6 +19,7 @@ export type Failure = {
 
 const rebalance = /stale configuration|conflicting operation|rebalance is expected|no known leader/i;
 const leaderIsDown = /trying to forward.*(Connection refused|Connect Timeout|NoRouteToHost|UnresolvedAddress)/is;
+const groupHasMembers = /tasks haven't stopped completely yet/;
 const noResult = /^Request timed out|^Request interrupted|trying to forward/i;
 
 export function classifyResponse(status: number, body: string, host: string): Failure {
@@ -42,6 +43,11 @@ export function classifyResponse(status: number, body: string, host: string): Fa
   }
   if ((status === 409 || status === 500) && (rebalance.test(message) || leaderIsDown.test(message))) {
     return failure('transient', 'CONNECT_REBALANCING', message, 'the workers are rebalancing: try again shortly');
+  }
+  if (status === 500 && groupHasMembers.test(message)) {
+    const advice =
+      'try again shortly: a task of a dead worker stays in the group for its session timeout (45 s by default)';
+    return failure('transient', 'GROUP_NOT_EMPTY', 'the connector’s consumer group still has members', advice);
   }
   if (status === 500 && noResult.test(message)) {
     return failure('uncertain', 'CONNECT_TIMEOUT', message, 'check that the workers can reach Kafka and each other');

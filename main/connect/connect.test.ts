@@ -250,6 +250,14 @@ describe('offsets', () => {
     );
   });
 
+  test('removing offsets waits until a stopped sink’s consumers have left their group', async () => {
+    const message =
+      "Failed to reset consumer group offsets for connector snk either because its tasks haven't stopped completely yet";
+    worker.override('DELETE /connectors/snk/offsets', { status: 500, body: { error_code: 500, message } }, 1);
+    await open()['connect.resetOffsets']({ name: 'snk' });
+    expect(await open()['connect.offsets']({ name: 'snk' })).toEqual([]);
+  });
+
   test('deleting with offsets stops the connector first, and keeps it if its offsets remain', async () => {
     worker.override('DELETE /connectors/db/offsets', recorded('alter: the plugin refuses'), 1);
     const remove = () => open()['connect.delete']({ name: 'db', withOffsets: true });

@@ -66,6 +66,7 @@ export class ConnectWorker {
       'offset.storage.partitions=1',
       'status.storage.partitions=1',
       'plugin.discovery=service_load',
+      'consumer.session.timeout.ms=25000',
       'offset.flush.interval.ms=1000',
       'scheduled.rebalance.max.delay.ms=15000',
     ];
