@@ -63,7 +63,8 @@
     <dt>Lag</dt>
     <dd>
       {#if group}
-        {formatCount(group.lag)} in group <a href={router.href('groups', [group.groupId])}>{group.groupId}</a>
+        {group.lag === null ? 'Unknown' : formatCount(group.lag)} in group
+        <a href={router.href('groups', [group.groupId])}>{group.groupId}</a>
       {:else}
         Unknown: group {connector.groupId} was not found in this cluster
       {/if}
