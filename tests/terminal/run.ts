@@ -1,5 +1,6 @@
 // Runs each client command on one Apache Kafka broker, and checks the results with Kafka's own tools and with kcat.
-// Needs Java, kcat and a build. Apache Kafka has no schema registry, so the schema commands use a Highwater cluster's.
+// Needs Java, kcat, a build and the jars of a Kafka distribution, including kafka-tools. Apache Kafka has no schema
+// registry, so the schema commands use a Highwater cluster's.
 //
 //   npm run terminal -- --kafka DIRECTORY_OF_JARS
 
@@ -73,7 +74,7 @@ const checks: Readonly<Record<string, () => Promise<void>>> = {
     assert.match(await highwater('topic describe orders'), new RegExp(`12 partitions.*id ${orders[1]}`));
   },
   async 'produce places 100 keys where kafka-console-producer does'() {
-    await highwater('produce orders', keyed);
+    await highwater('produce orders --format keyed', keyed);
     kafkaTool('ConsoleProducer', '--topic java --reader-property parse.key=true', keyed);
     assert.equal(placed('java').length, 100);
     assert.deepEqual(placed('orders'), placed('java'));

@@ -53,9 +53,12 @@ export async function run(args: string[], io = processConsole()): Promise<number
 
 async function print(client: Bridge, query: LinesQuery, range: ReadRange, io: CommandConsole): Promise<number> {
   const report = new ReadReport(query, io);
+  // One buffer serves all writes, because each write completes before the next begins.
+  let buffer = Buffer.alloc(0);
   try {
     for await (const read of readLines(client, query, range)) {
-      const bytes = Buffer.from(read.lines, 'latin1');
+      if (buffer.length < read.lines.length) buffer = Buffer.alloc(2 * read.lines.length);
+      const bytes = buffer.subarray(0, buffer.write(read.lines, 'latin1'));
       // Records are written by other programs, and must not be able to control the terminal.
       const shown = io.isOutputTerminal ? Buffer.from(escapeControlCharacters(bytes.toString())) : bytes;
       if (shown.length > 0 && !(await io.write(shown))) return 0;

@@ -106,7 +106,9 @@ async function writeRows(
 
 function requireUnambiguous({ questions, firstLine, unclearDate }: FileAnalysis): void {
   if (questions.includes('head')) {
-    throw new UsageError(`"${firstLine}" may be a header row or a record; add --header-row yes|no, or --format lines`);
+    throw new UsageError(
+      `"${firstLine}" may be a header row or a record; add --header-row yes|no, or --format keyed|lines`,
+    );
   }
   if (questions.includes('dates')) {
     throw new UsageError(`the date ${unclearDate ?? ''} is ambiguous; add --date-order day-first|month-first`);

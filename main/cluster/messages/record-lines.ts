@@ -46,16 +46,21 @@ export function formatLines(
     const record = { partition, offset, timestamp, timestampType, key, value, headers };
     return Buffer.from(encodeJson(record, decoded === null ? {} : decodedParts({ decoded })));
   });
-  return { lines: joinLines(lines).toString('latin1'), tombstones, failedLookups, undecoded };
+  return { lines: joinLines(lines), tombstones, failedLookups, undecoded };
 }
 
-function joinLines(lines: readonly Buffer[]): Buffer {
-  const joined = Buffer.allocUnsafe(lines.reduce((sum, line) => sum + line.length + 1, 0));
+/** Reused, because allocating megabytes for every response makes V8 run full garbage collections. */
+let scratch = nothing;
+
+function joinLines(lines: readonly Buffer[]): string {
+  const length = lines.reduce((sum, line) => sum + line.length + 1, 0);
+  if (scratch.length < length) scratch = Buffer.alloc(length + (length >> 2));
+  const joined = scratch;
   let at = 0;
   for (const line of lines) {
     joined.set(line, at);
     at += line.length;
     joined[at++] = lineFeed;
   }
-  return joined;
+  return joined.toString('latin1', 0, length);
 }

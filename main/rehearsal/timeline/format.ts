@@ -2,9 +2,11 @@
 
 export const unknown = '—';
 
-const grouped = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
+/** Created on first use, because loading the locale data slows the start of every command. */
+let grouped: Intl.NumberFormat | undefined;
 
 export function formatCount(value: number | null): string {
+  grouped ??= new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
   return value === null ? unknown : grouped.format(value);
 }
 
@@ -27,7 +29,7 @@ export function formatRate(value: number | null): string {
 
 /** Abbreviates numbers from 100,000 up, as in `123 k` or `1.2 M`. */
 export function formatCompactNumber(value: number): string {
-  if (value < 100_000) return grouped.format(value);
+  if (value < 100_000) return formatCount(value);
   if (value < 999_500) return `${Math.round(value / 1000)} k`;
   return `${(value / 1_000_000).toFixed(1)} M`;
 }
