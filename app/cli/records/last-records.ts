@@ -1,4 +1,4 @@
-// Finds where the newest N records of a topic begin. Offsets alone cannot tell, because transaction markers, aborted
+// Finds where the newest N records of a topic begin. Offsets alone do not show, because transaction markers, aborted
 // records, compaction and a filter all leave offsets without a record. The tail is therefore read, and widened until it
 // holds enough records.
 
