@@ -42,12 +42,6 @@ export class ChromiumHost {
   readonly #owners = new Map<Page, WindowPageCallbacks>();
   #context: BrowserContext | null = null;
   #ownPagesExpected = 0;
-  /**
-   * Playwright reports a pop-up and its blocked first request separately, in either order. These queues hold whichever
-   * of the two arrives first.
-   */
-  readonly #refused: string[] = [];
-  readonly #popUps: ((url: string) => void)[] = [];
 
   constructor(options: { protocol: ElectronProtocolDouble; session: ElectronSessionDouble; userDataDir: string }) {
     this.protocol = options.protocol;
@@ -85,6 +79,10 @@ export class ChromiumHost {
     this.#ownPagesExpected += 1;
     const page = await context.newPage();
     this.#owners.set(page, owner);
+    // The opener reports every attempt in order, whereas Playwright can miss a pop-up whose first request is blocked.
+    const devTools = await context.newCDPSession(page);
+    devTools.on('Page.windowOpen', ({ url }) => owner.onWindowOpen(this.protocol.fromBrowser(url)));
+    await devTools.send('Page.enable');
     return page;
   }
 
@@ -93,22 +91,8 @@ export class ChromiumHost {
       this.#ownPagesExpected -= 1;
       return;
     }
-    // This page is a pop-up. Electron calls the window-open handler before it opens a pop-up, but the double can call
-    // the handler only afterwards. The pop-up's first request is always blocked.
-    void Promise.all([page.opener(), this.#wantedUrl()])
-      .then(([opener, url]) => (opener === null ? undefined : this.#owners.get(opener)?.onWindowOpen(url)))
-      .finally(() => page.close());
-  }
-
-  #wantedUrl(): Promise<string> {
-    const url = this.#refused.shift();
-    return url === undefined ? new Promise((resolve) => this.#popUps.push(resolve)) : Promise.resolve(url);
-  }
-
-  #refuse(url: string): void {
-    const popUp = this.#popUps.shift();
-    if (popUp === undefined) this.#refused.push(url);
-    else popUp(url);
+    // This page is a pop-up, which Electron would not have opened. Its requests are blocked.
+    page.close().catch(() => undefined);
   }
 
   async #answer(route: Route): Promise<void> {
@@ -116,10 +100,7 @@ export class ChromiumHost {
     const url = this.protocol.fromBrowser(request.url());
     const frame = frameOf(request);
     const owner = frame === null ? undefined : this.#owners.get(frame.page());
-    if (frame === null || owner === undefined) {
-      this.#refuse(url);
-      return route.abort('blockedbyclient');
-    }
+    if (frame === null || owner === undefined) return route.abort('blockedbyclient');
     if (request.isNavigationRequest()) {
       const isMainFrame = isMain(frame);
       if (!owner.mayNavigate(url, isMainFrame)) return route.abort('aborted');
