@@ -203,3 +203,69 @@ test('reports malformed YAML and JSON without quoting them', () => {
   );
   expect(() => readClientConfig('{ "Kafka": { "SaslPassword": secret } }')).toThrow(/^it is not valid JSON$/);
 });
+
+test.each([
+  ['Python', `c = {\n  'bootstrap.servers': 'a.example:1',\n  'sasl.password': os.environ['PW'],\n}`],
+  ['Python arguments', `C(\n  bootstrap_servers='a.example:1',\n  sasl_plain_password=secret,\n)`],
+  ['Go', `m := ConfigMap{"bootstrap.servers": "a.example:1", "sasl.password": read("pw")}`],
+  ['a concatenation', `c = {'bootstrap.servers': 'a.example:1', 'sasl.password': 'a' + rest}`],
+  ['Java', `p.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, "a.example:1");\np.put("sasl.password", secret);`],
+  ['JavaScript', `const kafka = new Kafka({\n  brokers: ['a.example:1'],\n  sasl: { password: process.env.PW },\n})`],
+  ['a shell command', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD="$(cat /run/secret)"'],
+  ['a shell variable', 'KAFKA_BROKERS=a.example:1\nKAFKA_PASSWORD=$PW'],
+])('does not use code as the password: %s', (_, text) => {
+  const expected = { bootstrap: 'a.example:1', password: null, placeholders: ['sasl.password'] };
+  expect(readClientConfig(text)).toMatchObject(expected);
+});
+
+test.each(['secret,', 'read(pw)', '$PW', 'a$$b', 'env.x'])('keeps the password %s of a properties file', (password) => {
+  expect(readClientConfig(`bootstrap.servers=a.example:1\nsasl.password=${password}`)?.password).toBe(password);
+});
+
+test('reads lists that span lines and inline objects, and skips commented-out addresses', () => {
+  const text = `const kafka = new Kafka({
+  brokers: [
+    'a.example:1', // first
+    // 'old.example:1',
+    'b.example:1',
+  ],
+  /*
+  brokers: ['old.example:1'],
+  */
+  sasl: { mechanism: 'plain', username: 'ann', password: 'a, b' },
+  ssl: true,
+})`;
+  expect(readClientConfig(text)).toMatchObject({
+    bootstrap: 'a.example:1,b.example:1',
+    protocol: 'SASL_SSL',
+    user: 'ann',
+    password: 'a, b',
+    unsupported: [],
+  });
+});
+
+test('reads $$ in a Compose file as one dollar sign', () => {
+  const text = 'services:\n  shop:\n    environment:\n      KAFKA_BROKERS: a.example:1\n      KAFKA_PASSWORD: a$$b';
+  expect(readClientConfig(text)?.password).toBe('a$b');
+});
+
+test('warns about a login that the protocol does not use', () => {
+  const login = 'KAFKA_SASL_USERNAME=ann\nKAFKA_SASL_PASSWORD=p';
+  expect(readClientConfig(`KAFKA_BROKERS=a.example:1\n${login}`)?.unsupported).toEqual([
+    expect.stringMatching(/^a login with PLAINTEXT: /),
+  ]);
+  expect(readClientConfig(login)?.unsupported).toEqual([]);
+});
+
+test('warns about a repeated address, but not about one that a profile overrides', () => {
+  expect(readClientConfig('KAFKA_BROKERS=prod.example:1\nKAFKA_BROKERS=test.example:1')).toMatchObject({
+    bootstrap: 'test.example:1',
+    unsupported: [expect.stringMatching(/^several values for KAFKA_BROKERS: /)],
+  });
+  expect(readClientConfig(fixture('quarkus.properties'), 'prod')?.unsupported).toEqual([]);
+});
+
+test('reports an encrypted JAAS entry that spans lines', () => {
+  const text = 'kafka:\n  brokers: a.example:1\n  sasl.jaas.config: !vault |\n    $ANSIBLE_VAULT;1.1;AES256\n    6231';
+  expect(readClientConfig(text)?.unsupported).toEqual([expect.stringMatching(/^sasl\.jaas\.config: /)]);
+});

@@ -168,6 +168,8 @@ class ConfigReader {
       ...readCertificates(value),
       registry: readRegistryConfig(value, { ...login, ...token }, (what) => this.#unsupported.push(what)),
     };
+    this.#noteIgnoredLogin(connection);
+    this.#noteRepeated();
     const { profile, profiles } = this.#selected;
     const placeholders = [...this.#placeholders];
     return { ...connection, ...this.#usage(), unsupported: this.#unsupported, placeholders, profile, profiles };
@@ -279,6 +281,30 @@ class ConfigReader {
       return value === null ? [] : [[name.slice('extension_'.length), value] as const];
     });
     return Object.fromEntries([...listed, ...named]);
+  }
+
+  /** A login alone, without an address or a protocol, is not reported: it completes a connection that has them. */
+  #noteIgnoredLogin({
+    bootstrap,
+    protocol,
+    user,
+    password,
+  }: Pick<ClientConfig, 'bootstrap' | 'protocol' | 'user' | 'password'>): void {
+    if ((user ?? password) === null || (bootstrap ?? protocol) === null || protocol?.startsWith('SASL') === true)
+      return;
+    this.#unsupported.push(
+      `a login with ${protocol ?? 'PLAINTEXT'}: to use it, set the protocol to SASL_SSL or SASL_PLAINTEXT, and a mechanism`,
+    );
+  }
+
+  /** A file that lists one environment after another can leave the first one's login with the last one's address. */
+  #noteRepeated(): void {
+    for (const { name, entry } of this.#selected.settings.values()) {
+      if (entry.isRepeated !== true || !this.#usedNames.has(name)) continue;
+      this.#unsupported.push(
+        `several values for ${entry.path}: the last one is used, so check that the address and the login belong together`,
+      );
+    }
   }
 
   #noteUnsupported(isAws: boolean): void {

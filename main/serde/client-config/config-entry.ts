@@ -6,6 +6,8 @@ export type ConfigEntry = {
   readonly value: string;
   /** Set if the syntax rules out placeholders, as a shell's single quotes do. */
   readonly isLiteral?: boolean;
+  /** Set if it overrides a different value of the same name in the same document and profile. */
+  readonly isRepeated?: boolean;
 };
 
 /** The entries of one YAML document, or of one part of a properties file that `#---` divides. */

@@ -7,7 +7,7 @@ import { parseLines } from './parse-lines.ts';
 /** Bounds the recursion, because a YAML alias can refer to a mapping that contains it. */
 const depthMax = 32;
 /** Matches the key of a whole file that is embedded in a ConfigMap or a Secret. */
-const embeddedFile = /\.(?:properties|ya?ml|json|conf|config|env)$/;
+const embeddedFile = /(?<!\bsasl\.jaas)\.(?:properties|ya?ml|json|conf|config|env)$/;
 const assignment = /^([\w.-]+)=([\s\S]*)$/;
 
 /** Throws ClientConfigError for malformed YAML or JSON. */
@@ -106,7 +106,7 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
   return [entries, ...embedded];
 }
 
-/** `sasl.jaas.config` ends like a file name too, so its value must be told apart from a file's content. */
+/** Keys such as `jaas.config` end like a file name too, so a JAAS entry must be told apart from a file's content. */
 const isFileContent = (text: string): boolean =>
   text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
 

@@ -3,6 +3,7 @@
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 import { recognizeSetting } from './setting-names.ts';
+import { isExpression, normalizeSourceCode } from './source-code.ts';
 
 const comment = /^\s*(?:#|!|;|\/\/)/;
 const setting =
@@ -10,6 +11,8 @@ const setting =
 const librdkafkaSetting =
   /^\s*(?:sasl\.(?:username|password|mechanisms|oauthbearer\.client\.secret)|ssl\.(?:ca|certificate|key)\.(?:location|pem)|metadata\.broker\.list)\s*=/m;
 const javaSetting = /^\s*(?:sasl\.jaas\.config|ssl\.truststore\.\w+)\s*[=:]/m;
+/** Replaces a value that only running the program or script would give. It is reported like any other placeholder. */
+const computedValue = '<computed>';
 
 export function parseLines(text: string): readonly ConfigDocument[] {
   // librdkafka's files look like Java properties, but have neither escapes nor continuation lines.
@@ -21,7 +24,7 @@ function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
   const entries: ConfigEntry[] = [];
   /** The INI section, or the names of the enclosing blocks in source code. */
   let scope: readonly string[] = [];
-  for (const line of logicalLines(onePerLine(text), isLibrdkafka)) {
+  for (const line of logicalLines(onePerLine(normalizeSourceCode(text)), isLibrdkafka)) {
     if (comment.test(line)) continue;
     const section = /^\s*\[(?:profile\s+)?([\w. -]+)\]\s*$/.exec(line)?.[1];
     const { shell, name, value = '' } = setting.exec(line)?.groups ?? {};
@@ -31,8 +34,10 @@ function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
     } else {
       if (name !== undefined) {
         const isVariable = shell !== undefined || /^[A-Z][A-Z\d_]*$/.test(name);
-        const parsed = isVariable ? variableValue(value) : { value: propertyValue(value, isLibrdkafka) };
-        entries.push({ path: [...scope, name].join('.'), ...parsed });
+        const path = [...scope, name].join('.');
+        if (isExpression(line, value)) entries.push({ path, value: computedValue });
+        else if (isVariable) entries.push({ path, ...variableValue(value) });
+        else entries.push({ path, value: propertyValue(value, isLibrdkafka) });
       }
       if (/(?:^|["'\s])\}[\s,;)]*$/.test(line) && !line.includes('{')) scope = scope.slice(0, -1);
     }
@@ -75,10 +80,13 @@ function variableValue(text: string): Omit<ConfigEntry, 'path'> {
   const { single, double } =
     /^(?:'(?<single>[^']*)'|"(?<double>(?:\\[\s\S]|[^"\\])*)")[\s;,]*(?:#.*)?$/.exec(text)?.groups ?? {};
   if (single !== undefined) return { value: single, isLiteral: true };
+  const bare = text.replace(/\s+#.*$/, '').trim();
+  if (/^(?:\$\(.*\)|`.*`)$/.test(double ?? bare)) return { value: computedValue };
+  if (/^\$[A-Z][A-Z\d_]*$/.test(double ?? bare)) return { value: `\${${(double ?? bare).slice(1)}}` };
   if (double !== undefined) return { value: double.replaceAll('\\\n', '').replaceAll(/\\(["\\$`])/g, '$1') };
   // A JAAS entry that was copied from a properties file has the backslash before a quote doubled.
   if (/LoginModule\s/.test(text)) return { value: text.trim().replaceAll('\\\\"', '\\"') };
-  return { value: text.replace(/\s+#.*$/, '').trim() };
+  return { value: bare };
 }
 
 /** Strips the quotes, commas and brackets of source code and resolves backslash escapes. */

@@ -54,7 +54,10 @@ export function createPlaceholderResolver(entries: readonly ConfigEntry[]): (ent
       }
       return found.before + value + expand(found.after, parents);
     };
-    return { value: start.isLiteral === true ? start.value : expand(start.value, [start]), defaults, references };
+    // In a Compose file, `$$` is a literal dollar sign.
+    const parts = /^services\..+\.environment\./.test(start.path) ? start.value.split('$$') : [start.value];
+    const value = start.isLiteral === true ? start.value : parts.map((part) => expand(part, [start])).join('$');
+    return { value, defaults, references };
   };
 }
 

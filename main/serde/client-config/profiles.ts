@@ -34,15 +34,18 @@ function profileNameOf(terms: readonly string[]): string {
 function conditionalEntries(document: ConfigDocument): readonly ConditionalEntry[] {
   const marker = document.find(({ path, value }) => springMarker.test(path) && value !== '');
   const ofDocument = marker === undefined ? null : parseCondition(marker.value);
-  return document
-    .filter((entry) => entry !== marker)
-    .map((entry) => {
-      // Quarkus writes `%prod.name`, and `_PROD_NAME` in a .env file.
-      const [, profiles, path] = /^%([^.]+)\.(.+)$/.exec(entry.path) ?? /^_([A-Z]+)_(.+)$/.exec(entry.path) ?? [];
-      if (profiles === undefined || path === undefined) return { entry, condition: ofDocument };
-      const condition = parseCondition(entry.path.startsWith('_') ? profiles.toLowerCase() : profiles);
-      return { entry: { ...entry, path }, condition };
-    });
+  return markRepeated(document.filter((entry) => entry !== marker)).map((entry) => {
+    // Quarkus writes `%prod.name`, and `_PROD_NAME` in a .env file.
+    const [, profiles, path] = /^%([^.]+)\.(.+)$/.exec(entry.path) ?? /^_([A-Z]+)_(.+)$/.exec(entry.path) ?? [];
+    if (profiles === undefined || path === undefined) return { entry, condition: ofDocument };
+    const condition = parseCondition(entry.path.startsWith('_') ? profiles.toLowerCase() : profiles);
+    return { entry: { ...entry, path }, condition };
+  });
+}
+
+function markRepeated(entries: readonly ConfigEntry[]): readonly ConfigEntry[] {
+  const firstValues = new Map(entries.toReversed().map(({ path, value }) => [path, value]));
+  return entries.map((entry) => (firstValues.get(entry.path) === entry.value ? entry : { ...entry, isRepeated: true }));
 }
 
 function parseCondition(text: string): Condition {

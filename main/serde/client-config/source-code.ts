@@ -1,0 +1,37 @@
+// Prepares settings that were copied from a program for the line parser. The code is never evaluated. Pure.
+
+const stringLiteral = String.raw`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`;
+const blockComment = /^[ \t]*\/\*[\s\S]*?\*\//gm;
+const listOfLines = /(?<=[=:] *)\[[ \t]*\n([^\]]*)\]/g;
+const inlineObject = /^([ \t]*\w+: *\{)(.+)(\}[ \t,]*)$/gm;
+const objectMember = new RegExp(`(?:${stringLiteral}|\\[[^\\]]*\\]|\\([^)]*\\)|[^,])+`, 'g');
+const javaPut = /^[ \t]*(\w+)\.(?:put|setProperty)\(\s*(?:"([\w.-]+)"|(?:\w+\.)?([A-Z_]+))\s*,\s*(.*)\);.*$/gm;
+
+/** Removes block comments, and rewrites lists, inline objects and Java's `put` calls to one setting per line. */
+export function normalizeSourceCode(text: string): string {
+  return text
+    .replaceAll(blockComment, '')
+    .replaceAll(listOfLines, (_, items: string) => `[${items.replaceAll(/(?:^|\s)(?:#|\/\/).*|\n/g, ' ').trim()}]`)
+    .replaceAll(inlineObject, (line, start: string, members: string, end: string) =>
+      members.includes('{')
+        ? line
+        : [start, ...(members.match(objectMember) ?? []).map((each) => ` ${each.trim()},`), end].join('\n'),
+    )
+    .replaceAll(javaPut, (_, object: string, name: string | undefined, constant: string | undefined, value: string) => {
+      const ofConstant = constant?.replace(/(?<!JAAS)_CONFIG$/, '').replaceAll('_', '.');
+      return `"${object}.${name ?? ofConstant?.toLowerCase()}": ${value},`;
+    });
+}
+
+const environmentLookup = /^(?:os\.(?:environ|getenv)|process\.env|System\.getenv|ENV(?=\[|\.fetch))\b/i;
+const concatenation = new RegExp(`^(?:${stringLiteral})\\s*(?:[+%]|\\.format\\()|^f["'].*\\{`);
+const nameOrCall = /^(?!(?:true|false)\b)[a-z_$][\w.$]*(?:[([].*[)\]])?[\s,;)}]*(?:(?:#|\/\/).*)?$/i;
+
+/**
+ * Whether `value` is computed by the program, such as a variable or a call. Only a member of a dictionary or an argument
+ * list is checked for those, because a properties file does not quote its text.
+ */
+export function isExpression(line: string, value: string): boolean {
+  const isMember = /^\s*["'][^"']+["']\s*(?::|=>)|^\s.*,\s*$/.test(line);
+  return environmentLookup.test(value) || (isMember && (nameOrCall.test(value) || concatenation.test(value)));
+}
