@@ -232,3 +232,14 @@ function judgeSignature(token: string, secrets: ReadonlyMap<string, string>): st
   if (key.toString('hex') !== given.get('X-Amz-Signature')) throw new TokenRefused('SignatureDoesNotMatch');
   return keyId;
 }
+
+test('a token endpoint’s error is reported without the client secret that it quotes', async () => {
+  const url = await startTokens(({ authorization }) => ({
+    status: 401,
+    body: { error: 'invalid_client', error_description: `a+b/c= a%2Bb%2Fc%3D ${authorization}` },
+  }));
+  const settings = settingsFor(await startBroker(String), { user: 'app', token: { url, scope: '', extensions: {} } });
+  expect(await loginOf(settings, { password: 'a+b/c=' })).toMatch(
+    /invalid_client: \[hidden\] \[hidden\] Basic \[hidden\]$/,
+  );
+});

@@ -92,7 +92,10 @@ export class OAuthTokenProvider {
     }
     const [issuedWallMs, issuedMonotonicMs] = [clock.wallMs(), clock.monotonicMs()];
     const response = await this.#requestToken().catch((error: unknown) => {
-      throw error instanceof NetworkError ? this.#fail('transient', error.message, transientBackoffMs) : error;
+      if (!(error instanceof NetworkError)) throw error;
+      const isUntrusted = error.code === 'handshake' && /self.signed|unable to (?:verify|get)/i.test(error.message);
+      const advice = isUntrusted ? ' (add its CA to NODE_EXTRA_CA_CERTS)' : '';
+      throw this.#fail('transient', error.message + advice, transientBackoffMs);
     });
     const { access_token: value, expires_in: seconds, error, error_description: description } = objectOf(response.body);
     if (response.status === 200 && typeof value === 'string' && value !== '') {
@@ -100,7 +103,8 @@ export class OAuthTokenProvider {
       this.#cached = { value, lifetimeMs, issuedWallMs, issuedMonotonicMs };
       return this.#cached;
     }
-    const reason = [error, description].filter((each) => typeof each === 'string').join(': ');
+    const reported = this.#redact([error, description].filter((each) => typeof each === 'string').join(': '));
+    const reason = reported === '' && response.status === 200 ? 'but without an access_token' : reported;
     const message = `${new URL(url).host} answers ${response.status}${reason === '' ? '' : `, ${reason}`}`;
     if (isRefusal(response)) throw this.#fail('refused', message, refusedLoginMs);
     throw this.#fail(
@@ -108,6 +112,15 @@ export class OAuthTokenProvider {
       message,
       parseRetryAfterMs(response.retryAfter, clock.wallMs()) ?? transientBackoffMs,
     );
+  }
+
+  /** Some servers quote the request in an error. The message is shown on the page, which must never get the secret. */
+  #redact(text: string): string {
+    const { clientId, clientSecret } = this.#endpoint;
+    if (clientSecret === '') return text;
+    const headers = [basicHeader(formEncode(clientId), formEncode(clientSecret)), basicHeader(clientId, clientSecret)];
+    const forms = [...headers.map((each) => each.slice('Basic '.length)), formEncode(clientSecret), clientSecret];
+    return forms.reduce((rest, form) => rest.replaceAll(form, '[hidden]'), text);
   }
 
   #fail(code: LoginError['code'], message: string, backoffMs: number): LoginError {
