@@ -43,7 +43,10 @@ const plain: ExternalSettings = {
 const secrets = { password: 'a+b/c=', privateKey: null };
 
 /** Starts a broker that offers only Metadata. `judge` returns the reason to reject a login, or null to accept it. */
-async function startBroker(judge: (message: string) => string | null = () => null): Promise<string> {
+async function startBroker(
+  judge: (message: string) => string | null = () => null,
+  sessionLifetimeMs = 0,
+): Promise<string> {
   const { clock, network } = nodeRuntime();
   const features = () => ({ supported: [], finalized: [], finalizedEpoch: -1 });
   const server: RpcServer = new RpcServer({
@@ -59,7 +62,9 @@ async function startBroker(judge: (message: string) => string | null = () => nul
       route(saslHandshakeApi, {}, () => ({})),
       route(saslAuthenticateApi, {}, (_, { authBytes }) => {
         const errorMessage = judge(authBytes.toString());
-        return errorMessage === null ? {} : { errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage };
+        return errorMessage === null
+          ? { sessionLifetimeMs }
+          : { errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage };
       }),
       route(metadataApi, {}, () => ({ brokers: [{ nodeId: 1, host: '127.0.0.1', port: server.port }] })),
     ],
@@ -121,6 +126,21 @@ test('a longer outage is reported as transient and does not lock the connection'
   status = null;
   await client.refresh([]);
   expect(client.nodeIds).toEqual([1]);
+});
+
+test('an outage during re-authentication is reported as a failed login, not as an unreachable cluster', async () => {
+  const { clock, clientsOf } = createClients();
+  let status: number | null = null;
+  const { token } = await startTokenEndpoint(() => status);
+  const client = clientsOf({ bootstrap: await startBroker(() => null, 3_600_000), token })();
+  // Connect to both the bootstrap address and the broker, so that no new connection can report the outage.
+  await client.metadata(10_000);
+  await client.send(1, metadataApi, { topics: [] });
+  status = 503;
+  clock.advance(3_600_000);
+  await expect(client.metadata(10_000)).rejects.toMatchObject({ code: 'LOGIN_UNAVAILABLE' });
+  status = null;
+  await client.metadata(10_000);
 });
 
 test('retries a second after MSK’s "Too many connects"', async () => {

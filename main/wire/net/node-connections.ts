@@ -74,7 +74,15 @@ export class NodeConnections {
     try {
       // Await the connection promise even if the connection is already open, so that this request cannot overtake an
       // earlier one that is still awaiting it.
-      const client = await this.#connected(nodeId, state);
+      let client = await this.#connected(nodeId, state);
+      const renewal = this.#options.loginGate === undefined ? null : client.renewLoginIfDue();
+      if (renewal !== null) {
+        // A failed re-authentication closes the connection before the request is sent. A new login either succeeds or
+        // reports the reason, whereas the closed connection would look like an unreachable broker.
+        await renewal;
+        if (!client.isOpen) state.blockedUntilMs = 0;
+        client = await this.#connected(nodeId, state);
+      }
       return await client.send(api, body, options);
     } finally {
       state.pendingCount -= 1;

@@ -156,9 +156,15 @@ export class RpcClient {
    * Sends a request and resolves to its decoded response. Byte fields of `body` must not change until they are sent.
    */
   send<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
-    if (this.#options.clock.monotonicMs() >= this.#renewLoginAtMs) this.#renewLogin();
-    if (this.#renewal !== null) return this.#renewal.then(() => this.#transmit(api, body, options));
+    const renewal = this.renewLoginIfDue();
+    if (renewal !== null) return renewal.then(() => this.#transmit(api, body, options));
     return this.#transmit(api, body, options);
+  }
+
+  /** Returns the re-authentication in progress, if any. It never rejects: a failure closes the connection. */
+  renewLoginIfDue(): Promise<void> | null {
+    if (this.#options.clock.monotonicMs() >= this.#renewLoginAtMs) this.#renewLogin();
+    return this.#renewal;
   }
 
   #transmit<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions): Promise<P> {
