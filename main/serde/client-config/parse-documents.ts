@@ -106,7 +106,7 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
   return [entries, ...embedded];
 }
 
-/** Keys such as `jaas.config` end like a file name too, so a JAAS entry must be told apart from a file's content. */
+/** `jaas.config` also ends like a file name, so a JAAS entry must be distinguished from a file's content. */
 const isFileContent = (text: string): boolean =>
   text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
 
