@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { readRoute } from '../../renderer/state/route.ts';
-import { findDeepLink, drillFileRoute, parseDeepLink } from './deep-links.ts';
+import { findDeepLink, drillFileRoute, parseDeepLink, projectFileRoute } from './deep-links.ts';
 
 test.each([
   ['highwater://cluster', null, '#/cluster'],
@@ -42,4 +42,10 @@ test("a drill file's route contains its name and text, and only YAML files count
   const hash = drillFileRoute('my drill.yaml', text);
   expect(readRoute(hash)).toMatchObject({ screen: 'drills', query: { file: 'my drill.yaml', source: text } });
   expect(['/tmp/a.yaml', 'B.YML', '/tmp/page.html'].map(isDrillFile)).toEqual([true, true, false]);
+});
+
+test('a link cannot carry a project file', () => {
+  const hash = projectFileRoute('highwater.yaml', 'topics:\n');
+  expect(readRoute(hash)).toMatchObject({ screen: 'workspaces', query: { source: 'topics:\n' } });
+  expect(parseDeepLink(`highwater://cluster${hash.slice(1)}`)).toBeNull();
 });

@@ -1,4 +1,4 @@
-// Converts deep links (`highwater://cluster/NAME/topics/orders?tab=configs`) and drill files into routes of the page. A
+// Converts deep links (`highwater://cluster/NAME/topics/orders?tab=configs`) and opened files into routes of the page. A
 // link may only navigate and must never trigger an action, because any web page can get the user to click one.
 
 import { screenDefinitions } from '../../renderer/state/screen-list.ts';
@@ -21,6 +21,8 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (link.length > linkCharactersMax || !URL.canParse(link)) return null;
   const url = new URL(link);
   if (url.protocol !== `${deepLinkScheme}:` || url.hostname !== 'cluster') return null;
+  // The dialog for a project file does not show its text, so only a file that the user opened may reach it.
+  if (url.searchParams.has('projectFile')) return null;
   const segments = decodedSegments(url.pathname);
   if (segments === null || !segments.every((segment) => segmentPattern.test(segment))) return null;
   const isScreen = (name: string | undefined) => screenDefinitions.some((screen) => screen.name === name);
@@ -46,6 +48,11 @@ export function findDeepLink(args: readonly string[]): DeepLink | null {
 /** Returns the route that opens a drill file. The route includes the file's text because the page cannot read files. */
 export function drillFileRoute(name: string, source: string): string {
   return `#/drills?${new URLSearchParams({ file: name, source }).toString()}`;
+}
+
+/** Returns the route that offers to create a cluster from a project file. */
+export function projectFileRoute(name: string, source: string): string {
+  return `#/workspaces?${new URLSearchParams({ projectFile: name, source }).toString()}`;
 }
 
 function decodedSegments(pathname: string): string[] | null {

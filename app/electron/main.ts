@@ -49,7 +49,7 @@ async function start(): Promise<void> {
     else open(shell);
   };
   app.on('open-url', (event, url) => openWith(event, (ready) => ready.openLink(findDeepLink([url]))));
-  app.on('open-file', (event, path) => openWith(event, (ready) => ready.openDrill(path)));
+  app.on('open-file', (event, path) => openWith(event, (ready) => ready.openFile(path)));
   // Windows shows an installed app's notifications only if this ID matches the one of its shortcut.
   if (process.platform === 'win32') app.setAppUserModelId(appId);
   const localData = prepareLocalDataDir();

@@ -6,7 +6,7 @@ import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 
 export type MenuActions = {
   go(hash: string): void;
-  chooseDrillFile(): void;
+  chooseFile(): void;
   copyBootstrap(): void;
   openDataDirectory(): void;
   openBrokerLogs(): void;
@@ -45,9 +45,9 @@ export function buildAppMenuTemplate(
       submenu: [
         {
           id: 'open-drill',
-          label: 'Open Drill File…',
+          label: 'Open Drill or Project File…',
           accelerator: 'CmdOrCtrl+O',
-          click: () => actions.chooseDrillFile(),
+          click: () => actions.chooseFile(),
         },
         separator,
         {

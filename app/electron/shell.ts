@@ -9,12 +9,13 @@ import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { textOfFile } from '../../main/serde/file-text.ts';
 import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
+import { isProjectFile } from '../../main/contract/project-source.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
 import { lastRouteEntry, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
 import { countRunningBrokers, ClusterStatusTracker, statusText } from './cluster-watch.ts';
-import { findDeepLink, drillFileRoute, type DeepLink } from './deep-links.ts';
+import { findDeepLink, drillFileRoute, projectFileRoute, type DeepLink } from './deep-links.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
@@ -73,20 +74,20 @@ export class DesktopShell {
       onKept: () => this.#windows.closeAll(),
       onCancelled: () => this.#windows.showCurrent(),
     });
-    restrictWebContents({ onFileDropped: (url) => this.openDrill(fileURLToPath(url)) });
+    restrictWebContents({ onFileDropped: (url) => this.openFile(fileURLToPath(url)) });
     this.#setMenu(actions);
     this.#listen(actions);
     if (settings.updates) void this.#updates.check(false);
   }
 
   /**
-   * Opens the drill file or deep link in the command-line arguments. If the arguments contain neither, shows the
+   * Opens the YAML file or deep link in the command-line arguments. If the arguments contain neither, shows the
    * current window.
    */
   openArguments(args: readonly string[], directory: string): void {
-    const drill = args.find((arg, index) => !arg.startsWith('-') && isDrillFile(arg) && args[index - 1] !== '--file');
-    if (drill === undefined) this.openLink(findDeepLink(args));
-    else this.openDrill(resolve(directory, drill));
+    const file = args.find((arg, index) => !arg.startsWith('-') && isDrillFile(arg) && args[index - 1] !== '--file');
+    if (file === undefined) this.openLink(findDeepLink(args));
+    else this.openFile(resolve(directory, file));
   }
 
   /** Opens the link's route in the window of the cluster that it names, or in the current window if it names none. */
@@ -171,7 +172,7 @@ export class DesktopShell {
       go: (hash) => this.#windows.showCurrent(hash),
       showWindow: () => this.#windows.showCurrent(),
       openWorkspace: (id) => this.#windows.show(id),
-      chooseDrillFile: () => void this.#chooseDrill(),
+      chooseFile: () => void this.#chooseFile(),
       ...this.#clusterActions(() => this.#windows.currentId),
       setNotifies: (notifies) => this.#settings.rememberNotifies(notifies),
       checkForUpdates: () => void this.#updates.check(true),
@@ -180,26 +181,28 @@ export class DesktopShell {
     };
   }
 
-  async #chooseDrill(): Promise<void> {
+  async #chooseFile(): Promise<void> {
     const { filePaths } = await dialog.showOpenDialog({
-      title: 'Open a drill file',
-      filters: [{ name: 'Drill', extensions: ['yaml', 'yml'] }],
+      title: 'Open a drill or project file',
+      filters: [{ name: 'Drill or project', extensions: ['yaml', 'yml'] }],
       properties: ['openFile'],
     });
     const [path] = filePaths;
-    if (path !== undefined) this.openDrill(path);
+    if (path !== undefined) this.openFile(path);
   }
 
-  /** Opens a drill file in the editor of the Drills screen. A file without a YAML extension is rejected. */
-  openDrill(path: string): void {
+  /** Opens a drill file in the editor, or a project file in the dialog that creates its cluster. */
+  openFile(path: string): void {
     if (!isDrillFile(path)) return dialog.showErrorBox('Not a drill file', `${path} does not end in .yaml or .yml`);
     try {
       const { size } = statSync(path);
       if (size > drillCharactersMax)
         throw new Error(`the file has ${size} bytes, and the limit is ${drillCharactersMax}`);
-      this.#windows.showCurrent(drillFileRoute(basename(path), textOfFile(readFileSync(path))));
+      const [name, text] = [basename(path), textOfFile(readFileSync(path))];
+      const routeOf = isProjectFile(name, text) ? projectFileRoute : drillFileRoute;
+      this.#windows.showCurrent(routeOf(name, text));
     } catch (error) {
-      dialog.showErrorBox('The drill file can’t be opened', `${path}: ${(error as Error).message}`);
+      dialog.showErrorBox('The file can’t be opened', `${path}: ${(error as Error).message}`);
     }
   }
 

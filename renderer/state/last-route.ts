@@ -12,8 +12,8 @@ export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.s
 type LastRoute = v.InferOutput<typeof lastRouteSchema>;
 type Workspaces = readonly Pick<WorkspaceView, 'id' | 'isHome' | 'dataDir'>[];
 
-/** Parameters that open a dialog or carry the text of a drill file. They describe an action, not a place. */
-const transientParameters: ReadonlySet<string> = new Set(['reset', 'hold', 'source']);
+/** Parameters that open a dialog or carry the text of a file. They describe an action, not a place. */
+const transientParameters: ReadonlySet<string> = new Set(['reset', 'hold', 'source', 'projectFile']);
 const hashLengthMax = 2_048;
 
 export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute {

@@ -129,6 +129,18 @@ test('a file dropped on the window opens as a drill, and the window does not nav
   ]);
 });
 
+test('a project file that is opened with the app offers to create its cluster', async () => {
+  const file = join(temporary.path, 'highwater.yaml');
+  writeFileSync(file, 'cluster: { brokers: 1 }\ntopics: { orders: {} }\n');
+  await app.evaluate(({ app: electronApp }, path) => {
+    electronApp.emit('open-file', { preventDefault: () => undefined }, path);
+  }, file);
+  const dialog = page.getByRole('dialog', { name: 'New cluster from highwater.yaml' });
+  await expect(dialog).toContainText('1 broker, 1 topic');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(dialog).toBeHidden();
+});
+
 test('notifies about a dead broker while the window is not focused, and a click opens the Events screen', async () => {
   await app.evaluate(({ BrowserWindow, double }) => {
     double.notifications.splice(0);

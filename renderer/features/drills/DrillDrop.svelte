@@ -3,13 +3,24 @@
   that creates its cluster. Other files are stopped from replacing the app.
 -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { getPage } from '../../state/context.ts';
   import { isDrillFile } from '../../../main/contract/drill-source.ts';
-  import { isProjectFile } from '../../../main/contract/project-source.ts';
   import { readText } from '../../text/read-text.ts';
-  import { openDrill } from './open-drill.ts';
+  import { openYamlFile } from './open-drill.ts';
 
   const page = getPage();
+
+  // The page cannot read files, so the desktop shell passes the content of an opened project file in the URL.
+  $effect(() => {
+    const fileName = page.router.query('projectFile');
+    if (fileName === '') return;
+    untrack(() => {
+      const project = { fileName, text: page.router.query('source'), others: [] };
+      page.router.setQuery({ projectFile: null, source: null });
+      page.workspaceActions.open({ kind: 'project', project });
+    });
+  });
 
   const holdsFile = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
 
@@ -21,10 +32,7 @@
     event.preventDefault();
     event.stopPropagation();
     const others = files.filter((each) => each !== file);
-    void readText(file).then((text) => {
-      if (!isProjectFile(file.name, text)) return openDrill(page, file.name, text);
-      page.workspaceActions.open({ kind: 'project', project: { fileName: file.name, text, others } });
-    });
+    void readText(file).then((text) => openYamlFile(page, file.name, text, others));
   }
 
   /** Rejects a drop that nothing handled. Otherwise the browser would navigate to the file. */

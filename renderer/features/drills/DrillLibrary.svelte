@@ -26,7 +26,7 @@
   import { saveFile } from '../../ui/save-file.ts';
   import SplitPane from '../../ui/SplitPane.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { openDrill } from './open-drill.ts';
+  import { openYamlFile } from './open-drill.ts';
 
   type Props = {
     drills: readonly DrillSummary[];
@@ -81,7 +81,7 @@
     const file = chooser?.files?.[0];
     if (!file || !chooser) return;
     chooser.value = '';
-    openDrill(page, file.name, await readText(file));
+    openYamlFile(page, file.name, await readText(file));
   }
 
   function write(text: string): void {

@@ -1,8 +1,14 @@
-// Opens a chosen or dropped drill file in the editor.
+// Opens a chosen or dropped YAML file: a drill in the editor, or a project in the dialog that creates its cluster.
 
+import { isProjectFile } from '../../../main/contract/project-source.ts';
 import type { Page } from '../../state/context.ts';
 
-export function openDrill({ drills, router }: Pick<Page, 'drills' | 'router'>, name: string, source: string): void {
+/** `others` are the files that were dropped with it, which a project file may name. */
+export function openYamlFile(page: Page, name: string, source: string, others: readonly File[] = []): void {
+  const { drills, router, workspaceActions } = page;
+  if (isProjectFile(name, source)) {
+    return workspaceActions.open({ kind: 'project', project: { fileName: name, text: source, others } });
+  }
   void drills.drafts.write(name, source);
   router.go('drills', [name], { edit: 'yes' });
 }
