@@ -1,6 +1,6 @@
 // `highwater init`: writes a starter project file, or converts compose files and Strimzi topics into one.
 
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { convertFiles } from '../../../main/host/project/convert/convert-files.ts';
@@ -30,6 +30,11 @@ export function run(args: string[]): Promise<number> {
     throw new UsageError(`unexpected argument "${unexpected}"; to convert it, write --from ${unexpected}`);
   }
   const out = stringOption(parsed, 'out') ?? 'highwater.yaml';
+  // The shell expands `--from topics/*.yaml` into one option and further arguments.
+  const sourcePaths = [...from, ...parsed.positionals];
+  if (sourcePaths.some((path) => isSameFile(path, out))) {
+    throw new UsageError(`${out} is a file to convert, and would be overwritten; choose another --out`);
+  }
   if (existsSync(out) && parsed.values['force'] !== true) {
     throw new ClusterError(
       'FILE_EXISTS',
@@ -38,10 +43,9 @@ export function run(args: string[]): Promise<number> {
     );
   }
   const { disk } = nodeRuntime();
-  // The shell expands `--from topics/*.yaml` into one option and further arguments.
-  const sources = [...from, ...parsed.positionals].map((where) => ({ where, text: readTextFile(disk, where) }));
+  const sources = sourcePaths.map((where) => ({ where, text: readTextFile(disk, where) }));
   const conversion = sources.length === 0 ? null : convertFiles(sources);
-  const header = headerFor(dirname(resolve(out)));
+  const header = headerFor(out);
   const text = conversion === null ? starterProjectText(header) : convertedProjectText(header, conversion);
   const { cluster, topics } = loadProject({ where: out, text, read: (path) => disk.readFile(path) });
   writeFile(out, text);
@@ -58,13 +62,19 @@ export function run(args: string[]): Promise<number> {
   return Promise.resolve(0);
 }
 
+function isSameFile(first: string, second: string): boolean {
+  return existsSync(first) && existsSync(second) && realpathSync.native(first) === realpathSync.native(second);
+}
+
 /** Names the project after its directory. The name differs from those of the user's clusters, whose data it would share. */
-function headerFor(directory: string): ProjectHeader {
+function headerFor(out: string): ProjectHeader {
+  const directory = dirname(resolve(out));
   const { disk } = nodeRuntime();
   const root = resolveWorkspacesDir();
   const taken = new Set(['default', ...(disk.isDirectory(root) ? disk.list(root) : [])]);
   return {
     name: deriveUniqueWorkspaceId(basename(directory), taken),
+    fileName: basename(out),
     schemaPath: existsSync(join(directory, installedSchemaPath)) ? `./${installedSchemaPath}` : null,
   };
 }

@@ -1,6 +1,7 @@
 // The state and value helpers that the converters share.
 
 import { countsAsInternal } from '../../../core/internal-topics.ts';
+import { plural } from '../../../rehearsal/timeline/format.ts';
 import { topicConfigProblem } from '../load-project.ts';
 import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
 
@@ -63,7 +64,10 @@ function convertTopic({ name, skip, ...topic }: SourceTopic, brokers: number): P
   const countOf = (label: string, text: string | undefined, max: number): number | undefined => {
     const count = integerOf(text);
     if (text === undefined || (count !== undefined && count >= 1 && count <= max)) return count;
-    const reason = count === undefined || count < 1 ? 'it is not a positive number' : `there are only ${max} brokers`;
+    const reason =
+      count === undefined || count < 1
+        ? 'it is not a positive number'
+        : `the cluster has only ${plural(max, 'broker')}`;
     skip(`${label} ${text} of topic ${name}: ${reason}`);
     return undefined;
   };

@@ -3,7 +3,7 @@ import { loadProject } from '../load-project.ts';
 import { convertFiles } from './convert-files.ts';
 import { convertedProjectText, starterProjectText } from './project-text.ts';
 
-const header = { name: 'shop', schemaPath: null };
+const header = { name: 'shop', fileName: 'highwater.yaml', schemaPath: null };
 const load = (text: string) => loadProject({ where: 'highwater.yaml', text, read: () => new Uint8Array() });
 
 /** Converts the text and reads the result back, so that every test also checks that the result is valid. */

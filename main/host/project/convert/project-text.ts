@@ -10,12 +10,12 @@ export type Conversion = {
 };
 
 /** `schemaPath` is the location of the JSON Schema for editors, or null if it is not installed in the project. */
-export type ProjectHeader = { readonly name: string; readonly schemaPath: string | null };
+export type ProjectHeader = { readonly name: string; readonly fileName: string; readonly schemaPath: string | null };
 
-function headerLines({ schemaPath }: ProjectHeader): string[] {
+function headerLines({ fileName, schemaPath }: ProjectHeader): string[] {
   return [
     ...(schemaPath === null ? [] : [`# yaml-language-server: $schema=${schemaPath}`]),
-    '# Start this cluster with: highwater up --file highwater.yaml',
+    `# Start this cluster with: highwater up --file ${fileName}`,
   ];
 }
 
