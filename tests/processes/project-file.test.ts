@@ -49,6 +49,7 @@ test('a later start adds and applies, names what it cannot change, and finishes 
   write('orders.jsonl', '{"id":1}\n{"id":2}\n');
   const first = await up(project);
   expect(first.running.ready.brokers.map(({ id }) => id)).toEqual([0]);
+  expect((await first.running.status()).brokers).toMatchObject([{ rack: 'a' }]);
   expect(first.report?.warnings).toEqual([]);
   expect(first.report?.changes).toEqual(expect.arrayContaining(['added 1 ACL', 'seeded orders with 2 records']));
   await eventually('a record is generated', async () => (await valuesOf(first.running, 'clicks')).length > 0);

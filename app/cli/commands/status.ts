@@ -44,6 +44,7 @@ export function clusterStatusJson(view: ClusterView) {
       process: broker.process,
       role: broker.isController ? 'controller' : 'broker',
       registration: broker.registration,
+      rack: broker.rack,
       host: broker.host,
       port: broker.port,
       controllerPort: broker.controllerPort,
@@ -86,12 +87,13 @@ function statusText(view: ClusterView): string {
   const status = clusterStatusJson(view);
   const megabytes = (bytes: number | null) => (bytes === null ? '–' : `${Math.round(bytes / 1024 / 1024)} MB`);
   const known = (value: number | null) => (value === null ? '–' : String(value));
+  const hasRacks = status.brokers.some(({ rack }) => rack !== null);
   return [
     `${status.state}  ${status.bootstrap}  profile ${status.profile ?? '–'}  cluster ${status.clusterId}`,
     ...securedListenerLines(view.secured),
     '',
     formatTable(
-      ['broker', 'pid', 'process', 'registration', 'role', 'rss', 'metrics'],
+      ['broker', 'pid', 'process', 'registration', 'role', 'rss', 'metrics', ...(hasRacks ? ['rack'] : [])],
       status.brokers.map((each) => [
         String(each.id),
         each.pid === null ? '–' : String(each.pid),
@@ -100,6 +102,7 @@ function statusText(view: ClusterView): string {
         each.role,
         megabytes(each.rss),
         each.metricsUrl ?? '–',
+        ...(hasRacks ? [each.rack ?? '–'] : []),
       ]),
     ),
     '',

@@ -67,6 +67,10 @@ test.each([
   ['racks: [a, 2]', 'configs: { listeners: x }', /line 2: .* listeners can’t be set/],
   ['racks: [a, 2]', 'schemaRegistry: false', /line 2: .* a topic has a schema/],
   ['topic: orders,', 'topic: orders, group: g,', /line 12: .* exactly one of/],
+  ['{ alice: Zürich }', '[alice:secret]', /line 10: users: must be a map .* not a list/],
+  ['racks: [a, 2]', 'configs: [num.partitions=3]', 'line 2: cluster.configs: must be a map'],
+  ['retention.ms: ', '- retention.ms=', 'line 7: topics.orders.configs: must be a map'],
+  ['topics:', 'services:', /line 3: .* compose file; .* init --from/],
   ['alice: Zürich', 'alice: 0123', /line 10: users.alice: must be a string/],
 ])('replacing %s with %s is an error that names the line', (before, after, message) => {
   expect(() => load(project.replace(before, after))).toThrow(message);

@@ -44,7 +44,8 @@ export function loadProject({ where, text, read }: ProjectSource): Project {
   const { file, at } = parseProjectFile(text, where);
   const problems: string[] = [];
   const warnings: string[] = [];
-  const locate: Project['locate'] = (path, message) => `${where}, ${at(path)}: ${message}`;
+  const locate: Project['locate'] = (path, message) =>
+    Object.hasOwn(file, path[0] ?? '') ? `${where}, ${at(path)}: ${message}` : `${where}: ${message}`;
   const loading: Loading = {
     read,
     problem: (path, message) => void problems.push(`${at(path)}: ${path.join('.')}: ${message}`),

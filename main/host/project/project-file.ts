@@ -14,6 +14,7 @@ import {
 } from '../../rehearsal/drills/drill-values.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../../serde/yaml/yaml-file.ts';
+import { checkProjectShape } from './project-shape.ts';
 
 /** An optional setting with a description for editors. */
 const setting = <Schema extends v.GenericSchema>(schema: Schema, description: string) =>
@@ -127,5 +128,6 @@ export function parseProjectFile(source: string, where: string): ParsedYamlFile<
     subject: 'a project',
     charactersMax: projectCharactersMax,
     toError: (problems) => new ProjectFileError(where, problems),
+    checkShape: checkProjectShape,
   });
 }

@@ -8,6 +8,7 @@ import type { LaunchOptions } from '../../cluster/supervisor/launch.ts';
 import type { Topology } from '../../cluster/supervisor/topology.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
+import { checkBrokerConfigs } from '../check-broker-configs.ts';
 import type { ProjectReport } from './project-report.ts';
 import type { Project } from './project.ts';
 
@@ -67,11 +68,25 @@ export function securedAccessOf({ users, cluster }: Project): SecuredAccess | un
   return Object.keys(secured).length > 0 ? secured : undefined;
 }
 
-/** Values are left out, because they can be passwords. */
-function describeChanges({ configs = {}, secured }: ClusterOptions, stored: Topology): string[] {
+/** The values of settings are left out, because they can be passwords. */
+function describeChanges(options: ClusterOptions, stored: Topology): string[] {
+  const { configs = {}, secured, racks = [], port = 0, profile = stored.profile, logDirs = 1 } = options;
+  const hadRegistry = stored.schemaRegistryPort !== undefined;
+  const hasRegistry = options.schemaRegistry ?? hadRegistry;
+  const rackChanges = stored.brokers.flatMap(({ id, rack: before }, index) => {
+    const rack = racks.length === 0 ? before : (racks[index % racks.length] ?? null);
+    if (rack === before) return [];
+    return rack === null ? `removed the rack of broker ${id}` : `moved broker ${id} to rack ${rack}`;
+  });
   const changed = (now: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> = {}) =>
     Object.keys(now).filter((name) => now[name] !== before[name]);
   return [
+    ...rackChanges,
+    ...(port === 0 || port === stored.brokers[0]?.port ? [] : [`changed the port to ${port}`]),
+    ...(profile === stored.profile ? [] : [`changed the profile to ${profile}`]),
+    ...(logDirs > (stored.logDirs ?? 1) ? [`increased the log directories per broker to ${logDirs}`] : []),
+    ...(hasRegistry === hadRegistry ? [] : [`turned the schema registry ${hasRegistry ? 'on' : 'off'}`]),
+    ...(secured?.tls !== undefined && stored.secured?.tls === undefined ? ['turned TLS on'] : []),
     ...changed(configs, stored.configs).map((name) => `set broker setting ${name}`),
     ...changed(secured?.users ?? {}, stored.secured?.users).map((name) => `set the password of user ${name}`),
   ];
@@ -92,9 +107,16 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
   }
   if (cluster.tls === false && stored.secured?.tls !== undefined) warn(['cluster', 'tls'], 'TLS stays on');
   const extra = (before: object = {}, now: object = {}) => Object.keys(before).filter((name) => !(name in now));
-  const settings = extra(stored.configs, options.configs);
+  // A misspelled setting stays stored after it is corrected, but has no effect.
+  const ignored = checkBrokerConfigs(stored.configs).filter(({ severity }) => severity === 'warning');
+  const kept = extra(stored.configs, options.configs).filter((name) => !ignored.some((each) => each.name === name));
+  const settings = kept.filter((name) => name !== 'authorizer.class.name');
+  if (settings.length < kept.length && stored.configs['authorizer.class.name'] !== '') {
+    warn(['acls'], 'the authorizer stays on, although the file has no ACLs');
+  }
   if (settings.length > 0) {
-    warn(['cluster', 'configs'], `the brokers keep settings that the file does not have: ${settings.join(', ')}`);
+    const message = `the brokers keep settings that the file does not have: ${settings.join(', ')}`;
+    warn(['cluster', 'configs'], `${message}; to change one, give its value in cluster.configs`);
   }
   const users = extra(stored.secured?.users, options.secured?.users);
   if (users.length > 0) warn(['users'], `the cluster keeps users that the file does not have: ${users.join(', ')}`);

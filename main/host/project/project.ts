@@ -42,7 +42,7 @@ export type Project = {
   readonly acls: readonly AclView[];
   /** Likely mistakes that do not prevent a start. */
   readonly warnings: readonly string[];
-  /** Prefixes a message with the file and the line of a setting. */
+  /** Prefixes a message with the file and the line of a setting. A section that the file lacks has no line. */
   readonly locate: (path: YamlPath, message: string) => string;
 };
 

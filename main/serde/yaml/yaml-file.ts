@@ -27,6 +27,8 @@ export type YamlFormat<Output> = {
   /** Bounds the parsing time. */
   readonly charactersMax: number;
   readonly toError: (problems: readonly string[]) => Error;
+  /** Checks the content before the schema does. Returns problems that make the schema's own findings misleading. */
+  readonly checkShape?: (value: unknown) => readonly { readonly path: YamlPath; readonly message: string }[];
 };
 
 export type ParsedYamlFile<Output> = {
@@ -45,6 +47,10 @@ export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>
   if (second !== undefined) throw toError([`line ${second.lineOf([])}: the file must have only one YAML document`]);
   const at = (path: YamlPath) => `line ${document?.lineOf(path) ?? 1}`;
   const value = document?.value ?? null;
+  const misshapen = format.checkShape?.(value) ?? [];
+  if (misshapen.length > 0) {
+    throw toError(misshapen.map(({ path, message }) => `${at(path)}: ${path.join('.')}: ${message}`));
+  }
   const parsed = v.safeParse(schema, value);
   const problems = (parsed.issues ?? []).map((issue) => {
     const path = (issue.path ?? []).map((item) => item.key as string | number);

@@ -1,0 +1,47 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
+import { loadProject, standardAuthorizer } from './load-project.ts';
+import { withProject } from './project-launch.ts';
+
+/** Returns the report for a start on a stored cluster of one broker in rack a. */
+function laterStart(text: string, configs: Record<string, string>) {
+  const { disk } = nodeRuntime();
+  const dataDir = mkdtempSync(join(tmpdir(), 'project-launch-'));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  disk.makeDirectory(join(dataDir, 'highwater'));
+  new ClusterDirectory(dataDir, disk).writeTopology({
+    formatVersion: 1,
+    clusterId: '5qLDh2JrS5SXfaJKRhPYAg',
+    profile: 'laptop',
+    host: '127.0.0.1',
+    brokers: [{ id: 1, port: 9092, controllerPort: 9192, rack: 'a' }],
+    configs,
+  });
+  const project = loadProject({ where: 'highwater.yaml', text, read: () => new Uint8Array() });
+  return withProject(disk, { dataDir }, project).project.launch;
+}
+
+test('a later start lists every cluster setting that it changes, and no other', () => {
+  expect(laterStart('cluster: { racks: [a], port: 9092, profile: laptop }', {})?.changes).toEqual([]);
+  const changed = 'cluster: { racks: [b], port: 9093, profile: kafka, logDirs: 2, schemaRegistry: true, tls: true }';
+  expect(laterStart(changed, {})?.changes).toEqual([
+    'moved broker 1 to rack b',
+    'changed the port to 9093',
+    'changed the profile to kafka',
+    'increased the log directories per broker to 2',
+    'turned the schema registry on',
+    'turned TLS on',
+  ]);
+});
+
+test('a later start warns about the kept settings that have an effect', () => {
+  const stored = { 'log.retention.hourz': '1', 'num.partitions': '2', 'authorizer.class.name': standardAuthorizer };
+  expect(laterStart('cluster: {}', stored)?.warnings).toEqual([
+    'highwater.yaml: the authorizer stays on, although the file has no ACLs',
+    expect.stringMatching(/line 1: .* does not have: num\.partitions; /),
+  ]);
+});
