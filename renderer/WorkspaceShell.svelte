@@ -8,6 +8,7 @@
   import DrillDrop from './features/drills/DrillDrop.svelte';
   import GenerateDialog from './features/generate/GenerateDialog.svelte';
   import GenerationBar from './features/generate/GenerationBar.svelte';
+  import GroupAlerts from './features/groups/GroupAlerts.svelte';
   import OnCallBar from './features/incidents/OnCallBar.svelte';
   import CourseBar from './features/learn/CourseBar.svelte';
   import { termExplainer } from './features/learn/terms-on-page.ts';
@@ -217,6 +218,7 @@
 {/if}
 <ProductionDialog />
 <NoticeList notices={owners.notices} />
+<GroupAlerts />
 <DrillDrop />
 <!-- Portal target for menus, so that they render on top and inside an ARIA landmark. -->
 <section id="menus" aria-label="Open menu"></section>

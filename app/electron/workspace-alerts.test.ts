@@ -32,6 +32,15 @@ class FakeApp {
   }
 }
 
+test('an alert of a watched group on an external cluster links to the group', () => {
+  const app = new FakeApp();
+  app.workspaces = [{ id: 'work', settings: { kind: 'external' }, state: 'running' } as unknown as WorkspaceView];
+  const alerts: WorkspaceAlert[] = [];
+  new WorkspaceAlerts(app as never, (alert) => alerts.push(alert));
+  app.push('groups.alert', 'work', { groupId: 'a/b', status: 'stalled', title: 'Group a/b has stalled', body: '' });
+  expect(alerts).toEqual([{ workspaceId: 'work', title: 'Group a/b has stalled', body: '', hash: '#/groups/a%2Fb' }]);
+});
+
 const died: JournalEntry = {
   kind: 'process.exited',
   brokerId: 2,

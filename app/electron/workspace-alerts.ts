@@ -1,5 +1,5 @@
-// Raises alerts for all of the app's clusters when a broker dies, a drill ends or a cluster fails. Subscribes and
-// unsubscribes as workspaces are created and deleted.
+// Raises alerts for all of the app's clusters when a broker dies, a drill ends, a watched group stalls or a cluster
+// fails. Subscribes and unsubscribes as workspaces are created and deleted.
 
 import type { Channel, PushPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
@@ -53,10 +53,14 @@ export class WorkspaceAlerts {
   }
 
   #subscribe({ id, settings }: WorkspaceView): () => void {
+    const endGroupAlerts = this.#source.subscribe('groups.alert', id, ({ groupId, title, body }) =>
+      this.#raise(id, [{ title, body, hash: `#/groups/${encodeURIComponent(groupId)}` }]),
+    );
     // An external cluster has no local processes that could die, and a subscriber would make the app poll it more
     // often.
-    if (settings.kind === 'external') return () => undefined;
+    if (settings.kind === 'external') return endGroupAlerts;
     const ends = [
+      endGroupAlerts,
       this.#source.subscribe('cluster.delta', id, ({ events = [] }) => this.#raise(id, events.flatMap(alertsForEvent))),
       this.#source.subscribe('drill.progress', id, (progress) => {
         const alert = alertForFinishedDrill(progress);

@@ -20,7 +20,7 @@ const layers = {
   'main/broker/coordinators': 'runtime share transaction group',
   'main/serde': 'json yaml client-config records schemas decoders generator import',
   'main/cluster':
-    'client inspection security view admin groups messages quorum requests faults topics external supervisor',
+    'client inspection security view admin groups messages lag quorum requests faults topics external supervisor',
   'main/registry': 'formats client server',
   'main/registry/server': 'state log operations http',
   'main/rehearsal': 'delivery-checks timeline incidents clients presets program drills labs probe',

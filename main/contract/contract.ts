@@ -35,6 +35,7 @@ import type { KeyLabRunView } from './lab-views.ts';
 import type { ProbeView } from './probe-views.ts';
 import type { PresetBenchmarkView } from './producer-views.ts';
 import type { RequestsPush } from './request-views.ts';
+import type { GroupAlert } from './lag-views.ts';
 import type { ClusterSample } from './sample-views.ts';
 import type { ClusterDelta } from './views.ts';
 import type { WorkspaceList } from './workspace-views.ts';
@@ -102,6 +103,7 @@ export type PushPayloads = {
   readonly 'cluster.delta': ClusterDelta;
   readonly 'cluster.sample': ClusterSample;
   readonly 'drill.progress': DrillProgress;
+  readonly 'groups.alert': GroupAlert;
   readonly 'labs.keys': KeyLabRunView;
   readonly 'probe.progress': ProbeView;
   readonly 'producers.measurement': PresetBenchmarkView;
@@ -118,6 +120,7 @@ export const pushChannelNames = [
   'cluster.delta',
   'cluster.sample',
   'drill.progress',
+  'groups.alert',
   'labs.keys',
   'probe.progress',
   'producers.measurement',

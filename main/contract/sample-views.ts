@@ -11,11 +11,11 @@ export type BrokerSample = {
 };
 
 export type GroupSample = {
-  /** Null if an end offset is unknown. */
+  /** Null if the lag of a partition is unknown. */
   readonly lag: number | null;
   /**
-   * Growth rate of the committed offsets. Null if the group commits no offsets (as in a share group) or there are too
-   * few samples.
+   * Growth rate of the committed offsets, or of a share group's start offsets. Null if the group has no offsets or
+   * there are too few samples.
    */
   readonly consumedPerSecond: number | null;
   /** Growth rate of the partitions that the group commits to. Null in the same cases as `consumedPerSecond`. */

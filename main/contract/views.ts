@@ -144,6 +144,25 @@ export type QuorumView = {
   }[];
 };
 
+export type GroupStatus = 'caught-up' | 'catching-up' | 'falling-behind' | 'stalled' | 'stopped' | 'rewound';
+
+export type GroupPartitionView = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly committedOffset: number | null;
+  /** A share group's start offset, below which every record is finished. Absent for other groups. */
+  readonly startOffset?: number | null;
+  readonly logStartOffset?: number | null;
+  readonly logEndOffset: number | null;
+  /** As in Kafka's tools, the lag counts offsets, including transaction markers and deleted records. */
+  readonly lag: number | null;
+  readonly memberId: string | null;
+  /** The number of offsets between the group's position and the log start. Absent if there are none. */
+  readonly deletedUnread?: number;
+  /** True if the committed offset is beyond the log end. The lag is then null. */
+  readonly isBeyondEnd?: boolean;
+};
+
 export type GroupView = {
   readonly groupId: string;
   /**
@@ -161,16 +180,13 @@ export type GroupView = {
     readonly host: string;
     readonly partitionCount: number;
   }[];
-  readonly partitions: readonly {
-    readonly topic: string;
-    readonly partition: number;
-    readonly committedOffset: number | null;
-    readonly logEndOffset: number | null;
-    readonly lag: number | null;
-    readonly memberId: string | null;
-  }[];
-  /** Null if no offsets are committed or a partition's end offset is unknown. */
+  readonly partitions: readonly GroupPartitionView[];
+  /** Null if the group has no offsets, or if the lag of a partition that is not empty is unknown. */
   readonly totalLag: number | null;
+  /** Null or absent until enough commits have been observed, and while the coordinator does not report. */
+  readonly status?: GroupStatus | null;
+  /** True if the user is notified when the group stalls or stops. */
+  readonly isWatched?: boolean;
 };
 
 /** The built-in demo workload: kafkajs producers with the "durable" preset and a consumer group. */

@@ -45,7 +45,7 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
     },
     open: ({ path, settings }, secrets) =>
       settings.kind === 'external'
-        ? ExternalCluster.open({ runtime: nodeRuntime(), settings, secrets, path })
+        ? ExternalCluster.open({ runtime: nodeRuntime(), settings, secrets, path, keepsLagHistory: true })
         : prepareWorkspaceCluster(path, settings, brokerScript),
     checkConfigs: checkBrokerConfigs,
   });

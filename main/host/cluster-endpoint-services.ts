@@ -2,6 +2,7 @@
 // long-polling fetches would block other requests. The other handlers share one client.
 
 import type { EndpointHandlers } from '../contract/host.ts';
+import type { GroupAlert } from '../contract/lag-views.ts';
 import type { RequestDetails } from '../contract/request-views.ts';
 import type { PresetBenchmarkView } from '../contract/producer-views.ts';
 import { sampleIntervalMs, type ClusterSample } from '../contract/sample-views.ts';
@@ -11,6 +12,7 @@ import { BrokerInspection } from '../cluster/admin/broker-inspection.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
+import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { addController, upgradeToDynamicQuorum, removeController } from '../cluster/quorum/quorum-admin.ts';
 import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
@@ -33,6 +35,8 @@ export type ClusterEndpointServicesOptions = {
   readonly directory: ClusterDirectory;
   readonly registry: SchemaSource;
   onSample(sample: ClusterSample): void;
+  onViewChange(): void;
+  onGroupAlert(alert: GroupAlert): void;
   onMeasurement(view: PresetBenchmarkView): void;
   /** `audience` reports which request channels have subscribers, and `push` sends updates to those subscribers. */
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
@@ -48,6 +52,7 @@ export class ClusterEndpointServices {
   readonly #logs: ReplicaLogHandlers;
   readonly #samples = new ClusterSamples();
   readonly #groups: GroupAdmin;
+  readonly #lag: LagMonitor;
   readonly #access: AccessAdmin;
   readonly #quorum: QuorumReader;
   readonly #transactions: TransactionAdmin;
@@ -82,6 +87,15 @@ export class ClusterEndpointServices {
       read: () => directory.readOffsetChanges(),
       write: (changes) => directory.writeOffsetChanges(changes),
     });
+    this.#lag = new LagMonitor({
+      clock: runtime.clock,
+      view: supervisor.view,
+      client: this.#client,
+      readingClient: this.#readingClient,
+      files: { disk: runtime.disk, pathOf: (name) => directory.file(name) },
+      onViewChange: options.onViewChange,
+      onAlert: options.onGroupAlert,
+    });
     this.#access = new AccessAdmin(this.#client, runtime);
     this.#quorum = new QuorumReader(this.#client, runtime, (nodeId) => this.#controllerAddress(nodeId));
     this.#transactions = new TransactionAdmin(this.#client, runtime.clock);
@@ -110,6 +124,7 @@ export class ClusterEndpointServices {
       ...this.#messages.handlers(),
       ...this.#logs.handlers(),
       ...this.#groups.handlers(),
+      ...this.#lag.handlers(),
       ...this.#quorum.handlers(),
       ...this.#access.handlers(),
       ...this.#transactions.handlers(),
@@ -152,6 +167,7 @@ export class ClusterEndpointServices {
 
   stop(): void {
     this.#timer?.cancel();
+    this.#lag.stop();
     this.#requests.stop();
     this.#measurements.stop();
     this.#quorum.close();
@@ -172,7 +188,9 @@ export class ClusterEndpointServices {
     const { runtime, supervisor, onSample } = this.#options;
     const { clock } = runtime;
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), sampleIntervalMs), () => {
-      onSample(this.#samples.add(supervisor.view.samplingView(), clock.wallMs(), clock.monotonicMs()));
+      const sampled = supervisor.view.samplingView();
+      this.#lag.observe(sampled);
+      onSample(this.#samples.add(sampled, clock.wallMs(), clock.monotonicMs()));
       this.#sampleNext();
     });
   }

@@ -141,6 +141,8 @@ export class Engine implements HostedCluster {
       directory: this.directory,
       registry: () => this.#schemaRegistry?.handlers ?? null,
       onSample: (sample) => this.#pushes.push('cluster.sample', sample),
+      onViewChange: () => this.#shown.changed(),
+      onGroupAlert: (alert) => this.#pushes.push('groups.alert', alert),
       onMeasurement: (view) => this.#pushes.push('producers.measurement', view),
       requests: {
         audience: () => ({

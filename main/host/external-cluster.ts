@@ -17,6 +17,7 @@ import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
+import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { Messages } from '../cluster/messages/messages.ts';
 import { describeQuorum } from '../cluster/quorum/quorum-admin.ts';
 import { fetchActiveProducers } from '../cluster/topics/replica-logs.ts';
@@ -40,6 +41,8 @@ export type ExternalClusterOptions = {
   readonly secrets: ConnectionSecrets;
   /** The workspace directory. If null, nothing is persisted. */
   readonly path: string | null;
+  /** Set by the app only, so that a command does not overwrite the lag history of an app that is running. */
+  readonly keepsLagHistory?: boolean;
   /** If false, polling begins only when `look` or a change needs it, and the view is empty until then. */
   readonly needsView?: boolean | undefined;
   /** Serves the `schemas.*` endpoints instead of the registry in `settings`. */
@@ -62,6 +65,7 @@ export class ExternalCluster implements HostedCluster {
   readonly #samples = new ClusterSamples();
   readonly #topics: TopicAdmin;
   readonly #groups: GroupAdmin;
+  readonly #lag: LagMonitor;
   readonly #pushes = new PushDispatcher();
   readonly #handlers: EndpointHandlers;
 
@@ -70,7 +74,8 @@ export class ExternalCluster implements HostedCluster {
 
   #readyMs = 0;
 
-  private constructor({ runtime, settings, secrets, path }: ExternalClusterOptions, schemas: SchemaHandlers | null) {
+  private constructor(options: ExternalClusterOptions, schemas: SchemaHandlers | null) {
+    const { runtime, settings, secrets, path, keepsLagHistory = false } = options;
     this.#runtime = runtime;
     this.#settings = settings;
     const { bootstrap, credentials, tls } = resolveConnectionSettings(
@@ -81,7 +86,7 @@ export class ExternalCluster implements HostedCluster {
     this.#schemas = schemas;
     const network = tls === null ? runtime.network : wrapNetworkWithTls(runtime.network, tls);
     const loginGate = new LoginGate(runtime.clock);
-    const clientOf = (clientId: string, options: { readonly loginAttempts?: number } = {}): ClusterClient =>
+    const clientOf = (clientId: string, overrides: { readonly loginAttempts?: number } = {}): ClusterClient =>
       new ClusterClient({
         runtime: { clock: runtime.clock, random: runtime.random, network },
         bootstrap,
@@ -90,7 +95,7 @@ export class ExternalCluster implements HostedCluster {
         loginGate,
         closesBootstrap: true,
         connectTimeoutMs,
-        ...options,
+        ...overrides,
       });
     this.#client = clientOf('highwater');
     this.#readingClient = clientOf('highwater-messages');
@@ -121,6 +126,16 @@ export class ExternalCluster implements HostedCluster {
     this.#groups = new GroupAdmin(this.#client, runtime.clock, {
       read: () => directory?.readOffsetChanges() ?? [],
       write: (changes) => directory?.writeOffsetChanges(changes),
+    });
+    const lagDirectory = path !== null && keepsLagHistory ? new ClusterDirectory(path, runtime.disk) : null;
+    this.#lag = new LagMonitor({
+      clock: runtime.clock,
+      view: this.#watch.view,
+      client: this.#client,
+      readingClient: this.#readingClient,
+      files: lagDirectory === null ? null : { disk: runtime.disk, pathOf: (name) => lagDirectory.file(name) },
+      onViewChange: () => this.#flushDelta(),
+      onAlert: (alert) => this.#pushes.push('groups.alert', alert),
     });
     const readConnect = () => (path === null ? null : readConnectAccess(runtime.disk, path));
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls });
@@ -155,6 +170,7 @@ export class ExternalCluster implements HostedCluster {
   /** Closes the connections without affecting the cluster. */
   stop(): Promise<void> {
     this.#watch.stop();
+    this.#lag.stop();
     this.#topics.close();
     this.#client.close();
     this.#readingClient.close();
@@ -204,6 +220,7 @@ export class ExternalCluster implements HostedCluster {
       ...this.#topics.handlers(),
       ...new Messages(this.#readingClient, this.#runtime, () => this.#schemas).handlers(),
       ...this.#groups.handlers(),
+      ...this.#lag.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),
       ...new AccessAdmin(client, this.#runtime).handlers(),
       ...delegatingSchemaHandlers(() => this.#schemas, 'name it in the settings of the connection'),
@@ -241,8 +258,10 @@ export class ExternalCluster implements HostedCluster {
 
   #publish(): void {
     const { clock } = this.#runtime;
+    const sampled = this.#watch.view.samplingView();
+    this.#lag.observe(sampled);
     if (this.#watch.hasRates) {
-      const sample = this.#samples.add(this.#watch.view.samplingView(), clock.wallMs(), clock.monotonicMs());
+      const sample = this.#samples.add(sampled, clock.wallMs(), clock.monotonicMs());
       this.#pushes.push('cluster.sample', sample);
     }
     this.#flushDelta();

@@ -78,6 +78,8 @@ export type {
   ClusterView,
   ExternalClusterStatus as ExternalFacts,
   BrokerChangeProgress as FleetChange,
+  GroupPartitionView,
+  GroupStatus,
   GroupView,
   PackedPartitionMetrics as PartitionFigures,
   PartitionMove,

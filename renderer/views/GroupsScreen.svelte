@@ -12,6 +12,8 @@
   const model = getModel();
   const groupId = $derived(router.route.screen === 'groups' ? router.route.path[0] : undefined);
   const group = $derived(model.current.groups.find((each) => each.groupId === groupId));
+  /** If a coordinator did not list its groups, a group that is missing from the view may still exist. */
+  const gap = $derived(model.current.facts.external?.gaps.find(({ what }) => what.startsWith('groups')));
 </script>
 
 <main>
@@ -21,8 +23,10 @@
     {#key groupId}<GroupDetailView {group} />{/key}
   {:else}
     <PageHead title={groupId} crumbs={[{ label: 'Consumer groups', href: router.href('groups') }]} />
-    <EmptyState title="There is no group {groupId}">
-      It was deleted, or its coordinator is moving.
+    <EmptyState title={gap ? `Group ${groupId} could not be loaded` : `There is no group ${groupId}`}>
+      {#if gap}The cluster did not list the {gap.what}: {gap.reason}.
+      {:else if model.current.facts.external === null}It was deleted, or its coordinator is moving.
+      {:else}It was deleted, its coordinator is moving, or this user may not describe it.{/if}
       {#snippet actions()}
         <UndoOffsets {groupId} />
         <Button onclick={() => router.go('groups')}>All groups</Button>

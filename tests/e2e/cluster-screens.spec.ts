@@ -105,14 +105,14 @@ test('a group’s offsets can be reset and the group deleted only once it has no
   await admin.disconnect();
 });
 
-test('labels a share group as such and shows no lag or rates for it', async ({ app, cluster }) => {
+test('labels a share group as such and shows no lag before it has fetched', async ({ app, cluster }) => {
   const member = await ShareMember.join(cluster.ready.bootstrap, 'couriers', 'orders');
   await go(app, 'Groups');
   const row = app.getByRole('grid', { name: 'Consumer groups' }).getByRole('row', { name: /couriers/ });
   await expect(row).toContainText('share');
   await expect(row).toContainText('1');
-  // Columns 3 to 6 are lag, consumed, produced and time to drain.
-  for (const column of [3, 4, 5, 6]) await expect(row.getByRole('gridcell').nth(column)).toHaveText('—');
+  // Columns 5 and 6 are lag and time behind.
+  for (const column of [5, 6]) await expect(row.getByRole('gridcell').nth(column)).toHaveText('—');
   await app.getByRole('link', { name: 'couriers' }).click();
   await expect(app.getByRole('button', { name: 'Reset offsets…' })).toBeDisabled();
   await app.getByRole('tab', { name: 'Members' }).click();

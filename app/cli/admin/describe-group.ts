@@ -2,7 +2,9 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
-import type { ClusterView } from '../../../main/contract/views.ts';
+import { lagWarnings } from '../../../main/contract/lag-views.ts';
+import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
 import { didYouMean } from '../usage.ts';
 
 export type GroupDescription = Awaited<ReturnType<typeof describeGroup>>;
@@ -19,5 +21,41 @@ export async function describeGroup(request: Bridge['request'], { groups }: Clus
     throw new ClusterError('GROUP_ID_NOT_FOUND', `there is no group ${groupId}${didYouMean(groupId, names)}`);
   }
   const polled = groups.find((group) => group.groupId === groupId);
-  return { ...polled, ...detail, totalLag: polled?.totalLag ?? null, partitions: polled?.partitions ?? null };
+  const lag = polled === undefined ? unknownLag : await measureLag(request, polled);
+  return { ...polled, ...detail, ...lag };
+}
+
+const unknownLag = {
+  status: null,
+  totalLag: null,
+  timeBehindMs: null,
+  isTimeBehindPartial: true,
+  expiresInMs: null,
+  warnings: [],
+  partitions: null,
+};
+
+/** Returns the group's lag with its time behind and time until retention. Figures that are unknown are null. */
+export async function measureLag(request: Bridge['request'], polled: GroupView) {
+  const failures: string[] = [];
+  const [times] = await request('groups.lagTimes', { groupIds: [polled.groupId] }).catch((error: unknown) => {
+    failures.push(`The time behind is unknown: ${errorMessage(error)}`);
+    return [];
+  });
+  const group = times?.group ?? polled;
+  const partitions = group.partitions.map((partition, index) => ({ ...partition, ...times?.partitions[index] }));
+  const problem = partitions.find((each) => each.lag !== null && typeof each.problem === 'string')?.problem;
+  return {
+    status: group.status ?? null,
+    totalLag: group.totalLag,
+    timeBehindMs: times?.timeBehindMs ?? null,
+    isTimeBehindPartial: times?.isPartial ?? true,
+    expiresInMs: times?.expiresInMs ?? null,
+    warnings: [
+      ...lagWarnings(group),
+      ...failures,
+      ...(problem === undefined ? [] : [`Some times are unknown: ${problem}.`]),
+    ],
+    partitions,
+  };
 }

@@ -3,8 +3,9 @@
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetTarget } from '../../../main/contract/endpoints/groups.ts';
 import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
+import { lagWarnings, positionOf } from '../../../main/contract/lag-views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { plural } from '../../../main/rehearsal/timeline/format.ts';
+import { formatDuration, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
 import { requireTopic } from '../admin/describe-topic.ts';
 import { cell, reportGaps } from '../admin/view-gaps.ts';
@@ -33,14 +34,17 @@ async function list({ client }: CliClusterConnection, parsed: ParsedArguments, i
   const groups = view.groups
     .map(({ partitions, members, ...group }) => ({
       ...group,
+      status: group.status ?? null,
+      warnings: lagWarnings({ partitions }),
       members: members.length,
       topics: [...new Set(partitions.map(({ topic }) => topic))].sort(),
     }))
     .sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
   const rows = groups.map((each) =>
-    [each.groupId, each.state, each.members, each.totalLag, each.topics.join(',')].map(cell),
+    [each.groupId, each.state, each.members, each.totalLag, each.topics.join(','), each.status].map(cell),
   );
-  printResult(io, parsed, groups, formatTable(['group', 'state', 'members', 'lag', 'topics'], rows));
+  printResult(io, parsed, groups, formatTable(['group', 'state', 'members', 'lag', 'topics', 'status'], rows));
+  for (const { groupId, warnings } of groups) for (const each of warnings) io.note(`highwater: ${groupId}: ${each}`);
   return reportGaps(io, view, concernsGroups);
 }
 
@@ -70,16 +74,24 @@ async function describe(
   return reportGaps(io, view, isConcerned) + unknown.length > 0 || groups.length < names.length ? 1 : 0;
 }
 
-function groupText({ groupId, type, state, coordinator, totalLag, members, partitions }: GroupDescription): string {
+const durationCell = (ms: number | 'never' | null = null): string =>
+  cell(typeof ms === 'number' ? formatDuration(ms) : ms);
+
+function groupText(group: GroupDescription): string {
+  const { groupId, type, state, coordinator, totalLag, members, partitions, status, timeBehindMs, warnings } = group;
+  const bound = group.isTimeBehindPartial && timeBehindMs !== null ? 'at least ' : '';
+  const progress = `status ${cell(status)}, time behind ${bound}${durationCell(timeBehindMs)}`;
   const clientOf = new Map(members.map(({ memberId, clientId }) => [memberId, clientId]));
   const offsets = (partitions ?? []).map((each) =>
     [
       each.topic,
       each.partition,
-      each.committedOffset,
+      positionOf(each),
       each.logEndOffset,
       each.lag,
       clientOf.get(each.memberId ?? ''),
+      durationCell(each.timeBehindMs),
+      durationCell(each.expiresInMs),
     ].map(cell),
   );
   const memberRows = members.map(({ memberId, clientId, host, assignment }) => [
@@ -89,10 +101,25 @@ function groupText({ groupId, type, state, coordinator, totalLag, members, parti
     assignment.map((each) => `${each.topic}:${each.partitions.join(',')}`).join(' '),
   ]);
   return [
-    `${groupId}: ${state}, ${type} group, ${plural(members.length, 'member')}, coordinator ${coordinator}, lag ${cell(totalLag)}`,
+    `${groupId}: ${state}, ${type} group, ${plural(members.length, 'member')}, coordinator ${coordinator}, lag ${cell(totalLag)}, ${progress}`,
+    ...(warnings.length === 0 ? [] : [warnings.join('\n')]),
     ...(offsets.length === 0
       ? []
-      : [formatTable(['topic', 'partition', 'committed', 'end', 'lag', 'client'], offsets)]),
+      : [
+          formatTable(
+            [
+              'topic',
+              'partition',
+              type === 'share' ? 'start' : 'committed',
+              'end',
+              'lag',
+              'client',
+              'behind',
+              'expires',
+            ],
+            offsets,
+          ),
+        ]),
     ...(members.length === 0 ? [] : [formatTable(['member', 'client', 'host', 'assignment'], memberRows)]),
   ].join('\n\n');
 }

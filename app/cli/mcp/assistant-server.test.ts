@@ -18,6 +18,7 @@ const guessedKey = { text: '42', guess: 'it has 8 bytes' };
 const odd = { ...record, offset: 7, timestamp: '1767225600123456789', decoded: { ...decoded, key: guessedKey } };
 const handlers = {
   'cluster.snapshot': () => ({ number: 1, view: { groups: [group], topics: [], partitions: [], brokers: [] } }),
+  'groups.lagTimes': () => [{ group, timeBehindMs: 4000, isPartial: false, expiresInMs: 'never', partitions: [] }],
   'schemas.list': () => ({ level: null, subjects: [] }),
   'messages.positions': () => ({ positions: [{ partition: 0, offset: 6 }], unanswered: [1] }),
   'messages.read': () => ({
@@ -86,6 +87,7 @@ test("explain_lag explains a group's lag and rejects an unknown group", async ()
   const { call, noted } = await assistant();
   const { text } = await call('explain_lag', { group: 'billing' });
   expect(JSON.parse(text)).toMatchObject({ totalLag: 7, why: ['The group has no members, so nothing is consuming.'] });
+  expect(JSON.parse(text)).toMatchObject({ timeBehindMs: 4000, expiresInMs: 'never', warnings: [] });
   expect(await call('explain_lag', { group: 'nobody' })).toEqual({
     text: 'there is no group nobody; list_groups names them',
     isError: true,

@@ -17,6 +17,8 @@ import { describeGroup } from '../admin/describe-group.ts';
 import { describeTopic } from '../admin/describe-topic.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { encodeRecord } from './encode-record.ts';
+import { lagWarnings } from '../../../main/contract/lag-views.ts';
+import { measureLag } from '../admin/describe-group.ts';
 import { explainLag } from './explain-lag.ts';
 import { readMessages } from './find-records.ts';
 
@@ -148,12 +150,24 @@ function addReading(server: McpServer, options: McpServerOptions): void {
   );
   registerTool(
     'list_groups',
-    { description: 'Consumer groups with their state, members and lag.', inputSchema: onCluster, annotations: reads },
+    {
+      description: 'Consumer groups with their state, members, lag and status.',
+      inputSchema: onCluster,
+      annotations: reads,
+    },
     async ({ cluster: on }) => {
       const { groups } = await viewOf(await clusterFor(options, on, 'list_groups', ''));
       return answer(
-        groups.map(({ groupId, state, members, totalLag }) => {
-          return { group: groupId, state, members: members.length, lag: totalLag };
+        groups.map((group) => {
+          const { groupId, state, members, totalLag, status = null } = group;
+          return {
+            group: groupId,
+            state,
+            members: members.length,
+            lag: totalLag,
+            status,
+            warnings: lagWarnings(group),
+          };
         }),
       );
     },
@@ -174,7 +188,12 @@ function addReading(server: McpServer, options: McpServerOptions): void {
       await cluster.look();
       const now = await poll();
       if (now === null) throw new Error(`there is no group ${group}; list_groups names them`);
-      return answer(explainLag(before, now, performance.now() - startMs));
+      const report = explainLag(before, now, performance.now() - startMs);
+      const { status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings } = await measureLag(
+        cluster.request,
+        now,
+      );
+      return answer({ ...report, status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings });
     },
   );
 }

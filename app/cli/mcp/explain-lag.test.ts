@@ -32,7 +32,7 @@ test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => 
 test('reports an unknown log end offset rather than missing commits', () => {
   const unseen = { ...partition(0, 10, 0), logEndOffset: null, lag: null };
   expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain(
-    'the end offset of orders-0',
+    'did not report a current figure for orders-0',
   );
 });
 

@@ -1,5 +1,6 @@
 // Explains why a consumer group lags, by comparing two snapshots of the group. Pure.
 
+import { lagWarnings, positionOf } from '../../../main/contract/lag-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 
 export type LagReport = {
@@ -37,21 +38,18 @@ export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: 
       logEndOffset: each.logEndOffset,
       member: each.memberId,
       writtenPerSecond: rate(each.logEndOffset, earlier?.logEndOffset),
-      committedPerSecond: rate(each.committedOffset, earlier?.committedOffset),
+      committedPerSecond: rate(positionOf(each), earlier === undefined ? null : positionOf(earlier)),
     };
   });
   const { groupId: group, state, totalLag } = now;
   return { group, state, totalLag, why: causesOf(now, partitions), partitions };
 }
 
-function causesOf({ state, members, totalLag }: GroupView, partitions: LagReport['partitions']): readonly string[] {
+function causesOf(group: GroupView, partitions: LagReport['partitions']): readonly string[] {
+  const { state, members, totalLag } = group;
   if (totalLag === null) {
-    const untold = partitions.filter(({ committedOffset, lag }) => committedOffset !== null && lag === null);
-    return untold.length === 0
-      ? ['Nothing is committed yet, so the lag is not known.']
-      : [
-          `The lag is not known: no leader reported the end offset of ${untold.map(({ partition }) => partition).join(', ')}.`,
-        ];
+    const hasOffsets = group.partitions.some((each) => positionOf(each) !== null);
+    return hasOffsets ? lagWarnings(group) : ['Nothing is committed yet, so the lag is not known.'];
   }
   if (totalLag === 0) return ['The group has read everything.'];
   if (members.length === 0) {

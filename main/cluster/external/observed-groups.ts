@@ -11,6 +11,7 @@ import {
 } from '../groups/committed-offsets.ts';
 import { toClassicMemberDetail } from '../groups/group-description.ts';
 import { describeNonClassicGroups, nonClassicGroupTypes } from '../groups/non-classic-groups.ts';
+import { fetchShareOffsets, type ShareGroupOffsets } from '../groups/share-offsets.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
@@ -18,8 +19,6 @@ import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
-/** The maximum number of groups that are polled. If the cluster has more, the view reports that groups are missing. */
-const groupsMax = 1000;
 /** Number of groups per DescribeGroups or OffsetFetch request. */
 const groupsAtOnce = 50;
 
@@ -73,7 +72,6 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
   const groups: SeenGroups = new Map();
   const answered = new Set<number>();
   const loading = new Set<string>();
-  let left = groupsMax;
   await Promise.all(
     client.nodeIds.map(async (coordinator) => {
       try {
@@ -82,20 +80,20 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
           if (!isTransient(answer.errorCode)) gaps.set('groups', errorName(answer.errorCode));
           return;
         }
-        const followed = answer.groups.slice(0, Math.max(0, left));
-        left -= answer.groups.length;
-        if (followed.length < answer.groups.length) {
-          gaps.set(`groups beyond the first ${groupsMax}`, 'there are too many to poll them all');
-        }
-        for (let from = 0; from < followed.length; from += groupsAtOnce) {
-          const some = followed.slice(from, from + groupsAtOnce);
+        for (let from = 0; from < answer.groups.length; from += groupsAtOnce) {
+          const some = answer.groups.slice(from, from + groupsAtOnce);
           const described = await describe(client, coordinator, some);
           const offsets = await offsetsOf(client, coordinator, some);
+          const shared = await shareOffsetsOf(client, coordinator, some, gaps);
           for (const group of some) {
             const { groupId } = group;
             const seen = report(group, described.get(groupId) ?? null, offsets.get(groupId) ?? null, nameOf, gaps);
             if (seen === null) loading.add(groupId);
-            else groups.set(groupId, { coordinator, report: seen });
+            else
+              groups.set(groupId, {
+                coordinator,
+                report: { ...seen, shareOffsets: shared.get(groupId)?.offsets ?? [] },
+              });
           }
         }
         answered.add(coordinator);
@@ -151,6 +149,27 @@ async function offsetsOf(
       [groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false))] as const,
   );
   return new Map<string, GroupOffsets>([[first, answer], ...(await Promise.all(rest))]);
+}
+
+/** Fetches the offsets of the share groups. If that fails, the groups stay listed with an unknown lag. */
+async function shareOffsetsOf(
+  client: ClusterClient,
+  coordinator: number,
+  groups: readonly Listed[],
+  gaps: MissingPollData,
+): Promise<ReadonlyMap<string, ShareGroupOffsets>> {
+  const groupIds = groups.filter(({ protocolType }) => protocolType === 'share').map(({ groupId }) => groupId);
+  try {
+    const fetched = await fetchShareOffsets(client, coordinator, groupIds);
+    for (const [groupId, { errorCode }] of fetched) {
+      const isRefused = errorCode !== ErrorCode.NONE && !isTransient(errorCode);
+      if (isRefused) gaps.set(`offsets of group ${groupId}`, errorName(errorCode));
+    }
+    return fetched;
+  } catch (error) {
+    for (const groupId of groupIds) gaps.fail(`offsets of group ${groupId}`, error);
+    return new Map();
+  }
 }
 
 /**

@@ -76,11 +76,13 @@ export class ClusterObserver {
     const isSlowRound = this.#rounds++ % slowRounds === 0 || hasNewTopic;
     const quorum = this.#quorum(metadata, gaps);
     const tellsMoves = this.#client.serves(listPartitionReassignmentsApi as Api);
+    const polledGroups = this.#groups.poll(this.#client, gaps);
     const [brokers, ends, minima, groups, { isControllerSilent, ...view }, moves, hiddenTopics] = await Promise.all([
       this.#brokers(metadata),
-      this.#ends(topics, isSlowRound, gaps),
+      // Fetch the log ends after the commits. Otherwise a consumer that keeps up would seem to be beyond the end.
+      polledGroups.then(() => this.#ends(topics, isSlowRound, gaps)),
       fetchMinInSyncReplicas(this.#client, topics, gaps),
-      this.#groups.poll(this.#client, gaps),
+      polledGroups,
       quorum,
       // Skip listing the reassignments if the quorum request timed out, because both requests need the controller.
       quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.poll(gaps))),

@@ -12,7 +12,15 @@ export type ObservedReplica = WithNullable<
   ReplicaReport,
   'logStartOffset' | 'logEndOffset' | 'highWatermark' | 'sizeBytes'
 >;
-export type ObservedGroup = WithNullable<GroupReport, 'generation'>;
+export type SharePartitionOffsets = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly startOffset: number | null;
+  readonly lag: number | null;
+};
+export type ObservedGroup = WithNullable<GroupReport, 'generation'> & {
+  readonly shareOffsets?: readonly SharePartitionOffsets[];
+};
 export type ClusterReport = Omit<Telemetry, 'type' | 'counters' | 'replicas' | 'groups' | 'controllerBrokers'> & {
   readonly counters: Readonly<Partial<BrokerCounters>>;
   readonly replicas: readonly ObservedReplica[];

@@ -3,9 +3,12 @@
 
 import type { ClusterView, GroupView } from '../../contract/views.ts';
 import { samplesMax, type BrokerSample, type ClusterSample, type GroupSample } from '../../contract/sample-views.ts';
+import { positionOf } from '../../contract/lag-views.ts';
 import { StepwiseCounterRate } from './step-rate.ts';
 
 const groupsMax = 500;
+/** The number of most recently opened groups that are sampled even if the cluster has more than `groupsMax`. */
+const openedGroupsMax = 20;
 const partitionsMax = 500;
 /**
  * A group without members must commit this many times before its commits count as consumption. An offset reset commits
@@ -18,12 +21,14 @@ type GroupState = { readonly samples: (GroupSample & { wallMs: number })[]; read
 export class ClusterSamples {
   readonly #brokers = new Map<number, (BrokerSample & { wallMs: number })[]>();
   readonly #groups = new Map<string, GroupState>();
+  #openedGroups: readonly string[] = [];
 
   brokerHistory(brokerId: number): readonly (BrokerSample & { readonly wallMs: number })[] {
     return this.#brokers.get(brokerId) ?? [];
   }
 
   groupHistory(groupId: string): readonly (GroupSample & { readonly wallMs: number })[] {
+    this.#openedGroups = [...this.#openedGroups.filter((id) => id !== groupId), groupId].slice(-openedGroupsMax);
     return this.#groups.get(groupId)?.samples ?? [];
   }
 
@@ -47,7 +52,10 @@ export class ClusterSamples {
   #addGroups(views: readonly GroupView[], wallMs: number, monotonicMs: number): Record<string, GroupSample> {
     const groups: Record<string, GroupSample> = {};
     const present = new Set<string>();
-    for (const view of views.slice(0, groupsMax)) {
+    const rank = ({ groupId, members }: GroupView): number =>
+      this.#openedGroups.includes(groupId) ? 0 : members.length > 0 ? 1 : 2;
+    const sampled = views.length <= groupsMax ? views : views.toSorted((a, b) => rank(a) - rank(b)).slice(0, groupsMax);
+    for (const view of sampled) {
       present.add(view.groupId);
       const state = this.#groups.get(view.groupId) ?? { samples: [], pace: new GroupPace() };
       this.#groups.set(view.groupId, state);
@@ -96,9 +104,10 @@ class GroupPace {
   add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupSample, PaceFigure> {
     let [committed, ends, counted] = [0, 0, 0];
     for (const each of partitions) {
-      if (each.committedOffset === null || each.logEndOffset === null) continue;
+      const position = positionOf(each);
+      if (position === null || each.logEndOffset === null) continue;
       counted += 1;
-      committed += each.committedOffset;
+      committed += position;
       ends += each.logEndOffset;
     }
     // Restart the rate calculation when the partition count changes, because a partition's first commit is not

@@ -192,6 +192,16 @@ test('lag is the leader’s high watermark minus the committed offset', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: null, partitions: [{ committedOffset: null, lag: null }] });
 });
 
+test('a commit is beyond the log end only once the leader has had time to report', () => {
+  const offsets = [{ topic: 'orders', partition: 0, committedOffset: 12, metadata: '' }];
+  const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
+  const { monotonicMs } = telemetry({});
+  state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
+  expect(state.takeDelta()?.groups).toMatchObject([{ totalLag: 0, partitions: [{ logEndOffset: 10 }] }]);
+  state.applyTelemetry(2, { ...telemetry({}), monotonicMs: monotonicMs + 5000 }, 3);
+  expect(state.takeDelta()?.groups).toMatchObject([{ totalLag: null, partitions: [{ isBeyondEnd: true }] }]);
+});
+
 test('a partition keeps its lag when it loses its leader', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };

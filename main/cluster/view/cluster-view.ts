@@ -18,11 +18,12 @@ import type {
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 import { packPartitionMetrics } from '../../contract/partition-metrics.ts';
 import { partitionName } from '../../core/ids.ts';
-import { buildGroupView } from './group-view.ts';
+import { buildGroupView, type PartitionLogRange } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
-import type { ClusterReport, ObservedGroup, ObservedReplica } from './cluster-report.ts';
+import type { ClusterReport, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
+import { updateKnownGroup, type KnownGroup } from './known-group.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerStatus } from './known-broker.ts';
 import {
   advanceSilentLeader,
@@ -39,11 +40,9 @@ type ClusterFacts = Omit<
   ClusterView,
   'brokers' | 'topics' | 'partitions' | 'groups' | 'events' | 'quorum' | 'monotonicMs' | 'wallMs'
 >;
-/**
- * `partitions` lists the `topic-partition` keys for which the group has committed offsets. It is used to find the
- * groups whose lag changes when a log grows.
- */
-type KnownGroup = { report: ObservedGroup; coordinator: number; partitions: ReadonlySet<string> };
+
+/** The time within which a local leader reports the records that a commit covers. */
+const leaderReportMsMax = 1500;
 
 /**
  * The maximum number of partition metric updates sent per second. With 10,000 active partitions, each partition is
@@ -73,6 +72,8 @@ export class ClusterViewState {
   readonly #topics = new Map<string, TopicReport>();
   readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
+  /** When each recently changed group was reported. Its view can change again after `leaderReportMsMax`. */
+  readonly #recentGroups = new Map<string, number>();
   readonly #events = new EventBuffer();
   /** The quorum as described by an external cluster. If null, it is assembled from the nodes' own reports. */
   #describedQuorum: QuorumView | null = null;
@@ -201,6 +202,32 @@ export class ClusterViewState {
     this.#events.add(events);
   }
 
+  /** Sets a group's status or watch flag. Returns whether the view changed. */
+  assessGroup(groupId: string, change: KnownGroup['assessment']): boolean {
+    const group = this.#groups.get(groupId);
+    if (group === undefined) return false;
+    const [before, after] = [group.assessment, { ...group.assessment, ...change }];
+    if (before.status === after.status && before.isWatched === after.isWatched) return false;
+    group.assessment = after;
+    this.#changes.groups.touch(groupId);
+    return true;
+  }
+
+  /** Sets a share group's offsets. Returns whether the view changed. */
+  setShareOffsets(groupId: string, shareOffsets: readonly SharePartitionOffsets[]): boolean {
+    const group = this.#groups.get(groupId);
+    if (group === undefined || JSON.stringify(group.report.shareOffsets) === JSON.stringify(shareOffsets)) return false;
+    const report = { ...group.report, shareOffsets };
+    this.#groups.set(groupId, updateKnownGroup(group, report, group.coordinator, this.#monotonicMs));
+    this.#changes.groups.touch(groupId);
+    return true;
+  }
+
+  /** Returns the views of those groups that exist. */
+  groupViews(groupIds: Iterable<string>): readonly GroupView[] {
+    return known(this.#groups, groupIds).map((group) => this.#groupView(group));
+  }
+
   /** Applies one broker's report to the view. `wallMs` is the supervisor's time when the report arrived. */
   applyTelemetry(brokerId: number, report: ClusterReport, wallMs: number): void {
     const broker = this.#brokers.get(brokerId);
@@ -220,9 +247,15 @@ export class ClusterViewState {
       this.#changes.partitions.touch(key);
     }
     for (const group of report.groups) {
-      const partitions = new Set(group.offsets.map((each) => partitionName(each.topic, each.partition)));
-      this.#groups.set(group.groupId, { report: group, coordinator: brokerId, partitions });
-      this.#changes.groups.put(group.groupId);
+      const { groupId } = group;
+      this.#groups.set(groupId, updateKnownGroup(this.#groups.get(groupId), group, brokerId, this.#monotonicMs));
+      this.#changes.groups.put(groupId);
+      if (this.#facts.external === null) this.#recentGroups.set(groupId, this.#monotonicMs);
+    }
+    for (const [groupId, reportedMs] of this.#recentGroups) {
+      if (this.#monotonicMs - reportedMs < leaderReportMsMax) continue;
+      this.#recentGroups.delete(groupId);
+      if (this.#groups.has(groupId)) this.#changes.groups.touch(groupId);
     }
     for (const groupId of report.removedGroups) {
       // Accept the removal of a group only from its current coordinator. A former coordinator also reports a group as
@@ -367,7 +400,7 @@ export class ClusterViewState {
       partitions: known(this.#partitions, partitions.changed).map((each) => buildPartitionView(each, this.#brokers)),
       figures: this.#takeFigures(),
       removedPartitions: [...partitions.gone],
-      groups: known(this.#groups, groups.changed).map((each) => this.#groupView(each)),
+      groups: this.groupViews(groups.changed),
       removedGroups: [...groups.gone],
       events: this.#events.takePending(),
     };
@@ -418,14 +451,25 @@ export class ClusterViewState {
     return this.#describedQuorum ?? buildQuorumView(this.#brokers, this.#monotonicMs);
   }
 
-  #groupView({ report, coordinator }: KnownGroup): GroupView {
-    return buildGroupView(report, coordinator, (key) => {
-      const partition = this.#partitions.get(key);
-      if (partition === undefined) return null;
+  #groupView({ report, coordinator, commits, assessment }: KnownGroup): GroupView {
+    const view = buildGroupView(report, coordinator, (key) => this.#logRange(key, commits.get(key)?.seenMs));
+    return { ...view, ...assessment };
+  }
+
+  #logRange(key: string, commitSeenMs = -Infinity): PartitionLogRange {
+    const partition = this.#partitions.get(key);
+    if (partition === undefined) return { start: null, end: null, freshness: 'stale' };
+    const leader = this.#brokers.get(partition.report.leader);
+    const current = leaderHighWatermark(partition, this.#brokers);
+    // A poll of an external cluster fetches the log ends after the commits, so its ends are never behind.
+    const isPending = this.#facts.external === null && this.#monotonicMs - commitSeenMs < leaderReportMsMax;
+    return {
+      start: leader?.replica(key, partition.topic.topicId)?.logStartOffset ?? null,
       // Without a leader, use the last known high watermark. The lag is still right, because a leaderless partition
       // receives no writes.
-      return leaderHighWatermark(partition, this.#brokers) ?? lastKnownHighWatermark(partition, this.#brokers);
-    });
+      end: current ?? lastKnownHighWatermark(partition, this.#brokers),
+      freshness: isPending ? 'pending' : current !== null && leader?.isWorking === true ? 'current' : 'stale',
+    };
   }
 }
 

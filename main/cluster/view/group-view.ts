@@ -1,41 +1,59 @@
 // Builds a group's view: the owner and lag of each partition. Pure.
 
-import type { GroupView } from '../../contract/views.ts';
+import { isLagMissing, sumKnownLag } from '../../contract/lag-views.ts';
+import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
 
-/** Builds a group's view. `endOf` returns the high watermark of a `topic-partition`, or null if it is unknown. */
+export type PartitionLogRange = {
+  readonly start: number | null;
+  /** The high watermark. */
+  readonly end: number | null;
+  /**
+   * How `end` relates to the group's commit, which a different broker reports. `current` means that it is at least as
+   * recent, `pending` that the leader's next report is due, and `stale` that the leader does not report.
+   */
+  readonly freshness: 'current' | 'pending' | 'stale';
+};
+
+/** Builds a group's view. `rangeOf` takes a `topic-partition` key. */
 export function buildGroupView(
   report: ObservedGroup,
   coordinator: number,
-  endOf: (partition: string) => number | null,
+  rangeOf: (partition: string) => PartitionLogRange,
 ): GroupView {
   const owners = new Map<string, string>();
+  const names = new Map<string, { topic: string; partition: number }>();
   for (const member of report.members) {
-    for (const { topic, partition } of member.partitions) owners.set(partitionName(topic, partition), member.memberId);
+    for (const each of member.partitions) {
+      owners.set(partitionName(each.topic, each.partition), member.memberId);
+      names.set(partitionName(each.topic, each.partition), each);
+    }
   }
   const committed = new Map(report.offsets.map((each) => [partitionName(each.topic, each.partition), each]));
-  const names = new Map<string, { topic: string; partition: number }>();
-  for (const member of report.members)
-    for (const each of member.partitions) names.set(partitionName(each.topic, each.partition), each);
-  for (const [key, each] of committed) names.set(key, each);
-  const partitions = [...names].map(([key, { topic, partition }]) => {
-    const logEndOffset = endOf(key);
+  const shared = new Map(report.shareOffsets?.map((each) => [partitionName(each.topic, each.partition), each]));
+  for (const [key, each] of [...committed, ...shared]) names.set(key, each);
+  const partitions = [...names].map(([key, { topic, partition }]): GroupPartitionView => {
+    const range = rangeOf(key);
     const committedOffset = committedOf(committed.get(key)?.committedOffset);
+    const share = shared.get(key);
+    const position = committedOffset ?? share?.startOffset ?? null;
+    const deletedUnread = position === null || range.start === null ? 0 : range.start - position;
+    const isBeyondEnd = range.freshness === 'current' && (committedOffset ?? -1) > (range.end ?? Infinity);
     return {
       topic,
       partition,
       committedOffset,
-      logEndOffset,
-      lag: committedOffset === null || logEndOffset === null ? null : Math.max(0, logEndOffset - committedOffset),
+      logStartOffset: range.start,
+      logEndOffset: range.end,
+      lag: share === undefined ? lagOf(committedOffset, range) : share.lag,
       memberId: owners.get(key) ?? null,
+      ...(share === undefined ? {} : { startOffset: share.startOffset }),
+      ...(deletedUnread > 0 ? { deletedUnread } : {}),
+      ...(isBeyondEnd ? { isBeyondEnd } : {}),
     };
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
-  const lags = partitions.map((each) => each.lag).filter((lag) => lag !== null);
-  // The total lag is unknown if any committed partition's end offset is unknown. Skipping such partitions would
-  // understate the lag.
-  const isEndMissing = partitions.some((each) => each.committedOffset !== null && each.lag === null);
   return {
     groupId: report.groupId,
     protocolType: report.protocolType,
@@ -49,8 +67,16 @@ export function buildGroupView(
       partitionCount: member.partitions.length,
     })),
     partitions,
-    totalLag: lags.length === 0 || isEndMissing ? null : lags.reduce((sum, lag) => sum + lag, 0),
+    // Skipping a partition whose lag is unknown would understate the total.
+    totalLag: partitions.some(isLagMissing) ? null : sumKnownLag({ partitions }),
   };
+}
+
+function lagOf(committedOffset: number | null, { end, freshness }: PartitionLogRange): number | null {
+  if (committedOffset === null || end === null) return null;
+  if (committedOffset <= end) return end - committedOffset;
+  // The commit of a consumer that keeps up is often reported just before the records that it read.
+  return freshness === 'pending' ? 0 : null;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import type { GroupDetail, OffsetChangeView, OffsetResetPlan, OffsetResetResult } from '../group-views.ts';
+import { lagTimesGroupsMax, type GroupLagTimes, type LagHistoryView } from '../lag-views.ts';
 import type { JournalEvent } from '../views.ts';
 
 const groupId = v.string();
@@ -30,6 +31,11 @@ export const groupInputs = {
   'groups.describe': v.object({ groupId }),
   /** Returns the group's rebalance events, which are retained longer than other journal events. */
   'groups.events': v.object({ groupId }),
+  /** Fetches the oldest unread records of the groups. Groups that are not in the cluster view are omitted. */
+  'groups.lagTimes': v.object({ groupIds: v.pipe(v.array(groupId), v.maxLength(lagTimesGroupsMax)) }),
+  'groups.lagHistory': v.object({ groupId }),
+  /** Chooses whether the group raises an alert when it stalls or stops. Nothing changes in the cluster. */
+  'groups.watch': v.object({ groupId, isWatched: v.boolean() }),
   'groups.previewReset': reset,
   'groups.reset': reset,
   'groups.delete': v.object({ groupId }),
@@ -46,6 +52,9 @@ export type OffsetResetInput = v.InferOutput<typeof reset>;
 export type GroupOutputs = {
   'groups.describe': GroupDetail;
   'groups.events': readonly JournalEvent[];
+  'groups.lagTimes': readonly GroupLagTimes[];
+  'groups.lagHistory': LagHistoryView;
+  'groups.watch': null;
   'groups.previewReset': OffsetResetPlan;
   'groups.reset': OffsetResetResult;
   'groups.delete': null;

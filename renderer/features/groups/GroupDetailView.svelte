@@ -21,6 +21,7 @@
   import { buildGroupHistory } from '../../../main/rehearsal/timeline/rebalances.ts';
   import ResetOffsetsDialog from './ResetOffsetsDialog.svelte';
   import UndoOffsets from './UndoOffsets.svelte';
+  import WatchGroup from './WatchGroup.svelte';
 
   const { group }: { group: GroupView } = $props();
   const { actions, cluster, router } = getPage();
@@ -127,7 +128,7 @@
     >
     {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
     <span>{plural(group.members.length, 'member')}</span>
-    <span>lag {lagText(group)}</span>
+    {#if tab !== 'lag'}<span>lag {lagText(group)}</span>{/if}
     {#if drain !== unknown}<span data-tip="Lag divided by the surplus of consumption over production; estimated"
         >{drain}</span
       >{/if}
@@ -135,6 +136,7 @@
     <span>coordinator broker {group.coordinator}</span>
   {/snippet}
   {#snippet actions()}
+    <WatchGroup {group} />
     <UndoOffsets {groupId} version={committed} size="small" />
     <Button
       size="small"

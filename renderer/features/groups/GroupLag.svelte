@@ -1,7 +1,8 @@
 <!--
-  Charts of a group's recent lag and rates, and a table of each partition's committed offset, log end offset and lag.
+  A group's lag summary, charts of its lag and rates, and a table of each partition's offsets, lag and time behind.
 -->
 <script lang="ts">
+  import { positionOf } from '../../../main/contract/lag-views.ts';
   import { samplesMax, sampleIntervalMs, type GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -9,8 +10,13 @@
   import { formatCount, formatRate, formatCompactNumber, unknown } from '../../text/format.ts';
   import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import Sparkline from '../../ui/Sparkline.svelte';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
   import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
+  import GroupLagHistory from './GroupLagHistory.svelte';
+  import GroupLagSummary from './GroupLagSummary.svelte';
+  import { expiryText, expiryTip, timeBehindText, timeBehindTip } from './lag-text.ts';
+  import { LagTimesFeed } from './lag-times.svelte.ts';
 
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
@@ -28,6 +34,13 @@
         )
       : undefined,
   );
+
+  const feed = new LagTimesFeed();
+  const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 2000 : 5000);
+  $effect(() => (isConnected ? feed.follow(cluster.bridge, () => [groupId], lagTimesIntervalMs) : undefined));
+  const lagTimes = $derived(feed.byGroup.get(groupId));
+  const timesByKey = $derived(new Map(lagTimes?.partitions.map((each) => [`${each.topic}-${each.partition}`, each])));
+  const isShareGroup = $derived(group.protocolType === 'share');
 
   const spanMs = samplesMax * sampleIntervalMs;
   /** The expected interval between samples. An external cluster is sampled once per poll. */
@@ -53,10 +66,16 @@
 </script>
 
 {#snippet lagCell(row: GroupPartitionRow)}
-  {#if row.lag !== null && row.lag > 0}<span class="bar" aria-hidden="true"
+  {#if row.isBeyondEnd === true}
+    <StateGlyph shape="triangle" tone="degraded" size={10} /><span>beyond the end</span>
+  {:else if row.deletedUnread !== undefined}
+    <StateGlyph shape="triangle" tone="degraded" size={10} /><span class="deleted truncate"
+      >{formatCount(row.deletedUnread)} deleted</span
+    >
+  {:else if row.lag !== null && row.lag > 0}<span class="bar" aria-hidden="true"
       ><i style:width="{(row.lag / most) * 100}%"></i></span
     >{/if}
-  <span>{formatCount(row.lag)}</span>
+  {#if row.isBeyondEnd !== true}<span>{formatCount(row.lag)}</span>{/if}
 {/snippet}
 {#snippet trailCell(row: GroupPartitionRow)}
   <Sparkline
@@ -66,6 +85,7 @@
   />
 {/snippet}
 
+<GroupLagSummary {group} times={lagTimes} failure={feed.refusal?.message ?? null} />
 <div class="charts">
   <TimeChart
     label="Lag of the last five minutes"
@@ -94,6 +114,7 @@
       },
     ]}
   />
+  <GroupLagHistory {groupId} />
 </div>
 <DataTable
   label="Partitions of the group"
@@ -104,43 +125,60 @@
     {
       id: 'partition',
       label: 'Partition',
-      width: 220,
+      width: 160,
       grow: true,
       keepsEnd: true,
       text: (row) => row.key,
       sortBy: (row) => row.key,
     },
-    { id: 'owner', label: 'Member', width: 200, text: (row) => row.owner ?? unknown, sortBy: (row) => row.owner },
+    { id: 'owner', label: 'Member', width: 160, text: (row) => row.owner ?? unknown, sortBy: (row) => row.owner },
     {
       id: 'committed',
-      label: 'Committed',
-      width: 120,
+      label: isShareGroup ? 'Start offset' : 'Committed',
+      width: 100,
       align: 'end',
       tip: 'From the group’s coordinator; exact',
-      text: (row) => formatCount(row.committedOffset),
-      sortBy: (row) => row.committedOffset,
+      text: (row) => formatCount(positionOf(row)),
+      sortBy: positionOf,
     },
     {
       id: 'end',
       label: 'Log end',
-      width: 120,
+      width: 100,
       align: 'end',
       tip: 'From the partition’s leader, which may report a moment after the coordinator; exact',
-      text: (row) =>
-        formatCount(row.logEndOffset === null ? null : Math.max(row.logEndOffset, row.committedOffset ?? 0)),
+      text: (row) => formatCount(row.logEndOffset),
       sortBy: (row) => row.logEndOffset,
     },
     {
       id: 'trail',
       label: 'Lag over time',
-      width: 160,
+      width: 130,
       cell: trailCell,
       spare: true,
       tip: 'The last five minutes, one scale for all partitions; sampled each second',
     },
-    { id: 'lag', label: 'Lag', width: 180, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
+    { id: 'lag', label: 'Lag', width: 160, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
+    {
+      id: 'behind',
+      label: 'Time behind',
+      width: 104,
+      align: 'end',
+      tip: timeBehindTip,
+      text: (row) => timeBehindText(timesByKey.get(row.key)),
+      sortBy: (row) => timesByKey.get(row.key)?.timeBehindMs ?? null,
+    },
+    {
+      id: 'expiry',
+      label: 'Until deletion',
+      width: 116,
+      align: 'end',
+      tip: expiryTip,
+      text: (row) => expiryText(timesByKey.get(row.key)),
+    },
     {
       id: 'peak',
+      spare: true,
       label: 'Peak',
       width: 90,
       align: 'end',
@@ -154,12 +192,17 @@
 <style>
   .charts {
     display: grid;
-    grid-template-columns: 1fr 1fr;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
     gap: 16px;
     flex: none;
     padding: 12px 16px 8px;
     background: var(--surface-1);
     border-bottom: 1px solid var(--line);
+  }
+  .deleted {
+    flex: 1;
+    text-align: left;
+    color: var(--degraded-text);
   }
   .bar {
     flex: 1;

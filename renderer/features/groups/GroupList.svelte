@@ -1,5 +1,6 @@
-<!-- The table of all groups, with their state, members, lag and time to drain. -->
+<!-- The table of all groups, with their status, members, lag, time behind and time to drain. -->
 <script lang="ts">
+  import { lagTimesGroupsMax, lagWarnings, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -12,7 +13,9 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { timeToDrainText, groupTypeBadge, groupStatusStyle, sumKnownLag, lagText } from './group-rows.ts';
+  import { timeToDrainText, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
+  import { lagStatusStyles, statusRank, timeBehindText, timeBehindTip, unknownStatusMeaning } from './lag-text.ts';
+  import { LagTimesFeed } from './lag-times.svelte.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
   const { cluster, router } = getPage();
@@ -26,7 +29,38 @@
   const sampleOf = (group: GroupView): GroupSample | undefined => samples[group.groupId];
   const perSecond = (value: number | null | undefined): string =>
     typeof value === 'number' ? formatRate(value) : unknown;
+
+  const feed = new LagTimesFeed();
+  const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
+  /** The listed groups with the most lag. Each partition with lag costs a fetch, so the others are not measured. */
+  const measuredIds = (): readonly string[] =>
+    rows
+      .map((group) => ({ groupId: group.groupId, lag: sumKnownLag(group) ?? 0 }))
+      .filter(({ lag }) => lag > 0)
+      .sort((a, b) => b.lag - a.lag)
+      .slice(0, lagTimesGroupsMax)
+      .map(({ groupId }) => groupId);
+  $effect(() => {
+    void text;
+    return cluster.connected ? feed.follow(cluster.bridge, measuredIds, lagTimesIntervalMs) : undefined;
+  });
 </script>
+
+{#snippet statusCell(group: GroupView)}
+  {#if group.status}
+    {@const style = lagStatusStyles[group.status]}
+    <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span data-tip={style.meaning}>{style.word}</span>
+  {:else}<span data-tip={unknownStatusMeaning}>{unknown}</span>{/if}
+{/snippet}
+{#snippet lagCell(group: GroupView)}
+  {@const warning = lagWarnings(group).join(' ')}
+  {#if warning !== ''}
+    <span role="img" aria-label={warning} data-tip={warning}
+      ><StateGlyph shape="triangle" tone="degraded" size={10} /></span
+    >
+  {/if}
+  <span>{lagText(group)}</span>
+{/snippet}
 
 {#snippet stateCell(group: GroupView)}
   {@const look = groupStatusStyle(group.state)}
@@ -36,6 +70,7 @@
   <a class="truncate" href={router.href('groups', [group.groupId])}>{group.groupId}</a>
   {@const kind = groupTypeBadge(group.protocolType)}
   {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
+  {#if group.isWatched === true}<Badge tip="Raises a notification when it stalls or stops">watched</Badge>{/if}
 {/snippet}
 
 <PageHead title="Consumer groups">
@@ -54,8 +89,9 @@
   ]}
   onopen={(group) => router.go('groups', [group.groupId])}
   columns={[
-    { id: 'name', label: 'Group', width: 240, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
-    { id: 'state', label: 'State', width: 120, cell: stateCell, sortBy: (group) => group.state },
+    { id: 'name', label: 'Group', width: 200, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
+    { id: 'status', label: 'Status', width: 128, cell: statusCell, sortBy: (group) => statusRank(group.status) },
+    { id: 'state', label: 'State', width: 112, cell: stateCell, sortBy: (group) => group.state },
     {
       id: 'members',
       label: 'Members',
@@ -79,8 +115,17 @@
       width: 100,
       align: 'end',
       tip: 'Records between the committed offsets and the log ends; exact, from coordinator and leaders',
-      text: lagText,
+      cell: lagCell,
       sortBy: sumKnownLag,
+    },
+    {
+      id: 'behind',
+      label: 'Time behind',
+      width: 104,
+      align: 'end',
+      tip: `${timeBehindTip}; measured for the ${lagTimesGroupsMax} listed groups with the most lag`,
+      text: (group) => (group.totalLag === 0 ? '0 s' : timeBehindText(feed.byGroup.get(group.groupId))),
+      sortBy: (group) => (group.totalLag === 0 ? 0 : (feed.byGroup.get(group.groupId)?.timeBehindMs ?? null)),
     },
     {
       id: 'consumed',
@@ -94,6 +139,7 @@
     {
       id: 'produced',
       label: 'Produced /s',
+      spare: true,
       width: 100,
       align: 'end',
       tip: 'Growth of the logs that it reads, over 5 s; sampled',

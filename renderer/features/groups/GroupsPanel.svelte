@@ -9,9 +9,11 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { groupStatusStyle, lagText } from './group-rows.ts';
 
-  const { screen } = getPage();
+  const { router, screen } = getPage();
   const model = getModel();
   const groups = $derived(model.current.groups);
+  /** The Groups screen lists the groups beyond this number. */
+  const groupsShownMax = 200;
   /** Maximum number of partitions shown per group. A caption reports any that are omitted. */
   const partitionsShownMax = 100;
   /** On a wide screen, groups with up to this many partitions start expanded. */
@@ -34,7 +36,7 @@
   {:else}
     <div class="columns caption"><span>Group</span><span>Lag</span></div>
     <ul>
-      {#each groups as group (group.groupId)}
+      {#each groups.slice(0, groupsShownMax) as group (group.groupId)}
         {@const open = isOpen(group)}
         {@const worst = Math.max(1, ...group.partitions.map((partition) => partition.lag ?? 0))}
         {@const look = groupStatusStyle(group.state)}
@@ -79,6 +81,9 @@
           {/if}
         </li>
       {/each}
+      {#if groups.length > groupsShownMax}
+        <li class="empty"><a href={router.href('groups')}>Show all {formatCount(groups.length)} groups</a></li>
+      {/if}
     </ul>
   {/if}
 </Panel>

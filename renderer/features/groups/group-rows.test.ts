@@ -13,13 +13,14 @@ it('lagText shows a lower bound when the lag of some partitions is unknown', () 
   };
   expect(lagText({ totalLag: 1200, partitions: [partition(1200)] })).toBe('1,200');
   expect(lagText({ totalLag: null, partitions: [partition(1200), partition(null)] })).toBe('≥ 1,200');
+  expect(lagText({ totalLag: null, partitions: [partition(0), partition(null)] })).toBe('≥ 0');
   expect(lagText({ totalLag: null, partitions: [partition(null)] })).toBe('—');
 });
 
 it('timeToDrainText estimates a time only if the group is catching up', () => {
   const sample = { lag: 900, consumedPerSecond: 200, producedPerSecond: 100, timeToDrainMs: 9_000, partitionLags: {} };
   expect(timeToDrainText(sample, 1)).toBe('≈ 9.0 s');
-  expect(timeToDrainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('falling further behind');
+  expect(timeToDrainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('not draining');
   expect(timeToDrainText({ ...sample, timeToDrainMs: 0 }, 1)).toBe('< 1 s');
   // A group whose offsets were reset and that has no consumers yet.
   expect(timeToDrainText({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');

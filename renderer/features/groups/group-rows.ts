@@ -1,5 +1,6 @@
 // Labels, lag values and partition rows for the consumer group screens.
 
+import { sumKnownLag } from '../../../main/contract/lag-views.ts';
 import type { GroupSample } from '../../../main/contract/sample-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { buildMemberDisplayNames } from '../../../main/rehearsal/timeline/member-name.ts';
@@ -41,23 +42,17 @@ export function groupTypeBadge(protocolType: string): { readonly word: string; r
   if (protocolType === 'consumer' || protocolType === '') return null;
   const meanings: Readonly<Record<string, string>> = {
     share:
-      'A share group (KIP-932): its members share the records of a partition. Its lag is not shown here; kafka-share-groups.sh --describe shows it.',
+      'A share group (KIP-932): its members share the records of a partition. Its lag counts the records that are not finished yet.',
     streams: 'A streams group (KIP-1071): the coordinator hands out tasks of a topology.',
   };
   return { word: protocolType, meaning: meanings[protocolType] ?? `Its clients speak the ${protocolType} protocol.` };
 }
 
-/** Returns the total lag of the partitions whose lag is known, or null if there are none. */
-export function sumKnownLag({ totalLag, partitions }: Pick<GroupView, 'totalLag' | 'partitions'>): number | null {
-  const lags = partitions.map(({ lag }) => lag).filter((lag) => lag !== null);
-  return totalLag ?? (lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag, 0));
-}
-
 /** Formats a group's lag, as a lower bound such as `≥ 1,200` if the lag of some partitions is unknown. */
 export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): string {
+  if (group.totalLag !== null) return formatCount(group.totalLag);
   const lag = sumKnownLag(group);
-  if (group.totalLag !== null) return formatCount(lag);
-  return (lag ?? 0) === 0 ? unknown : `≥ ${formatCount(lag)}`;
+  return lag === null ? unknown : `≥ ${formatCount(lag)}`;
 }
 
 /** Formats the estimated time until the lag reaches zero at the recent rates. */
@@ -66,7 +61,7 @@ export function timeToDrainText(sample: GroupSample | undefined, members: number
   if (members === 0 && (sample.consumedPerSecond ?? 0) === 0) return sample.lag === 0 ? unknown : 'no consumers';
   if (sample.timeToDrainMs !== null && sample.timeToDrainMs < 1000) return '< 1 s';
   if (sample.consumedPerSecond === null || sample.producedPerSecond === null) return unknown;
-  return sample.timeToDrainMs === null ? 'falling further behind' : `≈ ${formatDuration(sample.timeToDrainMs)}`;
+  return sample.timeToDrainMs === null ? 'not draining' : `≈ ${formatDuration(sample.timeToDrainMs)}`;
 }
 
 export type GroupPartitionRow = GroupView['partitions'][number] & {

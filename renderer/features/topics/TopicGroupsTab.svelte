@@ -1,18 +1,20 @@
 <!-- The consumer groups that have offsets in a topic. -->
 <script lang="ts">
+  import { isLagMissing, positionOf, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import { groupStatusStyle } from '../groups/group-rows.ts';
+  import { groupStatusStyle, lagText } from '../groups/group-rows.ts';
 
   const { topic, groups }: { topic: string; groups: readonly GroupView[] } = $props();
   const { router } = getPage();
 
   const own = (group: GroupView) => group.partitions.filter((partition) => partition.topic === topic);
-  const lagOf = (group: GroupView): number | null =>
-    own(group).reduce<number | null>((sum, { lag }) => (lag === null ? sum : (sum ?? 0) + lag), null);
+  const lagOf = (group: GroupView): number | null => sumKnownLag({ partitions: own(group) });
+  const lagTextOf = (group: GroupView): string =>
+    lagText({ partitions: own(group), totalLag: own(group).some(isLagMissing) ? null : lagOf(group) });
 
   const columns: readonly Column<GroupView>[] = [
     {
@@ -43,14 +45,14 @@
       label: 'Partitions read',
       width: 120,
       align: 'end',
-      text: (group) => formatCount(own(group).filter((partition) => partition.committedOffset !== null).length),
+      text: (group) => formatCount(own(group).filter((partition) => positionOf(partition) !== null).length),
     },
     {
       id: 'lag',
       label: 'Lag in this topic',
       width: 130,
       align: 'end',
-      text: (group) => formatCount(lagOf(group)),
+      text: (group) => lagTextOf(group),
       sortBy: lagOf,
       tip: 'Log end − committed offset, all partitions of this topic (sampled)',
     },

@@ -179,6 +179,10 @@ for (const [kind, prefix] of [
       const lags = ends.map(({ high }, partition) => String(Number(high) - Number(committed[partition])));
       await expect.poll(async () => (await column(grid, 'Lag')).toSorted()).toEqual(lags.toSorted());
       expect((await column(grid, 'Committed')).toSorted()).toEqual(committed.toSorted());
+      await expect.poll(async () => (await column(grid, 'Time behind')).join()).toMatch(/^[^—]+$/);
+      await page.getByRole('button', { name: 'Watch', exact: true }).click();
+      await page.getByRole('button', { name: 'Unwatch' }).click();
+      await expect(page.getByRole('button', { name: 'Watch', exact: true })).toBeVisible();
 
       await open(page, journey, 'topics');
       const userTopics = (await admin.listTopics()).filter((topic) => !topic.startsWith('_'));

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import type { GroupStatus, GroupView } from '../../contract/views.ts';
+import { GroupProgress } from './group-progress.ts';
+
+type Offsets = readonly [committed: number, end: number];
+type Options = { readonly hasMembers?: boolean; readonly hasUnreadRecord?: boolean | null };
+
+/** Observes a group once per second, and returns its statuses. */
+function observe(seconds: number, offsetsAt: (second: number) => readonly Offsets[], options: Options = {}) {
+  const { hasMembers = true, hasUnreadRecord = true } = options;
+  const progress = new GroupProgress();
+  return Array.from({ length: seconds + 1 }, (_, second): GroupStatus | null => {
+    const group: GroupView = {
+      groupId: 'billing',
+      protocolType: 'consumer',
+      state: hasMembers ? 'Stable' : 'Empty',
+      generation: 1,
+      coordinator: 1,
+      members: hasMembers ? [{ memberId: 'a', clientId: 'a', host: '', partitionCount: 1 }] : [],
+      partitions: offsetsAt(second).map(([committedOffset, logEndOffset], partition) => {
+        const lag = logEndOffset - committedOffset;
+        return { topic: 'orders', partition, committedOffset, logEndOffset, lag, memberId: hasMembers ? 'a' : null };
+      }),
+      totalLag: null,
+    };
+    return progress.observe(group, second * 1000, () => hasUnreadRecord);
+  });
+}
+
+const lastCommit = (second: number, interval = 5): number => second - (second % interval);
+
+test('a group that commits every 5 s stays caught up although its lag is never zero', () => {
+  const statuses = observe(120, (second) => [[lastCommit(second) * 100, second * 100 + 20]]);
+  expect(new Set(statuses.slice(10))).toEqual(new Set(['caught-up']));
+});
+
+test('the trend of the lag at commits separates catching up from falling behind', () => {
+  const statusesAt = (rate: number) => observe(60, (second) => [[lastCommit(second) * rate, 50_000 + second * 100]]);
+  expect(new Set(statusesAt(150).slice(10))).toEqual(new Set(['catching-up']));
+  expect(new Set(statusesAt(50).slice(10))).toEqual(new Set(['falling-behind']));
+});
+
+test('one stuck partition stalls the group after a minute, even while another advances', () => {
+  const statuses = observe(60, (second) => [
+    [5, 10],
+    [second, second],
+  ]);
+  expect(statuses.indexOf('stalled')).toBe(60);
+});
+
+test('an idle period does not count towards a stall', () => {
+  expect(observe(400, (second) => [[5, second < 300 ? 5 : 6]]).indexOf('stalled')).toBe(360);
+});
+
+test('a group that commits every two minutes is not stalled once its interval is known', () => {
+  const statuses = observe(900, (second) => [[lastCommit(second, 120), second + 1]]);
+  expect(statuses.slice(120)).not.toContain('stalled');
+});
+
+test('lag that consists of transaction markers is caught up, and unchecked lag is not a stall', () => {
+  expect(observe(90, () => [[5, 6]], { hasUnreadRecord: false }).at(-1)).toBe('caught-up');
+  expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
+});
+
+test('a group without members is stopped unless it keeps committing', () => {
+  const options = { hasMembers: false };
+  expect(observe(20, () => [[5, 10]], options).indexOf('stopped')).toBe(10);
+  expect(observe(20, (second) => [[second < 15 ? 5 : 8, 10]], options).at(-1)).toBe('stopped');
+  expect(observe(20, (second) => [[lastCommit(second) * 10, 1000]], options).at(-1)).toBe('catching-up');
+});
+
+test('a group is rewound for a minute after an offset moves back', () => {
+  const statuses = observe(80, (second) => [[second < 10 ? 1000 : second, 1000]]);
+  expect([statuses[9], statuses[10], statuses[69], statuses[70]]).toEqual([
+    'caught-up',
+    'rewound',
+    'rewound',
+    'catching-up',
+  ]);
+});

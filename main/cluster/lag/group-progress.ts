@@ -1,0 +1,153 @@
+// Derives one group's status from successive observations of its offsets. Pure: the caller passes the time.
+
+import { isLagMissing, positionOf } from '../../contract/lag-views.ts';
+import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
+
+/** The bounds of the time for which records must wait without a commit before the group is stalled. */
+const stallMsMin = 60_000;
+const stallMsMax = 15 * 60_000;
+/** A commit is overdue after this long, or after `missedCommits` of the group's usual intervals if that is longer. */
+const overdueMsMin = 15_000;
+const missedCommits = 3;
+const intervalsKept = 5;
+/** A group is stopped only after this long without members, so that a restart of its consumer does not count. */
+const stoppedAfterMs = 10_000;
+const rewoundForMs = 60_000;
+/** A group is caught up if its last commit covers everything that was written this long before it. */
+const caughtUpWithinMs = 5000;
+const trendMs = 15_000;
+/** After a longer pause between observations, the earlier ones are discarded. */
+const observationGapMsMax = 5 * 60_000;
+
+/**
+ * Whether a partition with lag holds a record for the group, or null if that was not checked yet. Transaction markers
+ * and aborted records count as lag, but many clients never commit past them.
+ */
+export type HasUnreadRecord = (partition: GroupPartitionView) => boolean | null;
+
+type PartitionProgress = { readonly position: number; readonly waitingSinceMs: number | null };
+/** The totals right after a commit. Between commits, lag grows even for a group that keeps up. */
+type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
+type Lagging = { readonly partition: GroupPartitionView; readonly waitedMs: number };
+
+export class GroupProgress {
+  #partitions = new Map<string, PartitionProgress>();
+  #points: CommitPoint[] = [];
+  /** The partitions over which `#points` were summed. Points over different partitions are not comparable. */
+  #pointsKey = '';
+  /** How long records waited for each of the last few commits. */
+  #intervalsMs: number[] = [];
+  /** The times of the last two commits since the group lost its members. */
+  #memberlessCommitsMs: number[] = [];
+  #emptySinceMs: number | null = null;
+  #rewoundAtMs = -Infinity;
+  #observedAtMs: number | null = null;
+  #lagging: readonly Lagging[] = [];
+
+  /** The partitions whose records have waited long enough that `HasUnreadRecord` will soon decide the status. */
+  get waitingPartitions(): readonly GroupPartitionView[] {
+    return this.#lagging.filter(({ waitedMs }) => waitedMs >= stoppedAfterMs).map(({ partition }) => partition);
+  }
+
+  /** Whether the last observation is recent enough to continue from. */
+  isCurrent(nowMs: number): boolean {
+    return nowMs - (this.#observedAtMs ?? nowMs) <= observationGapMsMax;
+  }
+
+  /** Returns the status, or null if the observations so far do not determine it. */
+  observe(group: GroupView, nowMs: number, hasUnreadRecord: HasUnreadRecord): GroupStatus | null {
+    this.#observedAtMs = nowMs;
+    // Offsets of a topic that the members no longer subscribe to would make a healthy group look stalled.
+    const assigned = group.partitions.filter(({ memberId }) => memberId !== null);
+    const partitions = assigned.length > 0 ? assigned : group.partitions;
+    const hasCommitted = this.#trackPositions(group.partitions, nowMs, hasUnreadRecord);
+    this.#trackMembers(group, hasCommitted, nowMs);
+    this.#lagging = partitions.flatMap((partition) => {
+      const sinceMs = this.#partitions.get(keyOf(partition))?.waitingSinceMs ?? null;
+      return sinceMs === null ? [] : [{ partition, waitedMs: nowMs - sinceMs }];
+    });
+    this.#trackPoints(partitions, hasCommitted || this.#lagging.length === 0, nowMs);
+    const status = this.#status(nowMs, hasUnreadRecord);
+    const isComplete = this.#pointsKey !== '' && !partitions.some(isLagMissing);
+    return status === 'caught-up' && !isComplete ? null : status;
+  }
+
+  #status(nowMs: number, hasUnreadRecord: HasUnreadRecord): GroupStatus | null {
+    if (this.#lagging.length === 0) return 'caught-up';
+    if (nowMs - this.#rewoundAtMs < rewoundForMs) return 'rewound';
+    const intervalMs = this.#intervalsMs.toSorted((a, b) => a - b)[(this.#intervalsMs.length - 1) >> 1] ?? 0;
+    const stallMs = Math.min(stallMsMax, Math.max(stallMsMin, missedCommits * intervalMs));
+    if (this.#emptySinceMs !== null) {
+      // A consumer that assigns its own partitions keeps committing without members. An offset reset commits once.
+      const [first, second] = this.#memberlessCommitsMs;
+      const isConsuming = first !== undefined && second !== undefined && nowMs - second < stallMs;
+      if (!isConsuming) return nowMs - this.#emptySinceMs >= stoppedAfterMs ? 'stopped' : null;
+    }
+    const stuck = this.#lagging.filter(({ waitedMs }) => waitedMs >= stallMs);
+    if (stuck.length > 0) return stuck.some(({ partition }) => hasUnreadRecord(partition) === true) ? 'stalled' : null;
+    const overdueMs = Math.max(overdueMsMin, missedCommits * intervalMs);
+    const isOverdue = ({ waitedMs }: Lagging): boolean => waitedMs >= overdueMs;
+    if (this.#lagging.every(isOverdue)) return this.#points.length === 0 ? null : 'falling-behind';
+    return this.#trend();
+  }
+
+  #trend(): GroupStatus | null {
+    const last = this.#points.at(-1);
+    if (last?.lag === 0) return 'caught-up';
+    const [oldest] = this.#points;
+    if (last === undefined || oldest === undefined || oldest === last) return null;
+    const before = (ms: number): CommitPoint => this.#points.findLast(({ atMs }) => last.atMs - atMs >= ms) ?? oldest;
+    const recent = before(caughtUpWithinMs);
+    if (last.position >= recent.position + recent.lag) return 'caught-up';
+    // The second condition recognizes the end of a burst before the longer window does.
+    return last.lag < before(trendMs).lag || last.lag < 0.9 * recent.lag ? 'catching-up' : 'falling-behind';
+  }
+
+  /** Returns whether any position advanced. */
+  #trackPositions(partitions: readonly GroupPartitionView[], nowMs: number, hasUnreadRecord: HasUnreadRecord): boolean {
+    const next = new Map<string, PartitionProgress>();
+    let shortestWaitMs = Infinity;
+    for (const partition of partitions) {
+      const position = positionOf(partition);
+      if (position === null) continue;
+      const before = this.#partitions.get(keyOf(partition));
+      const waitedSinceMs = before?.waitingSinceMs ?? nowMs;
+      if (before !== undefined && position > before.position) {
+        shortestWaitMs = Math.min(shortestWaitMs, nowMs - waitedSinceMs);
+      } else if (before !== undefined && position < before.position) {
+        this.#rewoundAtMs = nowMs;
+        this.#points = [];
+      }
+      const isWaiting = (partition.lag ?? 0) > 0 && hasUnreadRecord(partition) !== false;
+      const sinceMs = position === before?.position ? waitedSinceMs : nowMs;
+      next.set(keyOf(partition), { position, waitingSinceMs: isWaiting ? sinceMs : null });
+    }
+    this.#partitions = next;
+    if (shortestWaitMs === Infinity) return false;
+    this.#intervalsMs = [...this.#intervalsMs, shortestWaitMs].slice(-intervalsKept);
+    return true;
+  }
+
+  #trackMembers({ members }: GroupView, hasCommitted: boolean, nowMs: number): void {
+    if (members.length > 0) {
+      this.#emptySinceMs = null;
+      this.#memberlessCommitsMs = [];
+    } else if (this.#emptySinceMs === null) this.#emptySinceMs = nowMs;
+    else if (hasCommitted) this.#memberlessCommitsMs = [...this.#memberlessCommitsMs, nowMs].slice(-2);
+  }
+
+  #trackPoints(partitions: readonly GroupPartitionView[], isPoint: boolean, nowMs: number): void {
+    const known = partitions.filter(({ lag }) => lag !== null);
+    const key = known.map(keyOf).join();
+    if (key !== this.#pointsKey) this.#points = [];
+    this.#pointsKey = key;
+    if (!isPoint) return;
+    const position = known.reduce((sum, partition) => sum + (positionOf(partition) ?? 0), 0);
+    const lag = this.#lagging.reduce((sum, { partition }) => sum + (partition.lag ?? 0), 0);
+    this.#points.push({ atMs: nowMs, position, lag });
+    while (nowMs - (this.#points[1]?.atMs ?? nowMs) >= trendMs) this.#points.shift();
+  }
+}
+
+const keyOf = ({ topic, partition }: GroupPartitionView): string => partitionName(topic, partition);

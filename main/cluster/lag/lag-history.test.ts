@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { LagHistory, lagHistoryBytesMax } from './lag-history.ts';
+
+const minuteMs = 60_000;
+const sample = (lag: number, isWatched = false) => ({ lag, isLowerBound: false, isWatched });
+
+test('keeps the peak of each minute for 24 hours, and omits minutes without an observation', () => {
+  const history = new LagHistory();
+  for (const [minute, lag] of [
+    [0, 5],
+    [1, 5],
+    [1.2, 9],
+    [1.5, 2],
+    [4, 9],
+  ] as const)
+    history.add('a', minute * minuteMs, sample(lag));
+  const pointsAt = (minute: number) =>
+    history.points('a', minute * minuteMs).map(({ wallMs, lag }) => [wallMs / minuteMs, lag]);
+  expect(pointsAt(4)).toEqual([
+    [0, 5],
+    [1, 9],
+    [4, 9],
+  ]);
+  expect(pointsAt(1441)).toEqual([[4, 9]]);
+});
+
+test('drops the future after the clock was set back', () => {
+  const history = new LagHistory();
+  history.add('a', 100 * minuteMs, sample(1));
+  history.add('a', 10 * minuteMs, sample(2));
+  expect(history.points('a', 10 * minuteMs)).toMatchObject([{ lag: 2 }]);
+});
+
+test('with many groups it lowers the resolution, but keeps peaks and gaps', () => {
+  const history = new LagHistory();
+  for (let group = 0; group < 4000; group++) history.add(`idle-${group}`, 0, sample(0));
+  for (let minute = 0; minute < 100; minute++) {
+    if (minute !== 50) history.add('busy', minute * minuteMs, sample(minute === 20 ? 9999 : minute));
+  }
+  const points = history.points('busy', 100 * minuteMs);
+  expect(points).toHaveLength(99);
+  expect(points[20]?.lag).toBe(9999);
+  expect(new Set(points.map(({ lag }) => lag)).size).toBeLessThanOrEqual(30);
+});
+
+test('the file stays within its size, and watched groups take precedence', () => {
+  const history = new LagHistory();
+  for (let group = 0; group < 300; group++) history.add(`${group}`.padEnd(20_000, 'x'), 0, sample(1));
+  history.add('billing', 0, sample(1, true));
+  const bytes = history.serialize('cluster', new Set(['billing']));
+  expect(bytes.length).toBeLessThanOrEqual(lagHistoryBytesMax);
+  expect(bytes.includes('"billing"')).toBe(true);
+});

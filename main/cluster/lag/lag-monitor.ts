@@ -1,0 +1,178 @@
+// Follows the groups of a local or external cluster: it assigns their statuses, records their lag history, raises
+// alerts for watched groups, and serves the time behind on request.
+
+import type { EndpointHandlers } from '../../contract/host.ts';
+import { sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
+import type { ClusterView, GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
+import { groupBy } from '../../core/group-by.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { fetchShareOffsets } from '../groups/share-offsets.ts';
+import type { ClusterViewState } from '../view/cluster-view.ts';
+import { GroupProgress } from './group-progress.ts';
+import { LagStore, type LagFiles } from './lag-store.ts';
+import { buildLagTimes } from './lag-times.ts';
+import { TopicRetentions } from './topic-retention.ts';
+import { UnreadRecords } from './unread-records.ts';
+
+export type LagMonitorOptions = {
+  readonly clock: Clock;
+  readonly view: ClusterViewState;
+  readonly client: ClusterClient;
+  /** The client that fetches records. */
+  readonly readingClient: ClusterClient;
+  /** Null keeps the history and the watched groups in memory only. */
+  readonly files: LagFiles | null;
+  /** Called after the monitor has changed the view. */
+  onViewChange(): void;
+  onAlert(alert: GroupAlert): void;
+};
+
+const saveIntervalMs = 5 * 60_000;
+/**
+ * The position of a group without members is fetched in the background only if its lag is small enough to consist of
+ * transaction markers. An abandoned group's records are usually old, and reading them is expensive for the broker.
+ */
+const markerLagMax = 10;
+
+type FollowedGroup = { progress: GroupProgress; lastStatus: GroupStatus | null };
+
+export class LagMonitor {
+  readonly #options: LagMonitorOptions;
+  readonly #unread: UnreadRecords;
+  readonly #retentions: TopicRetentions;
+  #groups = new Map<string, FollowedGroup>();
+  #openedStore: LagStore | null = null;
+  /** When the oldest unsaved observation was made, or null if there is none. */
+  #unsavedSinceMs: number | null = null;
+  #isRefreshing = false;
+  #isStopped = false;
+
+  constructor(options: LagMonitorOptions) {
+    this.#options = options;
+    this.#unread = new UnreadRecords(options.readingClient, options.clock);
+    this.#retentions = new TopicRetentions(options.client, options.clock);
+  }
+
+  handlers(): Pick<EndpointHandlers, 'groups.lagTimes' | 'groups.lagHistory' | 'groups.watch'> {
+    const { clock, view, onViewChange } = this.#options;
+    return {
+      'groups.lagTimes': ({ groupIds }) => this.#lagTimes(groupIds),
+      'groups.lagHistory': ({ groupId }) => this.#store.view(groupId, clock.wallMs()),
+      'groups.watch': ({ groupId, isWatched }) => {
+        this.#store.setWatched(groupId, isWatched);
+        if (view.assessGroup(groupId, { isWatched })) onViewChange();
+        return null;
+      },
+    };
+  }
+
+  /** Takes one observation of all groups. Call it whenever the cluster is sampled. */
+  observe({ brokers, groups }: Pick<ClusterView, 'brokers' | 'groups'>): void {
+    if (this.#isStopped) return;
+    const { clock, view, onViewChange } = this.#options;
+    const nowMs = clock.monotonicMs();
+    // The view keeps the last known offsets of a coordinator that does not report. They must not look like a stall.
+    const isPolled = view.facts.external === null || view.facts.problem === null;
+    const reporting = new Set(brokers.filter(({ process }) => isPolled && process === 'running').map(({ id }) => id));
+    const isUnreported = new Set(view.facts.external?.gaps.map(({ what }) => what));
+    const followed = new Map<string, FollowedGroup>();
+    const waiting: GroupPartitionView[][] = [];
+    let hasChanged = false;
+    for (const group of groups) {
+      const { groupId, coordinator, members } = group;
+      const state = this.#groups.get(groupId) ?? { progress: new GroupProgress(), lastStatus: null };
+      followed.set(groupId, state);
+      const isReported = reporting.has(coordinator) && !isUnreported.has(`groups of broker ${coordinator}`);
+      if (!isReported || !state.progress.isCurrent(nowMs)) state.progress = new GroupProgress();
+      const isWatched = this.#store.watched.has(groupId);
+      const status = isReported ? this.#assess(group, state, isWatched) : null;
+      if (view.assessGroup(groupId, { status, isWatched })) hasChanged = true;
+      waiting.push(
+        state.progress.waitingPartitions.filter(({ lag }) => members.length > 0 || (lag ?? 0) <= markerLagMax),
+      );
+    }
+    this.#groups = followed;
+    if (hasChanged) onViewChange();
+    if (nowMs - (this.#unsavedSinceMs ?? nowMs) >= saveIntervalMs) this.#save();
+    if (this.#isRefreshing) return;
+    this.#isRefreshing = true;
+    void Promise.all([this.#refreshShareOffsets(groups), this.#unread.lookUp(waiting.flat())]).finally(
+      () => (this.#isRefreshing = false),
+    );
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    if (this.#unsavedSinceMs !== null) this.#save();
+  }
+
+  /** The files are read on first use, when the cluster id is known. A cluster without groups never reads them. */
+  get #store(): LagStore {
+    return (this.#openedStore ??= new LagStore(this.#options.files, this.#options.view.facts.clusterId));
+  }
+
+  #save(): void {
+    this.#unsavedSinceMs = null;
+    this.#store.save();
+  }
+
+  #assess(group: GroupView, state: FollowedGroup, isWatched: boolean): GroupStatus | null {
+    const { clock, onAlert } = this.#options;
+    const lag = sumKnownLag(group);
+    if (lag !== null) {
+      this.#store.history.add(group.groupId, clock.wallMs(), { lag, isLowerBound: group.totalLag === null, isWatched });
+      this.#unsavedSinceMs ??= clock.monotonicMs();
+    }
+    const status = state.progress.observe(group, clock.monotonicMs(), (partition) => {
+      // If the record cannot be fetched, the offsets alone decide.
+      const unread = this.#unread.get(partition);
+      return unread === null ? null : unread.kind !== 'none';
+    });
+    if (status === null || status === state.lastStatus) return status;
+    // A group that was already stopped when the app started is not reported again.
+    const isAlarming = status === 'stalled' || (status === 'stopped' && state.lastStatus !== null);
+    if (isWatched && isAlarming) onAlert(buildAlert(group, status, lag ?? 0));
+    state.lastStatus = status;
+    return status;
+  }
+
+  async #lagTimes(groupIds: readonly string[]): Promise<readonly GroupLagTimes[]> {
+    const { clock, view } = this.#options;
+    await this.#refreshShareOffsets(view.groupViews(groupIds));
+    const groups = view.groupViews(groupIds);
+    const lagging = groups.flatMap(({ partitions }) => partitions.filter(({ lag }) => (lag ?? 0) > 0));
+    const [retentions] = await Promise.all([
+      this.#retentions.fetch(new Set(lagging.map(({ topic }) => topic))),
+      this.#unread.lookUp(lagging),
+    ]);
+    const unreadOf = (partition: GroupPartitionView) => this.#unread.get(partition);
+    return groups.map((group) => buildLagTimes(group, { unreadOf, retentions, wallMs: clock.wallMs() }));
+  }
+
+  /** A local broker's telemetry has no share offsets. The poll of an external cluster includes them. */
+  async #refreshShareOffsets(groups: readonly GroupView[]): Promise<void> {
+    const { client, view, onViewChange } = this.#options;
+    const shareGroups = groups.filter(({ protocolType }) => protocolType === 'share');
+    if (view.facts.external !== null || shareGroups.length === 0) return;
+    await Promise.all(
+      [...groupBy(shareGroups, ({ coordinator }) => coordinator)].map(async ([coordinator, own]) => {
+        const groupIds = own.map(({ groupId }) => groupId);
+        const fetch = async () => {
+          if (!client.nodeIds.includes(coordinator)) await client.refresh([]);
+          return fetchShareOffsets(client, coordinator, groupIds);
+        };
+        // After a failure the offsets are removed, so that the lag is shown as unknown.
+        const fetched = await fetch().catch(() => null);
+        const changed = groupIds.filter((id) => view.setShareOffsets(id, fetched?.get(id)?.offsets ?? []));
+        if (changed.length > 0 && !this.#isStopped) onViewChange();
+      }),
+    );
+  }
+}
+
+function buildAlert({ groupId }: GroupView, status: GroupAlert['status'], lag: number): GroupAlert {
+  const cause = status === 'stalled' ? 'Records are waiting, but an offset no longer advances.' : 'It has no members.';
+  const body = `${cause} The lag is ${lag.toLocaleString('en-US')}.`;
+  return { groupId, status, title: `Group ${groupId} has ${status}`, body };
+}

@@ -1,0 +1,79 @@
+// Keeps a cluster's lag history and its watched groups across restarts. They are separate files, so that a damaged
+// history does not cost the user's choices. A file that cannot be read is reported and treated as empty.
+
+import * as v from 'valibot';
+import type { LagHistoryView } from '../../contract/lag-views.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import type { Disk } from '../../runtime/runtime.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { LagHistory, storedLagHistorySchema } from './lag-history.ts';
+
+const historyFile = 'lag-history.json';
+const watchedFile = 'watched-groups.json';
+const watchedMax = 500;
+
+export type LagFiles = { readonly disk: Disk; readonly pathOf: (name: string) => string };
+
+export class LagStore {
+  readonly history: LagHistory;
+  readonly #files: LagFiles | null;
+  readonly #clusterId: string;
+  #watched: ReadonlySet<string>;
+  readonly #readProblems: string[] = [];
+  #writeProblem: string | null = null;
+
+  /** If `files` is null, everything is kept in memory only. */
+  constructor(files: LagFiles | null, clusterId: string) {
+    this.#files = files;
+    this.#clusterId = clusterId;
+    const stored = this.#read(historyFile, storedLagHistorySchema, 'the lag history starts again');
+    // The connection may have been changed to point to another cluster.
+    this.history = new LagHistory(stored?.clusterId === clusterId ? stored.groups : []);
+    this.#watched = new Set(this.#read(watchedFile, v.array(v.string()), 'groups must be watched again'));
+  }
+
+  get watched(): ReadonlySet<string> {
+    return this.#watched;
+  }
+
+  /** Throws, and changes nothing, if the choice cannot be saved. */
+  setWatched(groupId: string, isWatched: boolean): void {
+    const watched = new Set(this.#watched);
+    if (isWatched) watched.add(groupId);
+    else watched.delete(groupId);
+    if (isWatched && watched.size > watchedMax) {
+      throw new ClusterError('TOO_MANY_WATCHED', `at most ${watchedMax} groups can be watched`, 'unwatch one first');
+    }
+    this.#files?.disk.writeFileAtomic(this.#files.pathOf(watchedFile), Buffer.from(JSON.stringify([...watched])));
+    this.#watched = watched;
+  }
+
+  view(groupId: string, wallMs: number): LagHistoryView {
+    const problems = this.#writeProblem === null ? this.#readProblems : [...this.#readProblems, this.#writeProblem];
+    return { points: this.history.points(groupId, wallMs), problem: problems.length === 0 ? null : problems.join(' ') };
+  }
+
+  /** Saves the history. A failure is reported through `view`, because it must not interrupt a shutdown. */
+  save(): void {
+    if (this.#files === null) return;
+    try {
+      const bytes = this.history.serialize(this.#clusterId, this.#watched);
+      this.#files.disk.writeFileAtomic(this.#files.pathOf(historyFile), bytes);
+      this.#writeProblem = null;
+    } catch (error) {
+      this.#writeProblem = `The lag history could not be saved: ${errorMessage(error)}.`;
+    }
+  }
+
+  #read<Value>(name: string, schema: v.GenericSchema<unknown, Value>, consequence: string): Value | null {
+    if (this.#files === null) return null;
+    const { disk, pathOf } = this.#files;
+    try {
+      if (!disk.exists(pathOf(name))) return null;
+      return v.parse(schema, JSON.parse(Buffer.from(disk.readFile(pathOf(name))).toString('utf8')));
+    } catch {
+      this.#readProblems.push(`The file ${name} was damaged or unreadable, so ${consequence}.`);
+      return null;
+    }
+  }
+}

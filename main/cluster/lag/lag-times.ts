@@ -1,0 +1,56 @@
+// Computes how far a group is behind in time, and how long its unread records are retained. Pure.
+
+import { isLagMissing, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
+import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
+import type { TopicRetention } from './topic-retention.ts';
+import type { UnreadRecord } from './unread-records.ts';
+
+/** A timestamp up to this far in the future is attributed to the difference between two machines' clocks. */
+const clockSkewMsMax = 60_000;
+
+type Sources = {
+  readonly unreadOf: (partition: GroupPartitionView) => UnreadRecord | null;
+  readonly retentions: ReadonlyMap<string, TopicRetention>;
+  readonly wallMs: number;
+};
+
+export function buildLagTimes(group: GroupView, sources: Sources): GroupLagTimes {
+  const partitions = group.partitions.map((partition) => partitionTimes(partition, sources));
+  const ages = partitions.map(({ timeBehindMs }) => timeBehindMs).filter((ms) => ms !== null);
+  const expiries = partitions.map(({ expiresInMs }) => expiresInMs);
+  const limits = expiries.filter((ms) => typeof ms === 'number');
+  const isUnlimited = expiries.length > 0 && expiries.every((ms) => ms === 'never');
+  return {
+    group,
+    timeBehindMs: ages.length === 0 ? null : ages.reduce((a, b) => Math.max(a, b)),
+    isPartial: ages.length < partitions.length,
+    expiresInMs: limits.length > 0 ? limits.reduce((a, b) => Math.min(a, b)) : isUnlimited ? 'never' : null,
+    partitions,
+  };
+}
+
+function partitionTimes(view: GroupPartitionView, { unreadOf, retentions, wallMs }: Sources): PartitionLagTimes {
+  const { topic, partition } = view;
+  const base = { topic, partition, oldestUnread: null, timeBehindMs: null, expiresInMs: null, hasSizeLimit: false };
+  if (isLagMissing(view)) return { ...base, problem: 'the lag is unknown' };
+  const unread = unreadOf(view);
+  if ((view.lag ?? 0) === 0 || unread?.kind === 'none') {
+    return { ...base, timeBehindMs: 0, expiresInMs: 'never', problem: null };
+  }
+  if (unread === null) return { ...base, problem: 'the oldest unread record has not been fetched yet' };
+  if (unread.kind === 'failed') return { ...base, problem: unread.problem };
+  const { offset, timestamp } = unread;
+  const found = { ...base, oldestUnread: { offset, timestamp } };
+  if (timestamp < 0) return { ...found, problem: 'the oldest unread record has no timestamp' };
+  if (timestamp > wallMs + clockSkewMsMax) {
+    return { ...found, problem: 'the timestamp of the oldest unread record is in the future' };
+  }
+  const timeBehindMs = Math.max(0, wallMs - timestamp);
+  const retention = retentions.get(topic) ?? { kind: 'failed', problem: 'it was not reported' };
+  if (retention.kind === 'failed') {
+    return { ...found, timeBehindMs, problem: `the retention is unknown: ${retention.problem}` };
+  }
+  const { retentionMs, hasSizeLimit } = retention;
+  const expiresInMs = retentionMs === 'never' ? retentionMs : Math.max(0, retentionMs - timeBehindMs);
+  return { ...found, timeBehindMs, expiresInMs, hasSizeLimit, problem: null };
+}

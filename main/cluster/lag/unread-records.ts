@@ -1,0 +1,159 @@
+// Finds the oldest unread record of a partition by fetching at the group's position. An estimate from offsets and rates
+// would be wrong for compacted and transactional topics, and for topics that are written in bursts.
+
+import { positionOf } from '../../contract/lag-views.ts';
+import type { GroupPartitionView } from '../../contract/views.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { groupBy } from '../../core/group-by.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { batchesIn } from '../../wire/records/record-batch.ts';
+import { recordsOf } from '../../wire/records/record.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { nextOffsetOf, type FetchedRecords } from '../messages/fetched-records.ts';
+import { fetchWithTransactions, type FetchOutcome } from '../messages/leader-fetch.ts';
+import { trackTransactions } from '../messages/transactions.ts';
+
+export type UnreadRecord =
+  | { readonly kind: 'record'; readonly offset: number; readonly timestamp: number }
+  /** Only transaction markers, aborted records and compacted offsets precede `untilOffset`. */
+  | { readonly kind: 'none'; readonly untilOffset: number }
+  | { readonly kind: 'failed'; readonly problem: string; readonly isRefused: boolean };
+
+/** A result is fetched again after this time, because compaction may have removed the record. */
+const resultLifetimeMs = 5 * 60_000;
+const failureLifetimeMs = 5000;
+const resultsMax = 20_000;
+const partitionBytesMax = 16 * 1024;
+const responseBytesMax = 1024 * 1024;
+/** A lookup sends no further request after this time. The next lookup continues with the remaining partitions. */
+const lookupMsMax = 5000;
+
+type Search = { readonly key: string; readonly topic: string; readonly partition: number; offset: number };
+
+export class UnreadRecords {
+  readonly #client: ClusterClient;
+  readonly #clock: Clock;
+  /** Oldest first. Groups at the same position share a result. */
+  readonly #results = new Map<string, { readonly result: UnreadRecord; readonly expiresMs: number }>();
+
+  constructor(client: ClusterClient, clock: Clock) {
+    this.#client = client;
+    this.#clock = clock;
+  }
+
+  /** Returns the last result for the partition's position, or null if there is none. */
+  get(partition: GroupPartitionView): UnreadRecord | null {
+    const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;
+    return result?.kind === 'none' && result.untilOffset < (partition.logEndOffset ?? 0) ? null : result;
+  }
+
+  /** Looks up the partitions that have no recent result. Failures are stored as results. */
+  async lookUp(partitions: readonly GroupPartitionView[]): Promise<void> {
+    const startedMs = this.#clock.monotonicMs();
+    const due = partitions.filter((partition) => {
+      const expiresMs = this.#results.get(this.#searchFor(partition).key)?.expiresMs ?? -Infinity;
+      return expiresMs <= startedMs || this.get(partition) === null;
+    });
+    if (due.length === 0) return;
+    const problem = await this.#client
+      .refresh([...new Set(due.map(({ topic }) => topic))])
+      .then(() => null, errorMessage);
+    const searches = new Map(due.map((partition) => this.#searchFor(partition)).map((search) => [search.key, search]));
+    const byLeader = groupBy([...searches.values()], ({ topic, partition }) => this.#client.leaderOf(topic, partition));
+    await Promise.all(
+      [...byLeader].map(async ([leader, led]) => {
+        if (problem !== null || leader < 0) {
+          for (const search of led) this.#keep(search, failure(problem ?? 'the partition has no leader'));
+          return;
+        }
+        for (const [topic, own] of groupBy(led, (search) => search.topic)) {
+          await this.#searchTopic(leader, topic, own, startedMs + lookupMsMax);
+        }
+      }),
+    );
+  }
+
+  async #searchTopic(leader: number, topic: string, searches: readonly Search[], deadlineMs: number): Promise<void> {
+    const pending = new Set(searches);
+    while (pending.size > 0 && this.#clock.monotonicMs() < deadlineMs) {
+      // A request can name each partition only once.
+      const round = new Map([...pending].map((search) => [search.partition, search]));
+      const outcomes = await fetchWithTransactions(this.#client, {
+        leader,
+        topic,
+        isolation: 'read_uncommitted',
+        ranges: [...round.values()].map(({ partition, offset }) => ({
+          partition,
+          offset,
+          maxBytes: partitionBytesMax,
+        })),
+        maxBytes: responseBytesMax,
+        maxWaitMs: 0,
+      });
+      let hasProgress = false;
+      for (const outcome of outcomes) {
+        const search = round.get(outcome.partition);
+        if (search === undefined) continue;
+        const step = nextStep(outcome, search.offset);
+        hasProgress ||= step !== search.offset;
+        if (typeof step === 'number') search.offset = step;
+        else {
+          this.#keep(search, step);
+          pending.delete(search);
+        }
+      }
+      if (!hasProgress) return;
+    }
+  }
+
+  #searchFor(view: GroupPartitionView): Search {
+    const { topic, partition } = view;
+    const offset = Math.max(positionOf(view) ?? 0, view.logStartOffset ?? 0);
+    return { key: `${this.#client.topic(topic)?.topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
+  }
+
+  #keep({ key }: Search, result: UnreadRecord): void {
+    // A refusal is not retried soon, because each one adds a line to the cluster's authorizer log.
+    const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;
+    this.#results.delete(key);
+    this.#results.set(key, { result, expiresMs: this.#clock.monotonicMs() + lifetimeMs });
+    for (const oldest of this.#results.keys()) {
+      if (this.#results.size <= resultsMax) break;
+      this.#results.delete(oldest);
+    }
+  }
+}
+
+const failure = (problem: string, isRefused = false): UnreadRecord => ({ kind: 'failed', problem, isRefused });
+
+/** Returns the result of a search, or the offset at which it continues. */
+function nextStep(outcome: FetchOutcome, offset: number): UnreadRecord | number {
+  if (outcome.kind === 'throttled') return failure('a quota delays the fetch');
+  if (outcome.kind === 'failed') {
+    return failure(outcome.message, outcome.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+  }
+  if (outcome.kind === 'out-of-range') {
+    const { logStartOffset } = outcome.bounds;
+    return offset < logStartOffset ? logStartOffset : failure('the offset is beyond the log end');
+  }
+  const { fetched } = outcome;
+  try {
+    const record = firstRecord(fetched, offset);
+    if (record !== null) return record;
+  } catch (error) {
+    return failure(`the record cannot be read: ${errorMessage(error)}`, true);
+  }
+  const next = Math.max(offset, nextOffsetOf(fetched.records));
+  return next >= (fetched.bounds?.endOffset ?? Infinity) ? { kind: 'none', untilOffset: next } : next;
+}
+
+function firstRecord(fetched: FetchedRecords, fromOffset: number): UnreadRecord | null {
+  const transactions = trackTransactions(fetched);
+  for (const batch of batchesIn(fetched.records)) {
+    if (transactions.stateOf(batch, batch.lastOffset) === 'aborted' || batch.isControl) continue;
+    const [record] = recordsOf(batch, { fromOffset });
+    if (record !== undefined) return { kind: 'record', offset: record.offset, timestamp: record.timestamp };
+  }
+  return null;
+}

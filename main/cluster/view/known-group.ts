@@ -1,0 +1,41 @@
+// The state that the cluster view keeps for one group.
+
+import type { GroupView } from '../../contract/views.ts';
+import { partitionName } from '../../core/ids.ts';
+import type { ObservedGroup } from './cluster-report.ts';
+
+export type KnownGroup = {
+  readonly report: ObservedGroup;
+  readonly coordinator: number;
+  /** The committed offset of each `topic-partition`, and when that offset was first reported. */
+  readonly commits: ReadonlyMap<string, { readonly offset: number; readonly seenMs: number }>;
+  /** The `topic-partition` keys that the group reads, used to find the groups whose lag changes when a log grows. */
+  readonly partitions: ReadonlySet<string>;
+  /** The fields that the lag monitor sets. */
+  assessment: Pick<GroupView, 'status' | 'isWatched'>;
+};
+
+/** Applies a coordinator's report, and keeps what reports do not contain. */
+export function updateKnownGroup(
+  before: KnownGroup | undefined,
+  report: ObservedGroup,
+  coordinator: number,
+  nowMs: number,
+): KnownGroup {
+  const commits = new Map(
+    report.offsets.map(({ topic, partition, committedOffset: offset }) => {
+      const key = partitionName(topic, partition);
+      const known = before?.commits.get(key);
+      return [key, known?.offset === offset ? known : { offset, seenMs: nowMs }];
+    }),
+  );
+  const shareOffsets = report.protocolType === 'share' ? (report.shareOffsets ?? before?.report.shareOffsets) : [];
+  const others = [...report.members.flatMap(({ partitions }) => partitions), ...(shareOffsets ?? [])];
+  return {
+    report: { ...report, shareOffsets: shareOffsets ?? [] },
+    coordinator,
+    commits,
+    partitions: new Set([...commits.keys(), ...others.map(({ topic, partition }) => partitionName(topic, partition))]),
+    assessment: before?.assessment ?? {},
+  };
+}

@@ -1,0 +1,105 @@
+// Lag figures beyond the offsets in the cluster view, and the rules that the page, the CLI and MCP share to read them.
+
+import type { GroupPartitionView, GroupStatus, GroupView } from './views.ts';
+
+export type PartitionLagTimes = {
+  readonly topic: string;
+  readonly partition: number;
+  /** The first record at or after the group's position that is neither a transaction marker nor aborted. */
+  readonly oldestUnread: { readonly offset: number; readonly timestamp: number } | null;
+  /** The age of `oldestUnread`. It is 0 if no record is unread, and null if it is unknown. */
+  readonly timeBehindMs: number | null;
+  /**
+   * The time until `retention.ms` allows the broker to delete `oldestUnread`, or 0 if it already does. It is `never` if
+   * no time limit applies or no record is unread, and null if it is unknown.
+   */
+  readonly expiresInMs: number | 'never' | null;
+  /** True if `retention.bytes` may delete the unread records sooner. */
+  readonly hasSizeLimit: boolean;
+  /** Why a figure is unknown, or null if both are known. */
+  readonly problem: string | null;
+};
+
+export type GroupLagTimes = {
+  /** The view of the group that these figures were computed from. */
+  readonly group: GroupView;
+  /** The maximum of the partitions whose time behind is known, or null if there are none. */
+  readonly timeBehindMs: number | null;
+  /** True if the time behind of some partition is unknown, which makes `timeBehindMs` a lower bound. */
+  readonly isPartial: boolean;
+  /** The minimum of the partitions. It is `never` only if that holds for every partition. */
+  readonly expiresInMs: number | 'never' | null;
+  readonly partitions: readonly PartitionLagTimes[];
+};
+
+/** The maximum number of groups in one `groups.lagTimes` request. */
+export const lagTimesGroupsMax = 100;
+
+export const lagHistoryIntervalMs = 60_000;
+export const lagHistorySpanMs = 24 * 3_600_000;
+
+export type LagHistoryView = {
+  /** The peak lag of each minute, oldest first. Minutes in which the lag was not observed are omitted. */
+  readonly points: readonly { readonly wallMs: number; readonly lag: number; readonly isLowerBound: boolean }[];
+  /** Why the history could not be read or saved, or null. */
+  readonly problem: string | null;
+};
+
+/** Pushed when a watched group stalls or stops. */
+export type GroupAlert = {
+  readonly groupId: string;
+  readonly status: Extract<GroupStatus, 'stalled' | 'stopped'>;
+  readonly title: string;
+  readonly body: string;
+};
+
+/** Returns the next offset that the group reads: its committed offset, or a share group's start offset. */
+export function positionOf(partition: GroupPartitionView): number | null {
+  return partition.committedOffset ?? partition.startOffset ?? null;
+}
+
+/** Whether the partition leaves the group's total unknown. An empty log has no lag, even without a commit. */
+export function isLagMissing(partition: GroupPartitionView): boolean {
+  if (partition.lag !== null) return false;
+  const isEmpty = partition.logEndOffset !== null && partition.logEndOffset === (partition.logStartOffset ?? 0);
+  return positionOf(partition) !== null || !isEmpty;
+}
+
+/** Returns the total lag of the partitions whose lag is known, or null if there are none. */
+export function sumKnownLag({ partitions }: Pick<GroupView, 'partitions'>): number | null {
+  return partitions.reduce<number | null>((sum, { lag }) => (lag === null ? sum : (sum ?? 0) + lag), null);
+}
+
+const namesMax = 3;
+
+/** Returns a sentence for each reason why the group's lag cannot be taken at face value. */
+export function lagWarnings({ partitions }: Pick<GroupView, 'partitions'>): readonly string[] {
+  const warnings: string[] = [];
+  const warn = (applies: (partition: GroupPartitionView) => boolean, sentence: (names: string) => string): void => {
+    const names = partitions.filter(applies).map(({ topic, partition }) => `${topic}-${partition}`);
+    const more = names.length > namesMax ? ` and ${names.length - namesMax} more` : '';
+    if (names.length > 0) warnings.push(sentence(names.slice(0, namesMax).join(', ') + more));
+  };
+  const deleted = partitions.reduce((sum, { deletedUnread = 0 }) => sum + deletedUnread, 0);
+  const loss =
+    deleted === 1
+      ? '1 record was deleted before the group read it'
+      : `${deleted.toLocaleString('en-US')} records were deleted before the group read them`;
+  warn(
+    ({ deletedUnread }) => deletedUnread !== undefined,
+    (names) => `${loss} (${names}). The lag includes deleted records.`,
+  );
+  warn(
+    ({ isBeyondEnd }) => isBeyondEnd === true,
+    (names) => `The committed offset of ${names} is beyond the log end, so its lag is unknown.`,
+  );
+  warn(
+    (each) => isLagMissing(each) && positionOf(each) === null,
+    (names) => `The lag is incomplete: the group has no offset for ${names}.`,
+  );
+  warn(
+    (each) => isLagMissing(each) && positionOf(each) !== null && each.isBeyondEnd !== true,
+    (names) => `The lag is incomplete: the cluster did not report a current figure for ${names}.`,
+  );
+  return warnings;
+}

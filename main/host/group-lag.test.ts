@@ -1,0 +1,194 @@
+// Checks the lag figures of an external connection against a simulated broker.
+
+import { expect, test } from 'vitest';
+import { SimulatedCluster } from '../broker/simulated/simulated-cluster.test-kit.ts';
+import { lagWarnings, type GroupAlert } from '../contract/lag-views.ts';
+import { present } from '../core/assert.ts';
+import { ErrorCode } from '../wire/protocol/errors.ts';
+import { alterShareGroupOffsetsApi } from '../wire/protocol/messages/alter-share-group-offsets.ts';
+import { consumerGroupHeartbeatApi } from '../wire/protocol/messages/consumer-group-heartbeat.ts';
+import { createTopicsApi } from '../wire/protocol/messages/create-topics.ts';
+import { deleteRecordsApi } from '../wire/protocol/messages/delete-records.ts';
+import { findCoordinatorApi } from '../wire/protocol/messages/find-coordinator.ts';
+import { offsetCommitApi } from '../wire/protocol/messages/offset-commit.ts';
+import { produceApi } from '../wire/protocol/messages/produce.ts';
+import { buildBatch } from '../wire/records/batch-builder.ts';
+import { ExternalCluster } from './external-cluster.ts';
+
+const hourMs = 3_600_000;
+const historyPath = '/connection/highwater/lag-history.json';
+
+/** Starts a broker with the topic `orders`. Partition N holds `counts[N]` records, written 1 ms apart an hour ago. */
+async function startCluster(...counts: number[]) {
+  const cluster = new SimulatedCluster(1, 1, {
+    'default.replication.factor': '1',
+    'min.insync.replicas': '1',
+    'offsets.topic.replication.factor': '1',
+    'offsets.topic.num.partitions': '1',
+    'share.coordinator.state.topic.replication.factor': '1',
+    'share.coordinator.state.topic.min.isr': '1',
+    'share.coordinator.state.topic.num.partitions': '1',
+  });
+  await cluster.startAll();
+  const { world } = cluster;
+  const runtime = world.runtimeFor(200);
+  runtime.disk.makeDirectory('/connection/highwater');
+  const configs = [{ name: 'retention.ms', value: String(3 * hourMs) }];
+  const topics = [{ name: 'orders', numPartitions: counts.length, replicationFactor: 1, configs }];
+  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.ask(1, findCoordinatorApi, { keyType: 0, coordinatorKeys: ['any'] });
+  await world.runFor(2000);
+  const topic = { name: 'orders', topicId: (await cluster.metadata(1, 'orders')).topicId };
+  const writtenMs = runtime.clock.wallMs() - hourMs;
+  const partitionData = counts.map((length, index) => {
+    const records = Array.from({ length }, (_, at) => ({
+      key: null,
+      value: null,
+      timestamp: Math.floor(writtenMs) + at,
+    }));
+    return { index, records: buildBatch({}, records) };
+  });
+  await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
+  const commit = async (groupId: string, committedOffset: number): Promise<void> => {
+    const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: '' }];
+    const response = await cluster.ask(1, offsetCommitApi, { groupId, topics: [{ ...topic, partitions }] });
+    expect(response.topics[0]?.partitions[0]?.errorCode).toBe(ErrorCode.NONE);
+  };
+  /** Joins the group, and returns a function that keeps the member alive for some time. */
+  const join = async (groupId: string) => {
+    const member = { groupId, memberId: 'member' };
+    const first = {
+      ...member,
+      memberEpoch: 0,
+      rebalanceTimeoutMs: 60_000,
+      subscribedTopicNames: ['orders'],
+      topicPartitions: [],
+    };
+    let { memberEpoch } = await cluster.ask(1, consumerGroupHeartbeatApi, first);
+    return async (forMs: number): Promise<void> => {
+      for (let ms = 0; ms < forMs; ms += 5000) {
+        await world.runFor(5000);
+        ({ memberEpoch } = await cluster.ask(1, consumerGroupHeartbeatApi, { ...member, memberEpoch }));
+      }
+    };
+  };
+  const connect = async () => {
+    const external = await world.settle(
+      ExternalCluster.open({
+        runtime,
+        secrets: { password: null, privateKey: null },
+        path: '/connection',
+        keepsLagHistory: true,
+        settings: {
+          bootstrap: 'node-1:19092',
+          protocol: 'PLAINTEXT',
+          mechanism: 'PLAIN',
+          user: '',
+          authority: null,
+          certificate: null,
+          environment: 'production',
+          readOnly: true,
+        },
+      }),
+    );
+    const { handlers, subscribe } = external.api();
+    const groups = async () => (await handlers['cluster.snapshot']({})).view.groups;
+    const group = async (id: string) =>
+      present(
+        (await groups()).find(({ groupId }) => groupId === id),
+        id,
+      );
+    const times = async (id: string) =>
+      (await world.settle(Promise.resolve(handlers['groups.lagTimes']({ groupIds: [id] }))))[0];
+    return { external, handlers, subscribe, groups, group, times };
+  };
+  return { cluster, world, disk: runtime.disk, commit, join, connect };
+}
+
+test('a commit beyond the log end keeps the real log end and has no lag', async () => {
+  const { commit, connect } = await startCluster(10);
+  await commit('g-ahead', 5000);
+  const group = await (await connect()).group('g-ahead');
+  expect(group).toMatchObject({ totalLag: null, partitions: [{ logEndOffset: 10, lag: null, isBeyondEnd: true }] });
+  expect(lagWarnings(group)).toEqual([expect.stringContaining('orders-0 is beyond the log end')]);
+});
+
+test('an assigned partition without a commit makes the lag incomplete', async () => {
+  const { commit, join, connect } = await startCluster(10, 500);
+  await commit('g-two', 10);
+  await (
+    await join('g-two')
+  )(10_000);
+  const group = await (await connect()).group('g-two');
+  expect(group).toMatchObject({ totalLag: null, status: null, partitions: [{ lag: 0 }, { lag: null }] });
+  expect(lagWarnings(group)).toEqual(['The lag is incomplete: the group has no offset for orders-1.']);
+});
+
+test('records that were deleted unread are reported', async () => {
+  const { cluster, commit, connect } = await startCluster(1000);
+  await commit('g-trunc', 100);
+  const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 1000 }] }];
+  await cluster.ask(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
+  const group = await (await connect()).group('g-trunc');
+  expect(group.partitions).toMatchObject([{ lag: 900, deletedUnread: 900 }]);
+  expect(lagWarnings(group)).toEqual([expect.stringContaining('900 records were deleted before the group read them')]);
+});
+
+test('every one of 1,201 groups is listed with its lag', async () => {
+  const { commit, connect } = await startCluster(50);
+  for (let index = 0; index < 1201; index++) await commit(`group-${index}`, 5);
+  const groups = await (await connect()).groups();
+  expect(groups.filter(({ totalLag }) => totalLag === 45).length).toBe(1201);
+});
+
+test('the time behind is the age of the record at the committed offset, also inside a batch', async () => {
+  const { commit, connect } = await startCluster(10);
+  await commit('billing', 4);
+  const times = await (await connect()).times('billing');
+  expect(times?.partitions).toMatchObject([{ oldestUnread: { offset: 4 }, problem: null }]);
+  expect((times?.timeBehindMs ?? 0) / hourMs).toBeCloseTo(1);
+  expect(Number(times?.expiresInMs) / hourMs).toBeCloseTo(2);
+});
+
+test('a share group has a lag and a time behind', async () => {
+  const { cluster, connect } = await startCluster(10);
+  const topics = [{ topicName: 'orders', partitions: [{ partitionIndex: 0, startOffset: 3 }] }];
+  await cluster.ask(1, alterShareGroupOffsetsApi, { groupId: 'couriers', topics });
+  const times = await (await connect()).times('couriers');
+  expect(times?.group).toMatchObject({ totalLag: 7, partitions: [{ startOffset: 3, committedOffset: null }] });
+  expect(times?.partitions).toMatchObject([{ oldestUnread: { offset: 3 } }]);
+});
+
+test('a group stays watched across a restart, and raises one alert when it stalls', async () => {
+  const { commit, join, connect } = await startCluster(10);
+  await commit('billing', 4);
+  const first = await connect();
+  await first.handlers['groups.watch']({ groupId: 'billing', isWatched: true });
+  await first.external.stop();
+  const stayFor = await join('billing');
+  await stayFor(5000);
+  const { subscribe, group } = await connect();
+  const alerts: GroupAlert[] = [];
+  subscribe('groups.alert', (alert) => alerts.push(alert));
+  await stayFor(130_000);
+  expect(alerts).toMatchObject([{ groupId: 'billing', status: 'stalled' }]);
+  expect(await group('billing')).toMatchObject({ status: 'stalled', isWatched: true });
+});
+
+test('the history survives a restart with a gap, and a damaged file does not block a start', async () => {
+  const { world, disk, commit, connect } = await startCluster(10);
+  await commit('billing', 4);
+  await (await connect()).external.stop();
+  await world.runFor(125_000);
+  await commit('billing', 9);
+  const second = await connect();
+  const { points } = await second.handlers['groups.lagHistory']({ groupId: 'billing' });
+  expect(points).toMatchObject([{ lag: 6 }, { lag: 1 }]);
+  expect((points[1]?.wallMs ?? 0) - (points[0]?.wallMs ?? 0)).toBeGreaterThan(60_000);
+  await second.external.stop();
+  disk.writeFileAtomic(historyPath, disk.readFile(historyPath).subarray(0, 40));
+  expect(await (await connect()).handlers['groups.lagHistory']({ groupId: 'billing' })).toMatchObject({
+    points: [{ lag: 1 }],
+    problem: expect.stringContaining('lag-history.json was damaged') as string,
+  });
+});

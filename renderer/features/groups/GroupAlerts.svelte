@@ -1,0 +1,22 @@
+<!--
+  Shows a notice when a watched group stalls or stops. In a browser that is not focused it also raises a desktop
+  notification. The desktop app denies that permission to the page, because its shell raises the notification.
+-->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { getPage } from '../../state/context.ts';
+
+  const { cluster, notices, router } = getPage();
+  onMount(() =>
+    cluster.bridge.subscribe('groups.alert', ({ groupId, title, body }) => {
+      const href = router.href('groups', [groupId]);
+      const run = (): void => void (location.hash = href);
+      notices.done(`${title}. ${body}`, { label: 'Open group', run }, `alert ${groupId}`);
+      if (document.hasFocus() || !('Notification' in window) || Notification.permission !== 'granted') return;
+      new Notification(title, { body, tag: href }).addEventListener('click', () => {
+        window.focus();
+        run();
+      });
+    }),
+  );
+</script>

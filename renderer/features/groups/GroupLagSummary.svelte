@@ -1,0 +1,77 @@
+<!-- A group's status and key lag figures, with a warning for each reason why the lag may mislead. -->
+<script lang="ts">
+  import { lagWarnings, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
+  import type { GroupView } from '../../../main/contract/views.ts';
+  import { unknown } from '../../text/format.ts';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
+  import { lagText } from './group-rows.ts';
+  import {
+    expiryText,
+    expiryTip,
+    lagStatusStyles,
+    timeBehindText,
+    timeBehindTip,
+    unknownStatusMeaning,
+  } from './lag-text.ts';
+
+  type Props = {
+    group: GroupView;
+    times: GroupLagTimes | undefined;
+    /** Why the request for `times` failed, or null. */
+    failure: string | null;
+  };
+  const { group, times, failure }: Props = $props();
+  const style = $derived(group.status ? lagStatusStyles[group.status] : null);
+  const tiles: readonly MetricTile[] = $derived([
+    {
+      label: 'Status',
+      value: style?.word ?? unknown,
+      tip: style?.meaning ?? unknownStatusMeaning,
+      tone: style?.tone === 'lost' || style?.tone === 'degraded' ? style.tone : undefined,
+    },
+    {
+      label: 'Total lag',
+      value: lagText(group),
+      note: group.totalLag === null && group.partitions.length > 0 ? 'incomplete' : undefined,
+    },
+    { label: 'Time behind', value: timeBehindText(times), tip: timeBehindTip },
+    {
+      label: 'Time until deletion',
+      value: expiryText(times),
+      tip: expiryTip,
+      tone: times?.expiresInMs === 0 ? 'lost' : undefined,
+    },
+  ]);
+  const warnings = $derived.by(() => {
+    // `lagWarnings` already explains the partitions whose lag is unknown.
+    const measured = times?.partitions.filter((_, index) => times.group.partitions[index]?.lag !== null);
+    const problem = failure ?? measured?.find((each) => each.problem !== null)?.problem ?? null;
+    return [...lagWarnings(group), ...(problem === null ? [] : [`Some times are unknown: ${problem}.`])];
+  });
+</script>
+
+<Tiles label="Lag summary" {tiles} />
+{#if warnings.length > 0}
+  <ul aria-label="Lag warnings">
+    {#each warnings as warning, index (index)}
+      <li><StateGlyph shape="triangle" tone="degraded" />{warning}</li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    flex: none;
+    padding: 6px 16px;
+    background: var(--degraded-soft);
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-table);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 20px;
+  }
+</style>

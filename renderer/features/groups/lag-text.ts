@@ -1,0 +1,71 @@
+// Labels for a group's status, time behind and time until retention.
+
+import type { GroupLagTimes, PartitionLagTimes } from '../../../main/contract/lag-views.ts';
+import type { GroupStatus } from '../../../main/contract/views.ts';
+import type { StatusStyle } from '../../state/status-styles.ts';
+import { formatDuration, unknown } from '../../text/format.ts';
+
+/** Ordered from the most to the least urgent. */
+export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
+  stalled: {
+    word: 'Stalled',
+    shape: 'triangle',
+    tone: 'lost',
+    meaning: 'Records have waited in a partition for at least a minute, and its offset has not advanced.',
+  },
+  'falling-behind': {
+    word: 'Falling behind',
+    shape: 'triangle',
+    tone: 'degraded',
+    meaning: 'The lag is not shrinking.',
+  },
+  rewound: { word: 'Rewound', shape: 'clock', tone: 'degraded', meaning: 'An offset moved back in the last minute.' },
+  stopped: {
+    word: 'Stopped',
+    shape: 'square',
+    tone: 'muted',
+    meaning: 'It has lag, no members and no recent commits.',
+  },
+  'catching-up': {
+    word: 'Catching up',
+    shape: 'half',
+    tone: 'accent',
+    meaning: 'The lag shrinks from commit to commit.',
+  },
+  'caught-up': {
+    word: 'Caught up',
+    shape: 'disc',
+    tone: 'ok',
+    meaning: 'No record is unread, or its commits keep up with the writes.',
+  },
+};
+
+export const unknownStatusMeaning = 'Not known: the lag is incomplete, or too few commits have been observed.';
+
+export function statusRank(status: GroupStatus | null = null): number | null {
+  return status === null ? null : Object.keys(lagStatusStyles).indexOf(status);
+}
+
+const ageText = (ms: number): string => (ms === 0 ? '0 s' : ms < 1000 ? '< 1 s' : formatDuration(ms));
+
+export function timeBehindText(times: GroupLagTimes | PartitionLagTimes | undefined): string {
+  if (times === undefined || times.timeBehindMs === null) return unknown;
+  if (!('isPartial' in times) || !times.isPartial) return ageText(times.timeBehindMs);
+  return times.timeBehindMs < 1000 ? unknown : `≥ ${ageText(times.timeBehindMs)}`;
+}
+
+export function expiryText(times: GroupLagTimes | PartitionLagTimes | undefined): string {
+  if (times === undefined || times.expiresInMs === null) return unknown;
+  const { expiresInMs } = times;
+  const partitions = 'partitions' in times ? times.partitions : [times];
+  const hasSizeLimit = partitions.some((each) => each.hasSizeLimit);
+  if (partitions.every(({ oldestUnread }) => oldestUnread === null)) return 'nothing unread';
+  if (expiresInMs === 'never') return hasSizeLimit ? 'by size only' : 'no time limit';
+  if (expiresInMs === 0) return 'any time now';
+  const isUpperBound = hasSizeLimit || partitions.some((each) => each.expiresInMs === null);
+  return `${isUpperBound ? '≤ ' : ''}${ageText(expiresInMs)}`;
+}
+
+export const timeBehindTip = 'The age of the oldest unread record, by its timestamp';
+export const expiryTip =
+  'The time until retention.ms allows the broker to delete the oldest unread record. retention.bytes can delete it sooner';

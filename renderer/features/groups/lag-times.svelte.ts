@@ -1,0 +1,35 @@
+// Keeps the time behind of some groups up to date while a screen shows it.
+
+import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
+import type { GroupLagTimes } from '../../../main/contract/lag-views.ts';
+import { toRefusal } from '../../engine/engine-link.ts';
+
+export class LagTimesFeed {
+  byGroup = $state.raw<ReadonlyMap<string, GroupLagTimes>>(new Map());
+  refusal = $state.raw<Refusal | null>(null);
+
+  /** Requests the figures now, and again `intervalMs` after each response. Returns a function that stops it. */
+  follow(bridge: Bridge, groupIds: () => readonly string[], intervalMs: number): () => void {
+    let isEnded = false;
+    const load = async (): Promise<void> => {
+      try {
+        const ids = document.hidden ? [] : [...groupIds()];
+        const times = ids.length === 0 ? [] : await bridge.request('groups.lagTimes', { groupIds: ids });
+        if (isEnded) return;
+        this.byGroup = new Map(times.map((each) => [each.group.groupId, each]));
+        this.refusal = null;
+      } catch (error) {
+        if (isEnded) return;
+        this.byGroup = new Map();
+        this.refusal = toRefusal(error);
+      }
+      timer = setTimeout(() => void load(), intervalMs);
+    };
+    // The first request is deferred, so that the calling effect does not depend on the state that `groupIds` reads.
+    let timer = setTimeout(() => void load(), 0);
+    return () => {
+      isEnded = true;
+      clearTimeout(timer);
+    };
+  }
+}
