@@ -73,7 +73,8 @@ export function sumKnownLag({ partitions }: Pick<GroupView, 'partitions'>): numb
 const namesMax = 3;
 
 /** Returns a sentence for each reason why the group's lag cannot be taken at face value. */
-export function lagWarnings({ partitions }: Pick<GroupView, 'partitions'>): readonly string[] {
+export function lagWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPartitions'>): readonly string[] {
+  const { partitions, uncommittedPartitions = 0 } = group;
   const warnings: string[] = [];
   const warn = (applies: (partition: GroupPartitionView) => boolean, sentence: (names: string) => string): void => {
     const names = partitions.filter(applies).map(({ topic, partition }) => `${topic}-${partition}`);
@@ -101,5 +102,10 @@ export function lagWarnings({ partitions }: Pick<GroupView, 'partitions'>): read
     (each) => isLagMissing(each) && positionOf(each) !== null && each.isBeyondEnd !== true,
     (names) => `The lag is incomplete: the cluster did not report a current figure for ${names}.`,
   );
+  if (uncommittedPartitions > 0) {
+    warnings.push(
+      `The lag is incomplete: the group has no offset for ${uncommittedPartitions} of its topics' partitions.`,
+    );
+  }
   return warnings;
 }

@@ -183,6 +183,11 @@ export type GroupView = {
   readonly partitions: readonly GroupPartitionView[];
   /** Null if the group has no offsets, or if the lag of a partition that is not empty is unknown. */
   readonly totalLag: number | null;
+  /**
+   * For a group without members, the number of partitions of its topics that have records but no commit. As in Kafka's
+   * tools, they are not in `partitions` or `totalLag`. Absent if there are none.
+   */
+  readonly uncommittedPartitions?: number;
   /** Null or absent until enough commits have been observed, and while the coordinator does not report. */
   readonly status?: GroupStatus | null;
   /** True if the user is notified when the group stalls or stops. */

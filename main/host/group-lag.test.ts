@@ -116,6 +116,7 @@ test('a commit beyond the log end keeps the real log end and has no lag', async 
 test('an assigned partition without a commit makes the lag incomplete', async () => {
   const { commit, join, connect } = await startCluster(10, 500);
   await commit('g-two', 10);
+  expect(await (await connect()).group('g-two')).toMatchObject({ status: null, uncommittedPartitions: 1 });
   await (
     await join('g-two')
   )(10_000);

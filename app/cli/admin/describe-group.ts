@@ -46,7 +46,7 @@ export async function measureLag(request: Bridge['request'], polled: GroupView) 
   const partitions = group.partitions.map((partition, index) => ({ ...partition, ...times?.partitions[index] }));
   const problem = partitions.find((each) => each.lag !== null && typeof each.problem === 'string')?.problem;
   return {
-    status: group.status ?? null,
+    status: polled.status ?? group.status ?? null,
     totalLag: group.totalLag,
     timeBehindMs: times?.timeBehindMs ?? null,
     isTimeBehindPartial: times?.isPartial ?? true,

@@ -4,6 +4,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetTarget } from '../../../main/contract/endpoints/groups.ts';
 import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
 import { lagWarnings, positionOf } from '../../../main/contract/lag-views.ts';
+import type { ClusterView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatDuration, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
@@ -17,6 +18,7 @@ import { partitionsOption, rejectCombination, stringOption } from '../options.ts
 import { formatTable } from '../output/table.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { positionOption } from '../records/log-position.ts';
+import { fetchRunningClusterView } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 
@@ -29,13 +31,25 @@ export async function run(args: string[], io = processConsole()): Promise<number
 
 const concernsGroups = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
 
-async function list({ client }: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+/** A status needs several observations. The command polls only once, but a local cluster's engine has made them. */
+async function viewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});
+  if (target.kind !== 'local') return view;
+  const { groups } = await fetchRunningClusterView(target.dataDir);
+  const statuses = new Map(groups.map(({ groupId, status }) => [groupId, status]));
+  return {
+    ...view,
+    groups: view.groups.map((group) => ({ ...group, status: statuses.get(group.groupId) ?? group.status ?? null })),
+  };
+}
+
+async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const view = await viewWithStatuses(opened);
   const groups = view.groups
     .map(({ partitions, members, ...group }) => ({
       ...group,
       status: group.status ?? null,
-      warnings: lagWarnings({ partitions }),
+      warnings: lagWarnings({ ...group, partitions }),
       members: members.length,
       topics: [...new Set(partitions.map(({ topic }) => topic))].sort(),
     }))
@@ -48,12 +62,9 @@ async function list({ client }: CliClusterConnection, parsed: ParsedArguments, i
   return reportGaps(io, view, concernsGroups);
 }
 
-async function describe(
-  { client }: CliClusterConnection,
-  parsed: ParsedArguments,
-  io: CommandConsole,
-): Promise<number> {
-  const { view } = await client.request('cluster.snapshot', {});
+async function describe(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const { client } = opened;
+  const view = await viewWithStatuses(opened);
   const isAll = parsed.positionals.length === 0;
   const names = isAll ? view.groups.map(({ groupId }) => groupId).sort() : parsed.positionals;
   const groups: GroupDescription[] = [];

@@ -69,7 +69,7 @@ export class GroupProgress {
     });
     this.#trackPoints(partitions, hasCommitted || this.#lagging.length === 0, nowMs);
     const status = this.#status(nowMs, hasUnreadRecord);
-    const isComplete = this.#pointsKey !== '' && !partitions.some(isLagMissing);
+    const isComplete = this.#pointsKey !== '' && !partitions.some(isLagMissing) && !group.uncommittedPartitions;
     return status === 'caught-up' && !isComplete ? null : status;
   }
 

@@ -194,7 +194,8 @@ test('lag is the leader’s high watermark minus the committed offset', () => {
 
 test('a commit is beyond the log end only once the leader has had time to report', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 12, metadata: '' }];
-  const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
+  const members = [{ memberId: 'm', clientId: 'c', host: 'h', partitions: [] }];
+  const group = { groupId: 'g', protocolType: 'consumer', state: 'Stable', generation: 2, members, offsets };
   const { monotonicMs } = telemetry({});
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
   expect(state.takeDelta()?.groups).toMatchObject([{ totalLag: 0, partitions: [{ logEndOffset: 10 }] }]);

@@ -23,7 +23,7 @@ import { ChangedKeys } from './changed-keys.ts';
 import type { ClusterReport, ObservedReplica, SharePartitionOffsets } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
-import { updateKnownGroup, type KnownGroup } from './known-group.ts';
+import { updateKnownGroup, type KnownCommit, type KnownGroup } from './known-group.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerStatus } from './known-broker.ts';
 import {
   advanceSilentLeader,
@@ -452,23 +452,36 @@ export class ClusterViewState {
   }
 
   #groupView({ report, coordinator, commits, assessment }: KnownGroup): GroupView {
-    const view = buildGroupView(report, coordinator, (key) => this.#logRange(key, commits.get(key)?.seenMs));
-    return { ...view, ...assessment };
+    const view = buildGroupView(report, coordinator, (key) => this.#logRange(key, commits.get(key)));
+    const uncommittedPartitions = report.members.length === 0 ? this.#countUncommitted(report, commits) : 0;
+    return { ...view, ...(uncommittedPartitions > 0 ? { uncommittedPartitions } : {}), ...assessment };
   }
 
-  #logRange(key: string, commitSeenMs = -Infinity): PartitionLogRange {
+  /** Counts the partitions of the group's topics that have records but no commit. */
+  #countUncommitted({ offsets }: KnownGroup['report'], commits: KnownGroup['commits']): number {
+    const topics = known(this.#topics, new Set(offsets.map(({ topic }) => topic)));
+    const keys = topics.flatMap(({ topic, partitions }) =>
+      partitions.map((each) => partitionName(topic, each.partition)),
+    );
+    const ranges = keys.filter((key) => !commits.has(key)).map((key) => this.#logRange(key, undefined));
+    return ranges.filter(({ start, end }) => (end ?? 0) > (start ?? 0)).length;
+  }
+
+  #logRange(key: string, commit: KnownCommit | undefined): PartitionLogRange {
     const partition = this.#partitions.get(key);
     if (partition === undefined) return { start: null, end: null, freshness: 'stale' };
     const leader = this.#brokers.get(partition.report.leader);
     const current = leaderHighWatermark(partition, this.#brokers);
     // A poll of an external cluster fetches the log ends after the commits, so its ends are never behind.
-    const isPending = this.#facts.external === null && this.#monotonicMs - commitSeenMs < leaderReportMsMax;
+    const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
+    const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
+    const isCurrent = !isPending && current !== null && leader?.isWorking === true;
     return {
       start: leader?.replica(key, partition.topic.topicId)?.logStartOffset ?? null,
       // Without a leader, use the last known high watermark. The lag is still right, because a leaderless partition
       // receives no writes.
       end: current ?? lastKnownHighWatermark(partition, this.#brokers),
-      freshness: isPending ? 'pending' : current !== null && leader?.isWorking === true ? 'current' : 'stale',
+      freshness: isCurrent ? 'current' : isPending && commit?.isFromConsumer === true ? 'pending' : 'stale',
     };
   }
 }

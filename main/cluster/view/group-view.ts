@@ -11,7 +11,7 @@ export type PartitionLogRange = {
   readonly end: number | null;
   /**
    * How `end` relates to the group's commit, which a different broker reports. `current` means that it is at least as
-   * recent, `pending` that the leader's next report is due, and `stale` that the leader does not report.
+   * recent, `pending` that the records of a consumer's commit are about to be reported, and `stale` anything else.
    */
   readonly freshness: 'current' | 'pending' | 'stale';
 };

@@ -4,11 +4,19 @@ import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
 
+export type KnownCommit = {
+  readonly offset: number;
+  /** When this offset was first reported. */
+  readonly seenMs: number;
+  /** False for the first offset of a group without members, which is usually set by a tool or loaded at a start. */
+  readonly isFromConsumer: boolean;
+};
+
 export type KnownGroup = {
   readonly report: ObservedGroup;
   readonly coordinator: number;
-  /** The committed offset of each `topic-partition`, and when that offset was first reported. */
-  readonly commits: ReadonlyMap<string, { readonly offset: number; readonly seenMs: number }>;
+  /** The committed offset of each `topic-partition`. */
+  readonly commits: ReadonlyMap<string, KnownCommit>;
   /** The `topic-partition` keys that the group reads, used to find the groups whose lag changes when a log grows. */
   readonly partitions: ReadonlySet<string>;
   /** The fields that the lag monitor sets. */
@@ -26,7 +34,8 @@ export function updateKnownGroup(
     report.offsets.map(({ topic, partition, committedOffset: offset }) => {
       const key = partitionName(topic, partition);
       const known = before?.commits.get(key);
-      return [key, known?.offset === offset ? known : { offset, seenMs: nowMs }];
+      const isFromConsumer = known !== undefined || report.members.length > 0;
+      return [key, known?.offset === offset ? known : { offset, seenMs: nowMs, isFromConsumer }];
     }),
   );
   const shareOffsets = report.protocolType === 'share' ? (report.shareOffsets ?? before?.report.shareOffsets) : [];
