@@ -1,4 +1,4 @@
-// Announces each completed file or directory sync of this process, so that a slow disk can be told from a hung one.
+// Announces each completed file or directory sync of this process, which distinguishes a slow disk from a hung one.
 
 let listener: (() => void) | null = null;
 
