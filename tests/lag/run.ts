@@ -2,8 +2,9 @@
 // first on Apache Kafka as an external cluster, then on a local cluster. docs/LAG.md describes it.
 
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArgs, promisify } from 'node:util';
 import { connectInProcess } from '../../app/cli/in-process.ts';
 import { connectToRunningCluster } from '../../app/cli/running.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
@@ -16,7 +17,6 @@ import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
 import { buildClusterOptions } from '../compatibility/answers/settings.ts';
 import { retry } from '../compatibility/kafka-opens/wire.ts';
-import { runJava } from '../compatibility/programs/jvm.ts';
 import { retentionMs, seededGroups, seedGroups, shareGroupId, type Seeded } from './seed.ts';
 
 const extraGroups = 2000;
@@ -25,10 +25,12 @@ const toolTimeoutMs = 600_000;
 /** Runs a tool's `--describe`, and returns the given columns of its rows, sorted. */
 async function describeWithTool(jars: string, tool: string, args: readonly string[], columns: readonly string[]) {
   const main = `org.apache.kafka.tools.consumer.group.${tool}`;
-  const { code, out } = await runJava(`${jars}/*`, main, ['--describe', '--timeout', '120000', ...args], {
-    timeoutMs: toolTimeoutMs,
+  const java = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', `${jars}/*`, main];
+  // Read only stdout. The tool reports each empty group on stderr, which would end up in the middle of the rows.
+  const { stdout: out } = await promisify(execFile)('java', [...java, '--describe', '--timeout', '120000', ...args], {
+    timeout: toolTimeoutMs,
+    maxBuffer: 64 * 1024 * 1024,
   });
-  assert.equal(code, 0, out);
   const lines = out.split('\n').map((line) => line.trim().split(/\s+/));
   const header = present(
     lines.find(([first]) => first === 'GROUP'),
