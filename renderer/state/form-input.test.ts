@@ -17,6 +17,14 @@ test.each([
   'listener.name.x.plain.sasl.jaas.config = a required;',
   'delegation.token.secret.key=hush',
   'DB_PASSWORD=hush node app.js',
+  'DB_PASS=hush node app.js',
+  'MYSQL_PWD=hush node app.js',
+  'STRIPE_KEY=hush node app.js',
+  'REDISCLI_AUTH=hush node app.js',
+  'node app.js --pass hush',
+  'node app.js --db-pwd=hush',
+  'node app.js --access-key hush',
+  '{"user": "ann", "pass": "hush"}',
   'node app.js --sasl-password hush',
   'curl -u ann:hush localhost',
   'https://ann:hush@registry.example',
@@ -25,6 +33,13 @@ test.each([
 ])('text with a secret is not stored: %s', (text) => {
   expect(inputToStore(defaults, { ...defaults, name: 'a', text })).toEqual({ name: 'a' });
 });
+
+test.each(['key: order-1', 'bypass=true', 'ssl.client.auth=required', 'node app.js --key id --passes 2'])(
+  'text that only resembles a secret is stored: %s',
+  (text) => {
+    expect(inputToStore(defaults, { ...defaults, text })).toEqual({ text });
+  },
+);
 
 test('an invalid or unknown stored value does not affect the other fields', () => {
   const schema = v.object({ name: v.string(), count: v.number(), text: v.string() });

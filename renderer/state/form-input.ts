@@ -10,8 +10,11 @@ const valueLengthMax = 256 * 1024;
 const secretPatterns = [
   // A secret's name followed by a value, as in a config line, a variable, JSON or YAML.
   /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas\.config|user\.info|authorization|(?:api|access|private|\.)[-_]?key)["']?\s*[=:]/i,
+  // A short name counts only as a whole word or as the end of a variable's name, so that `bypass=true` is stored.
+  /(?<![a-z])(?:pass|pwd?)["']?\s*[=:]/i,
+  /[A-Z]_(?:KEY|AUTH)=/,
   // A command-line option.
-  /(?:^|\s)--?[\w.-]{0,40}(?:passw(?:or)?d|passphrase|secret|token|api-?key)\s/i,
+  /(?:^|\s)--?[\w.-]{0,40}(?:passw(?:or)?d|passphrase|secret|token|(?:api|access|secret)-?key|(?<![a-z])(?:pass|pwd))\s/i,
   // A user and a password, in a URL or as an option.
   /:\/\/[^\s/:@]{0,200}:[^\s/@]{1,200}@|\s(?:-u|--user)[\s=]\S{1,200}:/,
   /PRIVATE KEY-----/,
