@@ -42,6 +42,20 @@ it('every consumer snippet has the address, a group, the topic and the login', (
   }
 });
 
+it('each client library joins a group of its own', () => {
+  const groups = snippetLanguages.map(({ id }) => /my-group[\w-]*/.exec(generateConsumerSnippet(id, subject))?.[0]);
+  expect(new Set(groups).size).toBe(snippetLanguages.length);
+});
+
+it('warns on both sides that kafkajs cannot read lz4 without a codec', () => {
+  expect(generateConsumerSnippet('node', subject)).toMatch(/^\/\/ .*lz4/m);
+  const gzip = { ...subject, preset: preset({ ...settings, 'compression.type': 'gzip' }) };
+  for (const id of ['java', 'python', 'go', 'kcat', 'properties'] as const) {
+    expect(generateClientSnippet(id, subject), id).toMatch(/kafkajs.*lz4/);
+    expect(generateClientSnippet(id, gzip), id).not.toContain('kafkajs');
+  }
+});
+
 it('every snippet contains the bootstrap address and the topic', () => {
   for (const { id } of snippetLanguages) {
     const code = generateClientSnippet(id, subject);

@@ -67,8 +67,15 @@ function valueOf(preset: ProducerPresetView, name: string): string {
 function topicNote(preset: ProducerPresetView, comment: '#' | '//'): readonly string[] {
   if (valueOf(preset, 'acks') !== 'all') return [];
   return [
-    `${comment} acks=all survives the loss of a broker only if the topic has min.insync.replicas=2 or more. Kafka's default is 1.`,
+    `${comment} acks=all guarantees a second copy only if the topic has min.insync.replicas=2 or more. Kafka's default is 1.`,
   ];
+}
+
+/** Returns a warning if the preset's codec would crash the Node consumer snippet. */
+function codecNote(preset: ProducerPresetView, comment: '#' | '//'): readonly string[] {
+  const codec = valueOf(preset, 'compression.type');
+  if (!['lz4', 'snappy', 'zstd'].includes(codec)) return [];
+  return [`${comment} kafkajs consumers need a codec package to read ${codec}. Use gzip if they have none.`];
 }
 
 /** Returns a comment about what the authentication mechanism needs besides its settings. */
@@ -87,6 +94,7 @@ function properties(subject: SnippetOptions): string {
     `# ${preset.title}: ${preset.summary}`,
     ...loginNotes(subject, 'java', '#'),
     ...topicNote(preset, '#'),
+    ...codecNote(preset, '#'),
     `bootstrap.servers=${bootstrap}`,
     ...(security === null ? [] : javaSecuritySettings(security)).map(([name, value]) => `${name}=${value}`),
     ...preset.settings.map((setting) => `${setting.name}=${setting.value}`),
@@ -102,6 +110,7 @@ function java(subject: SnippetOptions): string {
     'import org.apache.kafka.common.serialization.StringSerializer;',
     '',
     ...topicNote(preset, '//'),
+    ...codecNote(preset, '//'),
     ...loginNotes(subject, 'java', '//'),
     'Properties settings = new Properties();',
     `settings.put("bootstrap.servers", "${bootstrap}");`,
@@ -162,22 +171,26 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
   const codec: Readonly<Record<string, string>> = { none: 'None', gzip: 'GZIP' };
   const known = codec[compression];
   return [
-    ...kafkajsClient({ bootstrap, security }, 'CompressionTypes, Kafka'),
+    ...kafkajsClient({ bootstrap, security }, 'CompressionTypes, Kafka, Partitioners'),
     ...topicNote(preset, '//'),
     '// kafkajs has no linger.ms and no batch.size: a batch is what one send() is given.',
     'const producer = kafka.producer({',
+    '  createPartitioner: Partitioners.DefaultPartitioner,',
     `  idempotent: ${String(idempotent)},`,
     `  maxInFlightRequests: ${valueOf(preset, 'max.in.flight.requests.per.connection')},`,
     `  retry: { retries: ${retries > 1000 ? 'Number.MAX_SAFE_INTEGER' : String(retries)} },`,
     '});',
     'await producer.connect();',
     ...(known === undefined ? [`// ${compression} needs a codec package in kafkajs; GZIP is built in.`] : []),
-    'await producer.send({',
+    `${acks === '0' ? '' : 'const written = '}await producer.send({`,
     `  topic: '${topic}',`,
     `  acks: ${acks === 'all' ? '-1' : acks},`,
     `  compression: CompressionTypes.${known ?? 'GZIP'},`,
     "  messages: [{ key: 'key', value: 'value' }],",
     '});',
+    acks === '0'
+      ? "console.log('Sent. With acks=0, the broker does not respond.');"
+      : "for (const { topicName, partition, baseOffset } of written) console.log(topicName + '-' + partition + '@' + baseOffset);",
     'await producer.disconnect();',
     ...registryLines(registry, nodeRegistrySnippet),
   ].join('\n');
@@ -208,6 +221,7 @@ function python(subject: SnippetOptions): string {
     'from confluent_kafka import Producer',
     '',
     ...topicNote(preset, '#'),
+    ...codecNote(preset, '#'),
     ...loginNotes(subject, 'librdkafka', '#'),
     partitionerNote,
     'producer = Producer({',
@@ -215,10 +229,10 @@ function python(subject: SnippetOptions): string {
     ...librdkafka(subject).map(([name, value]) => `    "${name}": ${literal(value)},`),
     '})',
     '',
-    'def told(error, message):',
+    'def on_delivery(error, message):',
     '    print(error or f"{message.topic()}-{message.partition()}@{message.offset()}")',
     '',
-    `producer.produce("${topic}", key="key", value="value", on_delivery=told)`,
+    `producer.produce("${topic}", key="key", value="value", on_delivery=on_delivery)`,
     'producer.flush()',
     ...registryLines(registry, pythonRegistrySnippet),
   ].join('\n');
@@ -251,6 +265,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
   return [
     ...(security === null ? [] : franzGoSecuritySettings(security).before),
     ...topicNote(preset, '//'),
+    ...codecNote(preset, '//'),
     'client, err := kgo.NewClient(',
     ...goClientOptions({ bootstrap, security }),
     `\tkgo.RequiredAcks(${acks === 'all' ? 'kgo.AllISRAcks()' : acks === '1' ? 'kgo.LeaderAck()' : 'kgo.NoAck()'}),`,
@@ -290,6 +305,7 @@ function kcat(subject: SnippetOptions): string {
   const toRead = security === null ? [] : librdkafkaSecuritySettings(security);
   return [
     ...topicNote(preset, '#'),
+    ...codecNote(preset, '#'),
     ...loginNotes(subject, 'librdkafka', '#'),
     partitionerNote,
     '# Produce: one record per line, key and value separated by a colon',

@@ -25,9 +25,13 @@ import {
 type Options = Omit<SnippetOptions, 'preset'>;
 type Setting = readonly [name: string, value: string];
 
-const groupId = 'my-group';
-const groupSettings: readonly Setting[] = [
-  ['group.id', groupId],
+/**
+ * Each library has its own group. In a shared group, the second snippet that a user runs would skip the records that the
+ * first has read, or be rejected because the libraries have no assignor in common.
+ */
+const groupId = (language: SnippetLanguage): string => `my-group-${language}`;
+const groupSettings = (language: SnippetLanguage): readonly Setting[] => [
+  ['group.id', groupId(language)],
   ['auto.offset.reset', 'earliest'],
 ];
 
@@ -44,17 +48,20 @@ export function generateConsumerSnippet(language: SnippetLanguage, options: Opti
   return writers[language](options).join('\n');
 }
 
-function javaSettings({ bootstrap, security, registry }: Options): readonly Setting[] {
+function javaSettings({ bootstrap, security, registry }: Options, language: SnippetLanguage): readonly Setting[] {
   return [
     ['bootstrap.servers', bootstrap],
     ...(security === null ? [] : javaSecuritySettings(security)),
-    ...groupSettings,
+    ...groupSettings(language),
     ...(registry === null ? [] : javaRegistrySettings(registry)),
   ];
 }
 
 function properties(options: Options): readonly string[] {
-  return [...loginNotes(options, 'java', '#'), ...javaSettings(options).map(([name, value]) => `${name}=${value}`)];
+  return [
+    ...loginNotes(options, 'java', '#'),
+    ...javaSettings(options, 'properties').map(([name, value]) => `${name}=${value}`),
+  ];
 }
 
 function java(options: Options): readonly string[] {
@@ -67,7 +74,7 @@ function java(options: Options): readonly string[] {
     '',
     ...loginNotes(options, 'java', '//'),
     'Properties settings = new Properties();',
-    ...javaSettings(options).map(([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`),
+    ...javaSettings(options, 'java').map(([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`),
     '',
     'try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {',
     `  consumer.subscribe(List.of("${options.topic}"));`,
@@ -83,7 +90,12 @@ function java(options: Options): readonly string[] {
 function node(options: Options): readonly string[] {
   return [
     ...kafkajsClient(options, 'Kafka'),
-    `const consumer = kafka.consumer({ groupId: '${groupId}' });`,
+    '// kafkajs reads only gzip and uncompressed records. It crashes on lz4, snappy and zstd, unless you add a codec',
+    '// package to its CompressionCodecs.',
+    `const consumer = kafka.consumer({ groupId: '${groupId('node')}' });`,
+    'consumer.on(consumer.events.CRASH, ({ payload }) => {',
+    '  if (!payload.restart) process.exitCode = 1;',
+    '});',
     'await consumer.connect();',
     `await consumer.subscribe({ topic: '${options.topic}', fromBeginning: true });`,
     'await consumer.run({',
@@ -97,7 +109,7 @@ function node(options: Options): readonly string[] {
 
 function python(options: Options): readonly string[] {
   const { bootstrap, topic, security, registry } = options;
-  const settings = [...(security === null ? [] : librdkafkaSecuritySettings(security)), ...groupSettings];
+  const settings = [...(security === null ? [] : librdkafkaSecuritySettings(security)), ...groupSettings('python')];
   return [
     'from confluent_kafka import Consumer',
     ...registryLines(registry, pythonRegistrySnippet),
@@ -124,7 +136,7 @@ function go(options: Options): readonly string[] {
     ...(security === null ? [] : franzGoSecuritySettings(security).before),
     'client, err := kgo.NewClient(',
     ...goClientOptions(options),
-    `\tkgo.ConsumerGroup("${groupId}"),`,
+    `\tkgo.ConsumerGroup("${groupId('go')}"),`,
     `\tkgo.ConsumeTopics("${topic}"),`,
     ')',
     'if err != nil {',
@@ -153,6 +165,6 @@ function kcat(options: Options): readonly string[] {
     ...(security === null ? [] : librdkafkaSecuritySettings(security)).map(
       ([name, value]) => `  -X ${name}=${value} \\`,
     ),
-    `  -X auto.offset.reset=earliest -G ${groupId} ${topic}`,
+    `  -X auto.offset.reset=earliest -G ${groupId('kcat')} ${topic}`,
   ];
 }

@@ -101,7 +101,8 @@ export function pythonRegistrySnippet(registry: RegistrySnippetOptions): readonl
     ...(clientFile === null ? [] : [['ssl.certificate.location', clientFile] as const]),
   ];
   return [
-    '# For AvroSerializer, JSONSerializer and ProtobufSerializer',
+    '# Only for records with a schema. Run `pip install "confluent-kafka[schemaregistry]"`, or delete this block.',
+    '# Pass the registry to AvroSerializer, JSONSerializer, ProtobufSerializer or their deserializers.',
     'from confluent_kafka.schema_registry import SchemaRegistryClient',
     'registry = SchemaRegistryClient({',
     ...settings.map(([name, value]) => `    ${JSON.stringify(name)}: ${JSON.stringify(value)},`),
@@ -134,7 +135,8 @@ export function nodeRegistrySnippet(registry: RegistrySnippetOptions): readonly 
   const tls = [...read('ca', authorityFile), ...read('cert', clientFile), ...read('key', clientFile)];
   const headers = headersOf(registry).map(([name, value]) => `${/-/.test(name) ? `'${name}'` : name}: '${value}'`);
   return [
-    '// registry.encode(id, value) gives the value of a message',
+    '// Only for records with a schema. Run `npm install @kafkajs/confluent-schema-registry`, or delete the rest.',
+    '// registry.encode(id, value) and registry.decode(message.value) convert the value of a message.',
     ...tokenNote(registry),
     ...(tls.length === 0 ? [] : ["import { Agent } from 'node:https';"]),
     "import { SchemaRegistry } from '@kafkajs/confluent-schema-registry';",
