@@ -158,7 +158,7 @@ export const replicationTerms = [
   term(
     'min.insync.replicas|min ISR',
     drill('min-isr-refuses'),
-    'The smallest ISR with which a partition accepts acks=all writes and advances its high watermark.',
+    'The smallest ISR with which a partition accepts acks=all writes and advances its high watermark (a value above the replication factor counts as the replication factor).',
   ),
   term(
     'High watermark|HW|HWM',

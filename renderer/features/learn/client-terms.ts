@@ -57,7 +57,7 @@ export const producerTerms = [
   term(
     'Partitioner|murmur2',
     places.keyLab,
-    'The part of a producer that chooses a record’s partition, in the Java client by the murmur2 hash of the key modulo the partition count.',
+    'The part of a producer that chooses a record’s partition, in the Java client by the murmur2 hash of the key modulo the partition count, or batch by batch if there is no key.',
   ),
   term(
     'Key skew|hot key|hot partition|hottest partition',
@@ -87,7 +87,7 @@ export const producerTerms = [
   term(
     'Transaction',
     places.transactions,
-    'Writes to several partitions, and optionally a group’s offsets, that are committed or aborted together.',
+    'Writes to one or more partitions, and optionally a group’s offsets, that are committed or aborted together.',
   ),
   term(
     'Transactional id|transactional.id',
@@ -274,6 +274,21 @@ export const accessTerms = [
     'A SASL mechanism in which a client proves that it knows a password without sending it.',
   ),
   term('PLAINTEXT', places.connect, 'The security protocol without encryption or authentication.'),
+  term(
+    'TLS|SSL',
+    places.connect,
+    'The encryption of connections, called SSL in Kafka’s settings, which can also authenticate a client by its certificate.',
+  ),
+  term(
+    'Kafka Connect',
+    places.connectors,
+    'Kafka’s framework for copying data between topics and other systems, which runs in worker processes apart from the brokers.',
+  ),
+  term(
+    'Connector',
+    places.connectors,
+    'A Kafka Connect job that copies data into topics (a source) or out of them (a sink), and divides that work into tasks.',
+  ),
   term(
     'Schema registry',
     places.schemas,

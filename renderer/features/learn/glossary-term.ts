@@ -35,6 +35,7 @@ export const places = {
   topics: { screen: 'topics' },
   messages: { screen: 'messages' },
   schemas: { screen: 'schemas' },
+  connectors: { screen: 'connectors' },
   groups: { screen: 'groups' },
   brokers: { screen: 'brokers' },
   requests: { screen: 'requests' },
