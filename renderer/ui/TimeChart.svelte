@@ -330,7 +330,8 @@
     border-top: 2px solid var(--colour);
   }
   i.dashed {
-    border-top-style: dashed;
+    /* At this width, a dashed border is drawn as one solid dash. */
+    border-top-style: dotted;
   }
   b {
     font-weight: 600;

@@ -55,10 +55,10 @@ const labels: Readonly<Record<string, string>> = {
   busiestLinkShare: 'Bandwidth used by the hot broker',
   idlestLinkShare: 'Bandwidth used by the idlest broker meanwhile',
   violations: 'Violated guarantees',
-  feltMs: 'Failure to first symptom',
-  noticeMs: 'Failure to first report',
-  diagnosisMs: 'Failure to correct diagnosis',
-  repairMs: 'Failure to fix',
+  feltMs: 'Time to the first symptom',
+  noticeMs: 'Time to the first report',
+  diagnosisMs: 'Time to the correct diagnosis',
+  repairMs: 'Time to the fix',
 };
 
 /** Descriptions of the ways in which consumers and copiers can mishandle records that are intact in the log. */

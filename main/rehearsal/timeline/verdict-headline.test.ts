@@ -34,7 +34,7 @@ test('an outage is amber and names the new leader', () => {
   const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
   const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
-    'Passed | [ok: No acknowledged record was lost], and [degraded: writes were blocked for 39.5 s before broker 2 took over].',
+    'Passed | [ok: No acknowledged record was lost], and [degraded: writes were blocked for 39.5 s during the failover to broker 2].',
   );
 });
 

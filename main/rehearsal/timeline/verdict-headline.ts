@@ -137,7 +137,7 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
           of === gap?.partition && leader >= 0 && decidedAtMs >= gap.fromMs && decidedAtMs <= gap.toMs,
       )
       .map(({ leader }) => `broker ${leader}`);
-    const failover = leaders.length === 0 ? '' : ` before ${leaders.at(-1) ?? ''} took over`;
+    const failover = leaders.length === 0 ? '' : ` during the failover to ${leaders.at(-1) ?? ''}`;
     return degraded(`writes were blocked for ${formatDuration(blockedMs)}${failover}`);
   }
   const unreadMs = value('readsUnavailableMs');

@@ -50,7 +50,6 @@
     padding: 0 16px 12px;
     font-size: var(--size-table);
     line-height: 16px;
-    font-variant-numeric: tabular-nums;
   }
   h2 {
     font-size: var(--size-table);

@@ -8,6 +8,9 @@
   type Props = { verdict: DrillVerdict; onseek?: (atMs: number) => void };
   const { verdict, onseek }: Props = $props();
 
+  const lostShownMax = 20;
+  const violationsShownMax = 10;
+
   /** Numeric column headers and their tooltips. */
   const producerHeads = {
     Acknowledged: 'Records that were acknowledged to the producer',
@@ -48,6 +51,10 @@
   const copiers = $derived(extractCopierMetrics(verdict.measures));
   const ms = (value: number | null): string => (value === null ? '—' : `${formatCount(Math.round(value))} ms`);
 </script>
+
+{#snippet firstOf(shown: number, total: number)}
+  {#if total > shown}<span class="because">first {shown} of {formatCount(total)}</span>{/if}
+{/snippet}
 
 {#snippet heads(tips: Readonly<Record<string, string>>)}
   {#each Object.entries(tips) as [head, tip] (head)}<th scope="col" class="end" data-tip={tip}>{head}</th>{/each}
@@ -138,7 +145,7 @@
           <th scope="col">Partition or quorum</th>
           <th scope="col">Leader</th>
           {@render heads(electionHeads)}
-          <th scope="col"><span class="visually-hidden">Go there</span></th>
+          <th scope="col" class="end">Elected at</th>
         </tr>
       </thead>
       <tbody>
@@ -156,7 +163,7 @@
             <td class="end">
               {#if onseek}<button type="button" class="link" onclick={() => onseek(each.decidedAtMs)}
                   >{(each.decidedAtMs / 1000).toFixed(1)} s</button
-                >{/if}
+                >{:else}{(each.decidedAtMs / 1000).toFixed(1)} s{/if}
             </td>
           </tr>
         {/each}
@@ -177,9 +184,10 @@
   </ul>
 
   {#if verdict.lostRecords.length > 0}
-    <h2>Lost records</h2>
+    {@const lost = verdict.producers.reduce((sum, producer) => sum + (producer.lost ?? 0), 0)}
+    <h2>Lost records {@render firstOf(lostShownMax, lost)}</h2>
     <ul class="lost-list">
-      {#each verdict.lostRecords.slice(0, 20) as each (`${each.producer}-${each.number}`)}
+      {#each verdict.lostRecords.slice(0, lostShownMax) as each (`${each.producer}-${each.number}`)}
         <li>
           {each.producer} #{each.number}, {each.topic}-{each.partition} offset {each.offset ?? '?'}, acknowledged at
           {#if onseek}<button type="button" class="link" onclick={() => onseek(each.acknowledgedAtMs)}
@@ -190,9 +198,9 @@
     </ul>
   {/if}
   {#if verdict.violations.length > 0}
-    <h2>Violated guarantees</h2>
+    <h2>Violated guarantees {@render firstOf(violationsShownMax, verdict.violations.length)}</h2>
     <ul class="lost-list">
-      {#each verdict.violations.slice(0, 10) as violation, index (index)}<li>{violation}</li>{/each}
+      {#each verdict.violations.slice(0, violationsShownMax) as violation, index (index)}<li>{violation}</li>{/each}
     </ul>
   {/if}
 </section>
@@ -202,7 +210,6 @@
     padding: 0 16px 16px;
     font-size: var(--size-table);
     line-height: 16px;
-    font-variant-numeric: tabular-nums;
   }
   h2 {
     margin-top: 12px;

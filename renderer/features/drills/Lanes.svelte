@@ -118,7 +118,6 @@
   text {
     font-size: var(--size-caption);
     fill: var(--text-3);
-    font-variant-numeric: tabular-nums;
   }
   .label {
     fill: var(--text-2);

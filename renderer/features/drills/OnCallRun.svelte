@@ -216,7 +216,6 @@
   .often {
     margin-left: 8px;
     color: var(--text-3);
-    font-variant-numeric: tabular-nums;
   }
   .clients:focus-visible {
     outline-offset: -2px;
@@ -224,6 +223,5 @@
   b {
     font-weight: 500;
     color: var(--text-3);
-    font-variant-numeric: tabular-nums;
   }
 </style>

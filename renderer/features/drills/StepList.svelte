@@ -62,7 +62,6 @@
   }
   .took {
     color: var(--text-2);
-    font-variant-numeric: tabular-nums;
     white-space: nowrap;
   }
 </style>

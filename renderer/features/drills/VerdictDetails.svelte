@@ -125,7 +125,6 @@
   }
   .duration {
     text-align: right;
-    font-variant-numeric: tabular-nums;
   }
   .track {
     position: relative;

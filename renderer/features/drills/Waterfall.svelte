@@ -124,7 +124,6 @@
     width: 100%;
     border-collapse: collapse;
     font-size: var(--size-table);
-    font-variant-numeric: tabular-nums;
   }
   th,
   td {

@@ -35,7 +35,7 @@
             <div>
               <b>{signal.sees}</b>
               <span>{signal.screen}</span>
-              {#if signal.command}<span><i>Kafka’s tools</i> {signal.command}</span>{/if}
+              {#if signal.command}<span><i>Command line</i> {signal.command}</span>{/if}
               {#if signal.metric}<span><i>Metrics</i> {signal.metric}</span>{/if}
             </div>
           </li>
@@ -96,7 +96,6 @@
     justify-self: start;
     align-self: start;
     color: var(--accent-text);
-    font-variant-numeric: tabular-nums;
   }
   .never {
     color: var(--text-3);

@@ -39,7 +39,6 @@
   p {
     flex: 1;
     font-size: var(--size-body);
-    font-variant-numeric: tabular-nums;
   }
   b {
     font-weight: 600;

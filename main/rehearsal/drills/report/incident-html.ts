@@ -58,7 +58,7 @@ function signsHtml(report: IncidentReport): string {
     code(command),
     code(metric),
   ]);
-  return `<h2>Signs of the cause</h2>${tableHtml(['after', 'sign', 'on the screens', 'Kafka’s tools', 'metric'], rows)}`;
+  return `<h2>Signs of the cause</h2>${tableHtml(['after', 'sign', 'on the screens', 'command line', 'metric'], rows)}`;
 }
 
 /** The cells must already be escaped. */

@@ -30,7 +30,7 @@ export function checkIncidentExpectations(
   };
   const { onCall } = report;
   const isFound = onCall === null ? [] : [expect('diagnosisMs', 'the correct cause', onCall.diagnosedAtMs !== null)];
-  return [...isFound, expect('repairMs', 'the clients recover', areClientsHealthy(report))];
+  return [...isFound, expect('repairMs', 'healthy clients', areClientsHealthy(report))];
 }
 
 export function gradePredictions({ plan, predictions }: RunEvidence, measures: DrillMetrics): AnsweredQuestion[] {
