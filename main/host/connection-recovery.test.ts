@@ -14,7 +14,9 @@ import type { ExternalSettings } from '../contract/connection-views.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import type { Network } from '../runtime/runtime.ts';
 import { createApiVersionsHandler } from '../wire/net/api-versions-handler.ts';
+import { LoginGate } from '../wire/net/login-gate.ts';
 import { route } from '../wire/net/route.ts';
+import { LoginError } from '../wire/net/sasl/sasl-client.ts';
 import { RpcServer } from '../wire/net/server.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { apiVersionsApi } from '../wire/protocol/messages/api-versions.ts';
@@ -141,6 +143,17 @@ test('an outage during re-authentication is reported as a failed login, not as a
   await expect(client.metadata(10_000)).rejects.toMatchObject({ code: 'LOGIN_UNAVAILABLE' });
   status = null;
   await client.metadata(10_000);
+});
+
+test('a health check does not wait behind the retries of other logins', async () => {
+  const { clock } = createClients();
+  const gate = new LoginGate(clock);
+  gate.noteFailure('a:1', new LoginError('transient', 'no token'));
+  await expect(gate.admit('a:1', { failsFast: true })).rejects.toThrow('no token');
+  await gate.admit('b:1', { failsFast: true });
+  clock.advance(3000);
+  await gate.admit('a:1', { failsFast: true });
+  expect(clock.monotonicMs()).toBe(3000);
 });
 
 test('retries a second after MSK’s "Too many connects"', async () => {

@@ -174,7 +174,7 @@ export class NodeConnections {
     const address = `${state.endpoint.host}:${state.endpoint.port}`;
     for (let attempt = 1; ; attempt++) {
       try {
-        await gate.admit(address);
+        await gate.admit(address, { failsFast: this.#options.loginAttempts === 1 });
         if (this.#nodes.get(nodeId) !== state) throw closedLocally(nodeId);
         return await this.#open(nodeId, state);
       } catch (error) {
