@@ -118,7 +118,8 @@ export class Preferences {
     query.addEventListener('change', () => {
       this.systemDark = query.matches;
     });
-    $effect(() => {
+    // Run before the components' effects, which read the theme's colors from the document to draw on canvases.
+    $effect.pre(() => {
       document.documentElement.dataset['theme'] = this.resolvedTheme;
       document.documentElement.dataset['density'] = this.density;
       document.documentElement.dataset['motion'] = this.reduceMotion ? 'reduced' : 'full';
