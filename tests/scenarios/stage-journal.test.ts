@@ -171,3 +171,41 @@ test('the report allows only the player’s script, and no text of the run can e
   expect(report).toContain(`script-src 'sha256-hash'"`);
   expect(report).not.toContain('<img');
 });
+
+test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
+  'in %s, a producer is no longer blocked once the caption reports that it writes again',
+  (drill) => {
+    const run = load(drill);
+    const replay = new StageReplay(run);
+    const recoveries = run.marks.filter(({ kind }) => kind === 'recovered');
+    expect(recoveries).not.toEqual([]);
+    for (const { atMs, client } of recoveries) {
+      const { caption, links } = replay.at(atMs, topic);
+      expect(caption.text).toContain(`${client} writes again`);
+      expect(links.filter(({ peer }) => peer === client).map(({ state }) => state)).toEqual(['open']);
+    }
+  },
+);
+
+test('nothing is replicated from a new leader before its first write, or after the run', () => {
+  const run = load('minority-partition');
+  const replay = new StageReplay(run);
+  const takeover = replay.stops(topic).find((atMs) => replay.at(atMs, topic).caption.text.includes('took over'));
+  for (const atMs of [takeover ?? NaN, run.elapsedMs]) {
+    const links = replay.at(atMs, topic).links.filter(({ kind }) => kind === 'replicate');
+    expect(links.map((link) => link.toBroker + link.fromBroker)).toEqual([0, 0, 0]);
+  }
+});
+
+test('captions name a dead leader, a frozen controller, a producer that is still blocked and a healed cut', () => {
+  const replay = new StageReplay(load('acks-one-loses'));
+  expect(replay.at(1188, topic).caption.text).toMatch(/Broker 1 is down\..*a frozen controller/);
+  expect(replay.at(2732, topic).caption.text).toMatch(/safe writes again.*Writes from quick are blocked/);
+  expect(captionsOf(load('minority-partition')).join()).toContain('between broker 2 and the other brokers is healed');
+});
+
+test('a link that carries records shows a vote only briefly', () => {
+  const replay = new StageReplay(load('controller-crash'));
+  const label = (atMs: number) => replay.at(atMs, topic).links.find(({ key }) => key === 'replicate 2 3')?.label;
+  expect([label(1596), label(2600)]).toEqual(['vote', null]);
+});

@@ -6,13 +6,22 @@
   import { describeReplica, replicaNote, roleLabels } from './stage-text.ts';
   import { type CellRange, stripCells } from './strip-cells.ts';
 
-  type Props = { topic: string; partition: StagePartition; replica: StageReplica; box: Box; size: StripSize };
-  const { topic, partition, replica, box, size }: Props = $props();
+  type Props = {
+    topic: string;
+    isExternal: boolean;
+    partition: StagePartition;
+    replica: StageReplica;
+    box: Box;
+    size: StripSize;
+  };
+  const { topic, isExternal, partition, replica, box, size }: Props = $props();
 
   const pitch = $derived({ large: 11, medium: 7, small: 5 }[size]);
   const height = $derived(size === 'large' || box.height >= 46 ? 16 : Math.min(12, box.height - 20));
   const count = $derived(Math.max(1, Math.floor((box.width - (size === 'small' ? 6 : 12)) / pitch)));
   const cells = $derived(stripCells(partition, replica, count));
+  /** Whether the heading has room for words instead of abbreviations. */
+  const isWide = $derived(box.width >= 230);
   const note = $derived(replicaNote(partition, replica));
   const hasGhost = $derived(cells.truncated.to > cells.truncated.from && replica.divergesAt === null);
 
@@ -44,25 +53,25 @@
   style:top="{box.y}px"
   style:width="{box.width}px"
   style:height="{box.height}px"
-  data-tip={size === 'large' ? undefined : describeReplica(topic, partition, replica)}
+  data-tip={size === 'large' ? undefined : describeReplica({ topic, isExternal }, partition, replica)}
 >
   <div class="line">
     <span class="role">{size === 'small' || replica.role === 'leader' ? '' : roleLabels[replica.role]}</span>
     <span class="name">{size === 'large' ? `${topic}-` : 'P'}{partition.partition}</span>
-    {#if box.width >= 84}
+    {#if box.width >= 84 && (!isExternal || replica.role === 'leader')}
       {#key replica.leaderEpoch}
         <span class="epoch" class:raised={replica.role === 'leader' && replica.leaderEpoch > 0}
-          >{size === 'large' ? 'epoch ' : 'e'}{replica.leaderEpoch}</span
+          >{isWide ? 'epoch ' : 'e'}{replica.leaderEpoch}</span
         >
       {/key}
     {/if}
     {#if size === 'large'}
-      <span class="end">log end <b>{formatCount(replica.logEndOffset)}</b></span>
+      {#if !isExternal}<span class="end">log end <b>{formatCount(replica.logEndOffset)}</b></span>{/if}
     {:else if box.width >= 110}
       <span class="end" class:lost={note?.tone === 'lost'}>
-        {#if note?.tone === 'lost'}{box.width >= 230 ? note.text : `✕ ${note.text.split(' ')[0]}`}{:else}<b
-            >{replica.logEndOffset === null ? '—' : formatCompactNumber(replica.logEndOffset)}</b
-          >{/if}
+        {#if note?.tone === 'lost'}{isWide ? note.text : `✕ ${note.text.split(' ')[0]}`}{:else}{isWide && !isExternal
+            ? 'end '
+            : ''}<b>{replica.logEndOffset === null ? '—' : formatCompactNumber(replica.logEndOffset)}</b>{/if}
       </span>
     {/if}
   </div>

@@ -74,7 +74,14 @@
       {@const replica = partition.replicas.find(({ brokerId }) => brokerId === broker.id)}
       {@const strip = layout.strips[index]}
       {#if replica && strip}
-        <ReplicaStrip topic={stage.topic} {partition} {replica} box={strip} size={layout.stripSize} />
+        <ReplicaStrip
+          isExternal={stage.isExternal}
+          topic={stage.topic}
+          {partition}
+          {replica}
+          box={strip}
+          size={layout.stripSize}
+        />
       {/if}
     {/each}
     {#if !hasStrips && broker.replicas === 0 && stage.partitionCount > 0}

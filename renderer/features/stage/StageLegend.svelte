@@ -12,7 +12,7 @@
     <span><i class="committed"></i><i class="committed follower"></i>committed</span>
     <span><i class="watermark"></i>high watermark</span>
     <span><i class="uncommitted"></i>uncommitted</span>
-    <span><i class="diverged"></i>diverged: not on the leader</span>
+    <span><i class="diverged" aria-hidden="true">✕</i>diverged: not on the leader</span>
     <span><b>✕</b>truncated</span>
     <span class="scale">not to scale</span>
   {/if}
@@ -59,6 +59,11 @@
   }
   .diverged {
     background: var(--lost);
+    color: var(--surface-1);
+    font-size: 9px;
+    font-style: normal;
+    line-height: 12px;
+    text-align: center;
   }
   b {
     color: var(--lost-text);

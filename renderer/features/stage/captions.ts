@@ -1,15 +1,17 @@
 // Writes the stage's caption: what happened last, and why it matters for the topic in focus.
 
-import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
+import type { ActiveFault, JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import { describeFault } from '../../../main/core/fault-text.ts';
 import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
 import { sourceBrokerOf } from './journal-facts.ts';
 import { findMoments, type Moment } from './moments.ts';
-import { isServing, type StageCaption, type StageInput, type StageState, type Tone } from './stage-state.ts';
+import { isDown, isServing, type StageCaption, type StageInput, type StageState, type Tone } from './stage-state.ts';
 
 /** After this long without a moment, the caption describes the current state instead. */
 const momentShownMs = 12_000;
+/** The caption mentions a producer that has had no acknowledgement for this long. */
+const blockedFromMs = 1000;
 
 /** The stage without its caption, and with all partitions of the topic. */
 type Scene = Omit<StageState, 'caption' | 'links'>;
@@ -17,9 +19,13 @@ type Scene = Omit<StageState, 'caption' | 'links'>;
 export function writeCaption(input: StageInput, scene: Scene): StageCaption {
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
-  const hasWorkload = input.cluster.facts.workload.topic === input.topic;
+  const blocked = describeBlocked(scene);
+  // The workload's last recovery is outdated while it is blocked again, and would hide the cause.
+  const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
   const moment = findMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(-1);
-  return (moment && describeMoment(moment, scene)) ?? describeState(scene);
+  const latest = (moment && describeMoment(moment, scene)) ?? describeState(scene);
+  // Good news must not hide an outage that continues.
+  return latest.tone === 'ok' && blocked !== '' ? caption('degraded', latest.text, blocked) : latest;
 }
 
 const caption = (tone: Tone, ...sentences: readonly string[]): StageCaption => ({
@@ -70,20 +76,31 @@ function describeMoment(moment: Moment, scene: Scene): StageCaption | null {
   }
   if (entry.kind === 'fault.added') {
     const { fault } = entry;
+    const cut = describeCut(fault);
     if (fault.kind !== 'cut' || scene.brokers.find(({ id }) => id === fault.brokerId)?.isIsolated !== true)
-      return caption('degraded', `Fault: ${describeFault(fault)}.`);
+      return caption('degraded', cut === null ? `Fault: ${describeFault(fault)}.` : `The network is cut ${cut}.`);
     const leads = scene.partitions.some(({ leader }) => leader === fault.brokerId);
     const effect = leads ? 'It still runs, but cannot replicate, so it cannot commit new records.' : '';
     return caption('lost', `The network cut broker ${fault.brokerId} off from the other brokers.`, effect);
   }
-  if (entry.kind === 'fault.cleared') return caption('ok', `Healed: ${describeFault(entry.fault)}.`);
+  if (entry.kind === 'fault.cleared') {
+    const cut = describeCut(entry.fault);
+    return caption(
+      'ok',
+      cut === null ? `A fault has ended: ${describeFault(entry.fault)}.` : `The cut ${cut} is healed.`,
+    );
+  }
   if (entry.kind === 'quorum.candidate')
     return caption(
       'degraded',
       `No controller responds, so broker ${sourceBrokerOf(event)} asks the voters to elect it.`,
     );
   if (entry.kind === 'quorum.leaderElected')
-    return caption('accent', `Broker ${entry.leader} won a majority of the votes and is the active controller.`);
+    return caption(
+      'accent',
+      `Broker ${entry.leader} won a majority of the votes and is the active controller.`,
+      describeWait(scene) || describeBlocked(scene),
+    );
   if (entry.kind === 'client.recovered') {
     const { tone, text } = describeState(scene);
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
@@ -94,12 +111,33 @@ function describeMoment(moment: Moment, scene: Scene): StageCaption | null {
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }
 
+/** Returns the two ends of a cut in both directions, or null for any other fault. */
+function describeCut(fault: ActiveFault['fault']): string | null {
+  if (fault.kind !== 'cut' || fault.direction !== 'both') return null;
+  const { brokerId, peer } = fault;
+  if (typeof peer === 'number') return `between ${brokersText([brokerId, peer])}`;
+  return `between broker ${brokerId} and ${peer === 'brokers' ? 'the other brokers' : 'its clients'}`;
+}
+
+function describeBlocked({ producers }: Scene): string {
+  const blocked = producers.filter(({ stalledMs, perSecond }) => stalledMs >= blockedFromMs && perSecond === 0);
+  return blocked.length === 0 ? '' : `Writes from ${formatList(blocked.map(({ name }) => name))} are blocked.`;
+}
+
+function describeDown({ brokers }: Scene): string {
+  const down = brokers.filter(isDown).map(({ id }) => id);
+  return down.length === 0 ? '' : `${capitalize(brokersText(down))} ${down.length === 1 ? 'is' : 'are'} down.`;
+}
+
 function describeProcess(entry: JournalEntry, scene: Scene): StageCaption | null {
   if (!('brokerId' in entry)) return null;
   const who = `Broker ${entry.brokerId}`;
   if (entry.kind === 'process.started') return caption('plain', `${who} is starting again with the log on its disk.`);
   if (entry.kind === 'process.stopping') return caption('degraded', `${who} is shutting down. Its leaders move first.`);
-  if (entry.kind === 'process.resumed') return caption('plain', `${who} is no longer frozen.`, describeWait(scene));
+  if (entry.kind === 'process.resumed') {
+    const wait = describeWait(scene);
+    return caption(wait === '' ? 'plain' : 'lost', `${who} is no longer frozen.`, describeDown(scene), wait);
+  }
   if (entry.kind === 'process.paused') {
     const frozen = scene.brokers.filter(({ process }) => process === 'paused').map(({ id }) => id);
     const subject = frozen.length > 1 ? `${capitalize(brokersText(frozen))} are` : `${who} is`;
@@ -120,6 +158,10 @@ function describeWait({ topic, brokers, partitions, controllerId, isExternal }: 
   const stuck = partitions.filter(({ leader }) => silent.includes(leader));
   const blocked = stuck.length === 0 ? '' : `Writes to ${partitionsText(topic, stuck)} wait`;
   if (isExternal) return blocked === '' ? '' : `${blocked} for a new leader.`;
+  if (brokers.some(({ id, process }) => id === controllerId && process === 'paused')) {
+    if (blocked !== '') return `${blocked}, and a frozen controller cannot choose a new leader.`;
+    return 'The controller is frozen, so the voters must elect another. The partition leaders keep working.';
+  }
   if (controllerId === null || silent.includes(controllerId)) {
     if (blocked !== '') return `${blocked}, and there is no active controller to choose a new leader.`;
     return 'There is no active controller until the voters elect one. The partition leaders keep working.';
@@ -149,7 +191,7 @@ function describeFailover(events: readonly JournalEvent[], { topic, producers }:
     if (lost > 0) return caption('lost', cause, change, `It lacks ${plural(lost, 'acknowledged record')}.`);
     return caption('accent', cause, change);
   }
-  if (shrunk.length === 0) return caption('degraded', cause, `No leader of ${topic} changes.`);
+  if (shrunk.length === 0) return caption('degraded', cause, `The leaders of ${topic} stay the same.`);
   const who = capitalize(brokersText(shrunk.flatMap(({ changed }) => changed)));
   return caption('degraded', cause, `${who} left the ISR of ${partitionsText(topic, shrunk)}.`);
 }
@@ -161,7 +203,7 @@ function describeTruncation(events: readonly JournalEvent[], { producers }: Scen
   const lost = countLost(producers);
   if (lost === null) return caption('degraded', what, 'Any that had been acknowledged are lost.');
   if (lost === 0) return caption('degraded', what, 'None had been acknowledged, so nothing is lost.');
-  return caption('lost', what, `In total, ${plural(lost, 'acknowledged record')} ${lost === 1 ? 'is' : 'are'} lost.`);
+  return caption('lost', what, `Only acknowledged records count as lost: ${formatCount(lost)} in total.`);
 }
 
 function countLost(producers: Scene['producers']): number | null {
@@ -187,7 +229,9 @@ function describeState(scene: Scene): StageCaption {
   if (offline.length > 0)
     return caption('lost', `No replica leads ${partitionsText(topic, offline)}, so reads and writes fail.`);
   const wait = describeWait(scene);
-  if (wait !== '') return caption('lost', wait);
+  if (wait !== '') return caption('lost', describeDown(scene), wait);
+  const blocked = describeBlocked(scene);
+  if (blocked !== '') return caption('degraded', blocked);
   const behind = brokers.filter(({ outOfSync }) => outOfSync > 0).map(({ id }) => id);
   if (behind.length > 0)
     return caption('degraded', `Replicas on ${brokersText(behind)} are out of sync. The others keep serving ${topic}.`);

@@ -34,7 +34,7 @@ export class LiveStage {
     const events = this.#journal.sorted;
     const nowMs = Math.max(sampledMs + ageMs, events.at(-1)?.monotonicMs ?? 0);
     const clients = drill
-      ? findDrillClients({ cluster, topic, samples: drill.samples, atMs: nowMs - drill.originMs })
+      ? findDrillClients({ cluster, topic, samples: drill.samples, marks: drill.marks, atMs: nowMs - drill.originMs })
       : findClusterClients(cluster, earlier(commitWindowMs), topic);
     const marks = drill ? toClientMarks(drill.marks, drill.originMs) : [];
     return buildStage({ ...clients, cluster, earlier, events, nowMs, topic, first, marks, isOver: false });

@@ -77,7 +77,7 @@ function estimateSession(id: number, { cluster, nowMs }: StageInput, facts: Jour
 
 function describeVote(id: number, facts: JournalFacts, nowMs: number): string | null {
   if (facts.processes.get(id) !== 'running') return null;
-  if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return 'Asks for pre-votes';
+  if (nowMs - (facts.preVotesMs.get(id) ?? -Infinity) < votesShownMs) return 'Pre-vote for controller';
   const election = recentElection(facts, nowMs);
   if (election === null) return null;
   if (election.candidate !== id) return election.voters.has(id) ? `Voted for broker ${election.candidate}` : null;

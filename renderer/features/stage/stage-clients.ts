@@ -25,15 +25,17 @@ export type DrillClientsInput = {
   readonly cluster: ClusterModel;
   readonly topic: string;
   readonly samples: readonly DrillSample[];
+  readonly marks: readonly Pick<ClientTimelineEvent, 'client' | 'kind' | 'atMs'>[];
   readonly atMs: number;
   /** Returns what a finished run knows about a producer. */
   readonly verdictOf?: (name: string) => { acks: ProducerVerdict['acks']; lost: number | null } | undefined;
 };
 
-export function findDrillClients({ cluster, topic, samples, atMs, verdictOf }: DrillClientsInput): Clients {
+export function findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf }: DrillClientsInput): Clients {
   const end = samples.findLastIndex((sample) => sample.atMs <= atMs) + 1;
   const recent = samples.slice(Math.max(0, end - averagedSamples), end);
   const latest = recent.at(-1);
+  const sampledMs = latest?.atMs ?? atMs;
   /** A stall must show at once, so the rate is 0 if the last two samples are. */
   const average = (rateOf: (sample: DrillSample) => number | undefined): number => {
     const rates = recent.flatMap((sample) => rateOf(sample) ?? []);
@@ -44,16 +46,22 @@ export function findDrillClients({ cluster, topic, samples, atMs, verdictOf }: D
     .map(([name, sample]): StageProducer => {
       const verdict = verdictOf?.(name);
       const acks = sample.acks ?? verdict?.acks;
-      const isStalled = sample.unansweredMs >= stalledFromMs;
+      const wasStalled = sample.unansweredMs >= stalledFromMs;
+      // A stall ends with the first acknowledgement. The new rate is unknown until the next sample.
+      const hasResumed = marks.some(
+        (mark) => mark.client === name && mark.kind === 'recovered' && mark.atMs >= sampledMs && mark.atMs <= atMs,
+      );
+      const isStalled = wasStalled && !hasResumed;
+      const stalledRate = hasResumed ? null : 0;
       return {
         name,
         detail: acks === undefined ? '' : `acks=${acks}`,
         perSecond:
-          isStalled && sample.acknowledgedPerSecond === 0
-            ? 0
+          wasStalled && sample.acknowledgedPerSecond === 0
+            ? stalledRate
             : average((each) => each.producers[name]?.acknowledgedPerSecond),
         backlog: sample.pending ?? null,
-        stalledMs: isStalled ? sample.unansweredMs + atMs - (latest?.atMs ?? atMs) : 0,
+        stalledMs: isStalled ? sample.unansweredMs + atMs - sampledMs : 0,
         lost: verdict?.lost ?? null,
       };
     });
@@ -132,6 +140,8 @@ function describeGroup(members: number, state: string): string {
 function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {
   const earlier = before === null ? undefined : findGroup(before, group.groupId);
   if (before === null || earlier === undefined) return null;
+  // The last member has left. A group that never had members may still be read with manual assignment.
+  if (group.members.length === 0 && earlier.members.length > 0) return 0;
   const offsets = new Map(
     earlier.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.committedOffset]),
   );

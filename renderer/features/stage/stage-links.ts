@@ -16,6 +16,8 @@ import {
 /** Up to this many brokers, idle links between brokers are drawn too, so that any of them can be cut. */
 const fullMeshBrokersMax = 5;
 const replicationWindowMs = 600;
+/** A link that carries records is labeled with a vote only briefly, so that the records are not taken for votes. */
+const voteOnBusyLinkMs = 500;
 
 type Ends = Pick<StageLink, 'kind' | 'peer' | 'brokerId'>;
 type Traffic = Ends & { toBroker: number; fromBroker: number; isUsed: boolean; isStalled: boolean };
@@ -44,7 +46,7 @@ export function buildStageLinks(
     linkOf('replicate', Math.min(one, other), Math.max(one, other));
 
   const shares = trafficShares(input, facts, partitions);
-  const replicated = replicationRates(input);
+  const replicated = replicationRates(input, facts);
   partitions.forEach((partition, index) => {
     const { leader } = partition;
     const share = shares[index] ?? 0;
@@ -66,7 +68,8 @@ export function buildStageLinks(
       if (brokerId === leader) continue;
       const link = between(leader, brokerId);
       link.isUsed = true;
-      if (divergesAt === null) link[brokerId > leader ? 'toBroker' : 'fromBroker'] += replicated(index, brokerId);
+      if (divergesAt === null)
+        link[brokerId > leader ? 'toBroker' : 'fromBroker'] += replicated(index, partition, brokerId);
     }
   });
 
@@ -82,11 +85,14 @@ export function buildStageLinks(
         between(one, other);
     }
   }
+  const showsVote = ({ peer, brokerId, toBroker, fromBroker }: Traffic): boolean =>
+    typeof peer === 'number' &&
+    election !== null &&
+    isVote(peer, brokerId) &&
+    (toBroker + fromBroker === 0 || input.nowMs - election.atMs < voteOnBusyLinkMs);
   return [...links]
     .filter(([, { peer, brokerId }]) => ids.includes(brokerId) && (typeof peer === 'string' || ids.includes(peer)))
-    .map(([key, link]) =>
-      finishLink(key, link, facts, typeof link.peer === 'number' && isVote(link.peer, link.brokerId)),
-    )
+    .map(([key, link]) => finishLink(key, link, facts, showsVote(link)))
     .sort((one, other) => (one.key < other.key ? -1 : 1));
 }
 
@@ -132,17 +138,25 @@ function trafficShares(input: StageInput, facts: JournalFacts, partitions: reado
 }
 
 /** Returns a function that gives the growth of a follower's log in records per second, or 0 if it is unknown. */
-function replicationRates(input: StageInput): (partitionIndex: number, brokerId: number) => number {
+function replicationRates(
+  input: StageInput,
+  facts: JournalFacts,
+): (index: number, partition: StagePartition, brokerId: number) => number {
   const { cluster, topic } = input;
   const before = input.earlier(replicationWindowMs);
-  if (before === null || cluster.facts.external !== null) return () => 0;
+  if (before === null || input.isOver || cluster.facts.external !== null) return () => 0;
   const seconds = (cluster.facts.monotonicMs - before.facts.monotonicMs) / 1000;
   const samples = [cluster, before].map(({ partitions }) => partitions.get(topic));
-  return (index, brokerId) => {
+  return (index, { partition, leaderEpoch }, brokerId) => {
     const [now = null, then = null] = samples.map(
       (partitions) => partitions?.[index]?.replicas.find((replica) => replica.brokerId === brokerId)?.logEndOffset,
     );
-    return now === null || then === null || seconds <= 0 ? 0 : Math.max(0, now - then) / seconds;
+    if (now === null || then === null || seconds <= 0) return 0;
+    // Records from before an election came from the old leader, so they did not cross the link to the new one.
+    const history = facts.partitions.get(partition);
+    const isNewLeader = (history?.election?.atMs ?? -Infinity) > before.facts.monotonicMs - replicationWindowMs;
+    const from = isNewLeader ? Math.max(then, history?.epochStarts.get(leaderEpoch) ?? now) : then;
+    return Math.max(0, now - from) / seconds;
   };
 }
 

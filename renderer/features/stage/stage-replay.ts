@@ -44,7 +44,7 @@ export class StageReplay {
   }
 
   at(atMs: number, topic: string, first = 0): StageState {
-    const { samples, verdict, elapsedMs } = this.#run;
+    const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
     // The losses are unknown if the logs could not be read back. Runs of earlier versions have no ledgers at all.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
@@ -54,7 +54,7 @@ export class StageReplay {
       return { acks: own.acks, lost: !isCounted ? null : atMs >= (this.#lostAtMs.get(name) ?? 0) ? own.lost : 0 };
     };
     return buildStage({
-      ...findDrillClients({ cluster, topic, samples, atMs, verdictOf }),
+      ...findDrillClients({ cluster, topic, samples, marks, atMs, verdictOf }),
       cluster,
       earlier: (ageMs) => this.#clusterAt(cluster.facts.monotonicMs - ageMs),
       events: this.#events,

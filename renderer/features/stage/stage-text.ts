@@ -56,12 +56,19 @@ export function replicaNote({ highWatermark }: StagePartition, replica: StageRep
   return isBehind ? { text: `${formatCount(highWatermark - logEndOffset)} behind`, tone: 'plain' } : null;
 }
 
-export function describeReplica(topic: string, partition: StagePartition, replica: StageReplica): string {
+export function describeReplica(
+  { topic, isExternal }: Pick<StageState, 'topic' | 'isExternal'>,
+  partition: StagePartition,
+  replica: StageReplica,
+): string {
   const { role, leaderEpoch, logEndOffset } = replica;
+  const subject = `${topic}-${partition.partition}: ${roleLabels[role]}`;
   const note = replicaNote(partition, replica);
   const end = logEndOffset === null ? 'not reported' : formatCount(logEndOffset);
   const watermark = role === 'leader' ? `, high watermark ${formatCount(partition.highWatermark)}` : '';
-  return `${topic}-${partition.partition}: ${roleLabels[role]}, epoch ${leaderEpoch}, log end ${end}${watermark}${note ? `, ${note.text}` : ''}`;
+  // A client sees only the leader's epoch and high watermark.
+  if (isExternal) return role === 'leader' ? `${subject}, epoch ${leaderEpoch}${watermark}` : subject;
+  return `${subject}, epoch ${leaderEpoch}, log end ${end}${watermark}${note ? `, ${note.text}` : ''}`;
 }
 
 export function linkName({ kind, peer, brokerId }: StageLink): string {
@@ -77,7 +84,8 @@ export function linkLabel({ label, state, toBroker, fromBroker, kind }: StageLin
 }
 
 /** Returns everything that the picture shows, as one sentence per producer, broker, faulty link and group. */
-export function describeStage({ topic, producers, brokers, partitions, links, groups }: StageState): readonly string[] {
+export function describeStage(stage: StageState): readonly string[] {
+  const { producers, brokers, partitions, links, groups } = stage;
   const sentence = (subject: string, facts: readonly (string | false)[]): string =>
     `${subject}: ${facts.filter((fact) => fact !== false && fact !== '').join(', ')}.`;
   return [
@@ -104,7 +112,7 @@ export function describeStage({ topic, producers, brokers, partitions, links, gr
       const replicas = partitions.flatMap((partition) =>
         partition.replicas
           .filter(({ brokerId }) => brokerId === broker.id)
-          .map((replica) => `${describeReplica(topic, partition, replica)}.`),
+          .map((replica) => `${describeReplica(stage, partition, replica)}.`),
       );
       return [status, ...replicas].join(' ');
     }),

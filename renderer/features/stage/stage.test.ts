@@ -6,6 +6,7 @@ import { LiveStage } from './live-stage.ts';
 import { type Box, layOutStage } from './stage-layout.ts';
 import { StageReplay } from './stage-replay.ts';
 import { type StageState, stripsMax } from './stage-state.ts';
+import { describeStage } from './stage-text.ts';
 import { stripCells } from './strip-cells.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
@@ -130,4 +131,11 @@ test('a leader’s outdated report does not make the records that its followers 
     highWatermark: 100,
     replicas: [{ logEndOffset: 100 }, {}, {}],
   });
+});
+
+test('an external cluster has no log end offsets, and an epoch only for the leader', () => {
+  const text = describeStage({ ...stageOf({}), isExternal: true }).join(' ');
+  expect(text).toContain('orders-0: Leader, epoch 0, high watermark 100.');
+  expect(text).toContain('orders-0: Follower.');
+  expect(text).not.toContain('log end');
 });
