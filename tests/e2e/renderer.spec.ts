@@ -381,18 +381,16 @@ test('a small cluster opens on the stage, where the keyboard cuts a link and kil
   await expectAccessible(page, 'stage');
 
   // The workload chart is a canvas, so it must be redrawn with the grid color of the new theme.
-  const hasGridColor = (canvas: HTMLCanvasElement): boolean => {
+  const hasGridColor = `(() => {
+    const canvas = document.querySelector('[data-testid=workload-chart]');
     const color = getComputedStyle(document.documentElement).getPropertyValue('--line').trim();
-    const column = canvas.getContext('2d')?.getImageData(canvas.width / 4, 0, 1, canvas.height).data ?? [];
-    return [...column]
-      .map((byte) => byte.toString(16).padStart(2, '0'))
-      .join('')
-      .includes(`${color.slice(1)}ff`);
-  };
+    const column = canvas.getContext('2d').getImageData(canvas.width / 4, 0, 1, canvas.height).data;
+    return [...column].map((byte) => byte.toString(16).padStart(2, '0')).join('').includes(color.slice(1) + 'ff');
+  })()`;
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-    await expect.poll(() => page.getByTestId('workload-chart').evaluate(hasGridColor)).toBe(true);
+    await expect.poll(() => page.evaluate(hasGridColor)).toBe(true);
   }
 
   // An address from before the stage existed still shows the table, also after its filter is cleared.
