@@ -16,6 +16,13 @@ test.each([
   ['connection.url', 'jdbc:sqlserver://db;password={s3cr3t-value;x};a=b', 'jdbc:sqlserver://db;password=[hidden];a=b'],
   ['connection.url', 'jdbc:oracle:thin:ann/s3cr3t-value@db:1521/shop', 'jdbc:oracle:thin:ann/[hidden]@db:1521/shop'],
   ['connection.uri', 'mongodb://ann:s3cr3t-value@x@db:27017/shop', 'mongodb://ann:[hidden]@db:27017/shop'],
+  ['connection.uri', 'mongodb://ann:a/s3cr3t@db:27017/shop', 'mongodb://ann:[hidden]@db:27017/shop'],
+  ['connection.uri', 'mongodb://ann:a@b/s3cr3t@db/shop', 'mongodb://ann:[hidden]@db/shop'],
+  ['connection.uri', 'mongodb://ann:s3cr3t@db/shop?appName=a@b', 'mongodb://ann:[hidden]@db/shop?appName=a@b'],
+  ['url', 'mongodb://{user}:s3cr3t@db', 'mongodb://{user}:[hidden]@db'],
+  ['hosts', 'http://ann:s3cr3t@a,http://bob:s3cr3t@b', 'http://ann:[hidden]@a,http://bob:[hidden]@b'],
+  ['connection.url', 'jdbc:sqlserver://db;password=a&s3cr3t;a=b', 'jdbc:sqlserver://db;password=[hidden];a=b'],
+  ['database.password', '${s3cr3t}', '[hidden]'],
   [
     'headers',
     'Accept:text/plain|Authorization: Bearer s3cr3t-value',
@@ -35,6 +42,9 @@ test('placeholders and ordinary values stay readable', () => {
     'connection.url': 'jdbc:mysql://db:3306/shop?password=${env:DB_PASSWORD}',
     'key.converter': 'org.apache.kafka.connect.json.JsonConverter',
     'message.key.columns': 'id',
+    'connection.uri': 'mongodb://${env:DB_USER}:${env:DB_PASSWORD}@db/shop',
+    'mongodb.uri': 'mongodb://${file:/secrets/db:user}:${file:/secrets/db:password}@db/shop',
+    'http.url': 'https://api:8443/users/ann@example.com',
   };
   expect(maskConfig(config, hasSecretName)).toEqual(config);
 });

@@ -18,10 +18,15 @@ const placeholder = /\$\{[^}:]+:[^}]*\}/;
 export const hasPlaceholder = (value: string): boolean => placeholder.test(value);
 /** A config provider's placeholder, such as `${env:DB_PASSWORD}`, only refers to a secret. */
 const isPlaceholder = (value: string): boolean => placeholder.exec(value)?.[0] === value.trim();
+const unquote = (text: string): string => text.replaceAll(/^["']|["']$/g, '');
 
 /** Each pattern captures the text before a secret, and the secret. */
 const embeddedSecrets = [
-  /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g,
+  // A URL's password that contains an unescaped slash. A port, which is followed by a path or a list, is not one.
+  /(:\/\/(?:\$\{[^}]*\}|(?!\$\{)[^\s/:@[])*:)(?!\d+[/,;])([^\s/?"']*(?<!:)\/(?:(?!:\/\/)[^\s?"',;&])*)(?=@)/g,
+  /(:\/\/(?:\$\{[^}]*\}|(?!\$\{)[^\s/:@])*:)([^\s/]+)(?=@)/g,
+  // In a list that is separated by semicolons, as in SQL Server's URLs, a password can contain an ampersand.
+  /(;(?:password|pwd)=)(?!["'{]|\$\{)([^\s;"]+)/gi,
   /(jdbc:oracle:\w+:[^\s/@]+\/)(\S+)(?=@)/gi,
   /((?:password|passwd|pwd|secret|token|api[_-]?key|(?:access|account)[_-]?key|\bsig)=)(\$\{[^}]*\}|"[^"]*"|'[^']*'|\{[^}]*\}|[^\s&;"']+)/gi,
   /("[\w.-]*(?:password|secret|token|private_key|api[_-]?key)"\s*:\s*")((?:[^"\\]|\\.)+)/gi,
@@ -32,7 +37,7 @@ export function maskEmbeddedSecrets(text: string): string {
   return embeddedSecrets.reduce(
     (masked, pattern) =>
       masked.replaceAll(pattern, (all, before: string, secret: string) =>
-        isPlaceholder(secret.replaceAll(/^["']|["']$/g, '')) || secret.startsWith(mask) ? all : before + mask,
+        isPlaceholder(unquote(secret)) || secret.startsWith(mask) ? all : before + mask,
       ),
     text,
   );
@@ -57,8 +62,9 @@ export function createRedactor(config: ConnectorConfig, isSecret: IsSecretKey): 
       ...(isSecret(key) ? [value.trim()] : []),
       ...embeddedSecrets.flatMap((pattern) => Array.from(value.matchAll(pattern), ([, , secret = '']) => secret)),
     ])
+    .filter((secret) => !isPlaceholder(unquote(secret)))
     .flatMap((secret) => [secret, secret.replaceAll(/^["'{]|["'}]$/g, '')])
-    .filter((secret) => secret !== '' && !secret.startsWith('${'))
+    .filter((secret) => secret !== '')
     .toSorted((a, b) => b.length - a.length);
   if (secrets.length === 0) return maskEmbeddedSecrets;
   const alternatives = secrets.map((secret) => {

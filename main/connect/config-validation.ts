@@ -5,18 +5,23 @@
 
 import type { ConfigField, ConfigValidation, ConnectorConfig } from '../contract/connect-views.ts';
 import { closestName } from '../core/closest-name.ts';
-import { createRedactor, hasPlaceholder, hasSecretName } from './config-secrets.ts';
+import { createRedactor, hasPlaceholder, hasSecretName, type IsSecretKey } from './config-secrets.ts';
 import type { ValidationResponse } from './responses.ts';
 
 /** Prefixes of keys that Connect passes on to clients and converters without defining them. */
 const passedThrough = /^(?:(?:key|value|header)\.converter|(?:producer|consumer|admin)\.override|topic\.creation)\./;
 
-export function buildValidation(config: ConnectorConfig, { groups, configs }: ValidationResponse): ConfigValidation {
+/** `wasMasked` identifies values that the editor has only as masks, which the chosen plugin may not treat as secret. */
+export function buildValidation(
+  config: ConnectorConfig,
+  { groups, configs }: ValidationResponse,
+  wasMasked: IsSecretKey,
+): ConfigValidation {
   const passwords = new Set(
     configs.flatMap(({ definition }) => (definition?.type === 'PASSWORD' ? definition.name : [])),
   );
   const isSecret = (key: string): boolean => passwords.has(key) || hasSecretName(key);
-  const redactConfig = createRedactor(config, isSecret);
+  const redactConfig = createRedactor(config, (key) => isSecret(key) || wasMasked(key));
   const resolved = configs.flatMap(({ value }) =>
     value?.value && hasPlaceholder(config[value.name] ?? '') ? [[value.name, value.value] as const] : [],
   );

@@ -22,8 +22,14 @@ const leaderIsDown = /trying to forward.*(Connection refused|Connect Timeout|NoR
 const groupHasMembers = /tasks haven't stopped completely yet/;
 const noResult = /^Request timed out|^Request interrupted|trying to forward/i;
 
+/** Returns the message of an error response, or null if the response does not come from Connect's REST resources. */
+export function connectErrorMessage(body: string): string | null {
+  if (tryParseResponse(responseSchemas.jettyNotFound, body) !== null) return null;
+  return tryParseResponse(responseSchemas.message, body)?.message ?? null;
+}
+
 export function classifyResponse(status: number, body: string, host: string): Failure {
-  const message = tryParseResponse(responseSchemas.message, body)?.message ?? null;
+  const message = connectErrorMessage(body);
   const failure = (kind: Failure['kind'], code: string, text: string, advice: string | null = null): Failure => ({
     kind,
     error: new ClusterError(code, text, advice),
@@ -37,7 +43,7 @@ export function classifyResponse(status: number, body: string, host: string): Fa
   if (status === 503) return failure('unavailable', code, message ?? `${host} is not available`);
   if (status === 502 || status === 504) return failure('uncertain', code, `the proxy at ${host} returned ${status}`);
   if (message === null) {
-    // A worker opens its port before its REST resources exist, and returns an HTML page until then.
+    // A worker opens its port before its REST resources exist, and returns Jetty's 404 page until then.
     const text = `${host} returned ${status}: it is still starting, or it is not a Connect worker`;
     return failure(status >= 500 ? 'uncertain' : 'unavailable', 'NOT_CONNECT', text, 'check the address');
   }
@@ -64,7 +70,7 @@ const neverConnected = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOST
 export function classifyNetworkError(error: NetworkError): Failure {
   const isUnsent =
     error.code === 'refused' || error.code === 'handshake' || neverConnected.has(systemErrorCode(error.cause) ?? '');
-  const advice = 'test the addresses in the Kafka Connect settings: the test names the cause';
+  const advice = 'check that the workers are running and that their addresses are correct';
   return {
     kind: isUnsent ? 'unavailable' : 'uncertain',
     error: new ClusterError('CONNECT_UNREACHABLE', `Kafka Connect does not respond: ${error.message}`, advice, error),
@@ -74,7 +80,7 @@ export function classifyNetworkError(error: NetworkError): Failure {
 export function outcomeUnknown({ message }: ClusterError): ClusterError {
   return new ClusterError(
     'OUTCOME_UNKNOWN',
-    `The change may have been applied, or may still be. ${message}`,
+    `The change may have been applied, or may still be. ${message.replace(/\.$/, '')}.`,
     'Check the connector before you try again.',
   );
 }

@@ -76,6 +76,15 @@ describe('state', () => {
     expect(connector.state).toBe('running');
   });
 
+  test('a starting worker is unhealthy, and reads and changes go to the next one', async () => {
+    for (const route of ['GET /health', 'GET /connectors', 'PUT /connectors/fw/pause']) {
+      worker.override(route, recorded('while the worker starts, accepting JSON'));
+    }
+    expect((await open()['connect.list']({})).workers[0]?.problem).toContain('still starting');
+    await open()['connect.pause']({ name: 'fw' });
+    expect(other.changes).toHaveLength(1);
+  });
+
   test('a connector without a status is starting rather than missing', async () => {
     worker.override('GET /connectors', { status: 200, body: ['new'] });
     expect((await describeConnector('new')).connector.state).toBe('starting');
@@ -141,6 +150,19 @@ describe('errors', () => {
     expect(worker.requests).toEqual([]);
   });
 
+  test('the restart of a stopped connector is rejected', async () => {
+    await expect(open()['connect.restart']({ name: 'snk', scope: 'all' })).rejects.toThrow('snk is stopped');
+    expect(worker.changes).toEqual([]);
+    await open()['connect.restart']({ name: 'db', scope: 'all' });
+    expect(worker.changes).toHaveLength(1);
+  });
+
+  test('the address of an unreachable worker is not redacted', async () => {
+    await Promise.all([worker.stop(), other.stop()]);
+    const validation = open()['connect.validate']({ config: { ...source, batch: '1' }, existing: null });
+    await expect(validation).rejects.toThrow(new URL(other.url).host);
+  });
+
   test('read-only settings allow reads and validation, and reject changes', async () => {
     const handlers = open(accessTo({ readOnly: true }));
     await handlers['connect.validate']({ config: source, existing: null });
@@ -170,6 +192,25 @@ describe('passwords', () => {
     worker.connector('db').info.config = { ...source, ...transform, pin: '1234', 'transforms.s.pin': '5678' };
     const hidden = { pin: '[hidden]', 'transforms.s.pin': '[hidden]' };
     expect((await describeConnector('db')).config).toEqual({ ...source, ...transform, ...hidden });
+    worker.connector('db').info.config['transforms'] = '';
+    expect((await describeConnector('db')).config).toMatchObject(hidden);
+  });
+
+  test('replacing the plugin does not reveal a password that only the old plugin defines', async () => {
+    worker.override('GET /connector-plugins/Old/config', { status: 200, body: [{ name: 'pin', type: 'PASSWORD' }] });
+    worker.connector('db').info.config = { 'connector.class': 'Old', pin: '1234' };
+    const value = { name: 'pin', recommended_values: [], errors: ['Invalid value 1234'], visible: true };
+    const validate = () => open()['connect.validate']({ config: { ...source, pin: '[hidden]' }, existing: 'db' });
+    worker.override(validateRoute, { status: 200, body: { groups: [], configs: [{ value }] } });
+    expect((await validate()).fields[0]?.errors).toEqual(['Invalid value [hidden]']);
+    worker.override(validateRoute, { status: 400, body: { message: 'bad 1234' } });
+    await expect(validate()).rejects.toThrow('bad [hidden]');
+
+    const update = (changes: Record<string, string | null>) => open()['connect.update']({ name: 'db', changes });
+    await expect(update(source)).rejects.toMatchObject({ code: 'EXPOSED_PASSWORD' });
+    expect(worker.changes).toEqual([]);
+    await update({ ...source, pin: null });
+    expect(worker.connector('db').info.config).toEqual(source);
   });
 
   test('all of a plugin’s settings are hidden if its definitions cannot be read', async () => {

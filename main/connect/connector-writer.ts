@@ -5,7 +5,14 @@ import type { InputOf, OutputOf } from '../contract/contract.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { hiddenSecretPlaceholder } from '../core/secret-settings.ts';
 import { pause } from '../runtime/pause.ts';
-import { createRedactor, hasPlaceholder, rejectMasks, restoreMasks } from './config-secrets.ts';
+import {
+  createRedactor,
+  hasPlaceholder,
+  maskConfig,
+  rejectMasks,
+  restoreMasks,
+  type IsSecretKey,
+} from './config-secrets.ts';
 import { buildValidation } from './config-validation.ts';
 import { connectorPath, pluginPath, type ConnectClient, type ConnectRequest } from './connect-client.ts';
 import { hasCode } from './connect-errors.ts';
@@ -14,6 +21,11 @@ import type { PluginDefinitions } from './plugin-definitions.ts';
 import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts';
 
 const stopPollIntervalMs = 250;
+/**
+ * These errors never quote a config. They also prevent reading the plugin's definitions, so every value counts as a
+ * secret, and redacting a value such as `1` would garble the worker's address.
+ */
+const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 
 export class ConnectorWriter {
   readonly #client: ConnectClient;
@@ -30,7 +42,9 @@ export class ConnectorWriter {
     const hasMasks = Object.values(given).some((value) => value.includes(hiddenSecretPlaceholder));
     const config = restoreMasks(given, existing !== null && hasMasks ? await this.#stored(existing, deadlineMs) : {});
     const request = { method: 'PUT', path, body: JSON.stringify(config), isChange: false, deadlineMs } as const;
-    return buildValidation(config, parseResponse(responseSchemas.validation, await this.#send(request, config)));
+    const wasMasked: IsSecretKey = (key) => given[key] === hiddenSecretPlaceholder;
+    const response = parseResponse(responseSchemas.validation, await this.#send(request, config, wasMasked));
+    return buildValidation(config, response, wasMasked);
   }
 
   async create({ name: given, config, stopped }: InputOf<'connect.create'>): Promise<null> {
@@ -53,10 +67,12 @@ export class ConnectorWriter {
     if (changes['name'] !== undefined && changes['name'] !== name) {
       throw new ClusterError('BAD_CONNECTOR_NAME', 'a connector cannot be renamed', 'create a new connector instead');
     }
-    const merged = Object.entries({ ...(await this.#stored(name, deadlineMs)), ...changes });
+    const stored = await this.#stored(name, deadlineMs);
+    const merged = Object.entries({ ...stored, ...changes });
     const config = Object.fromEntries(
       merged.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const])),
     );
+    await this.#rejectExposedPasswords(stored, config, deadlineMs);
     try {
       await this.#send({ method: 'PATCH', path, body: JSON.stringify(changes), isChange: true, deadlineMs }, config);
     } catch (error) {
@@ -74,13 +90,15 @@ export class ConnectorWriter {
   }
 
   async restart({ name, scope }: InputOf<'connect.restart'>): Promise<OutputOf<'connect.restart'>> {
+    const deadlineMs = this.#client.deadline();
     if (typeof scope === 'number') {
-      await this.#change('POST', `${connectorPath(name)}/tasks/${scope}/restart`);
+      await this.#change('POST', `${connectorPath(name)}/tasks/${scope}/restart`, deadlineMs);
       return { restarting: 1 };
     }
+    if (scope === 'all') await this.#rejectStopped(name, deadlineMs);
     // Without `includeTasks`, Connect restarts only the connector instance and leaves failed tasks as they are.
     const path = `${connectorPath(name)}/restart?includeTasks=true&onlyFailed=${scope === 'failed'}`;
-    const status = tryParseResponse(responseSchemas.status, await this.#change('POST', path));
+    const status = tryParseResponse(responseSchemas.status, await this.#change('POST', path, deadlineMs));
     if (status === null) return { restarting: null };
     return { restarting: [status.connector, ...status.tasks].filter(({ state }) => state === 'RESTARTING').length };
   }
@@ -121,6 +139,35 @@ export class ConnectorWriter {
     return this.#changeOffsets(name, 'DELETE', this.#client.deadline());
   }
 
+  /** A key that only its plugin marks as a password would be shown in clear text once that plugin is replaced. */
+  async #rejectExposedPasswords(stored: ConnectorConfig, config: ConnectorConfig, deadlineMs: number): Promise<void> {
+    const [before, after] = await Promise.all([
+      this.#definitions.secretKeysOf(stored, deadlineMs),
+      this.#definitions.secretKeysOf(config, deadlineMs),
+    ]);
+    const hidden = maskConfig(stored, before.isSecret);
+    const exposed = [...before.passwords].filter(
+      (key) => hidden[key] === hiddenSecretPlaceholder && config[key] === stored[key] && !after.isSecret(key),
+    );
+    if (exposed.length === 0) return;
+    const message = `without the previous plugin, ${exposed.join(' and ')} would no longer be hidden as a password`;
+    throw new ClusterError('EXPOSED_PASSWORD', message, 'remove it from the config');
+  }
+
+  /** Connect accepts the restart of a stopped connector, but leaves it stopped. */
+  async #rejectStopped(name: string, deadlineMs: number): Promise<void> {
+    try {
+      const path = `${connectorPath(name)}/status`;
+      const { connector } = await this.#client.get(path, responseSchemas.status, deadlineMs);
+      if (connector.state !== 'STOPPED') return;
+    } catch (error) {
+      // The restart request reports whether the connector is missing or only has no status yet.
+      if (hasCode(error, 'CONNECT_404')) return;
+      throw error;
+    }
+    throw new ClusterError('CONNECTOR_STOPPED', `${name} is stopped, and a restart would not start it`, 'resume it');
+  }
+
   async #offsets(name: string, deadlineMs: number): Promise<readonly ConnectorOffset[]> {
     const path = `${connectorPath(name)}/offsets`;
     return parseOffsets(await this.#client.request({ method: 'GET', path, isChange: false, deadlineMs }));
@@ -151,20 +198,21 @@ export class ConnectorWriter {
   }
 
   /** Sends a request, and removes the secrets of `config` from its error. */
-  async #send(request: ConnectRequest, config: ConnectorConfig): Promise<string> {
+  async #send(request: ConnectRequest, config: ConnectorConfig, wasMasked: IsSecretKey = () => false): Promise<string> {
     // Read the definitions first, because a request that times out leaves no time for them.
     const { isSecret } = await this.#definitions.secretKeysOf(config, request.deadlineMs);
     try {
       return await this.#client.request(request);
     } catch (error) {
-      if (!(error instanceof ClusterError)) throw error;
+      if (!(error instanceof ClusterError) || connectionErrorCodes.has(error.code)) throw error;
       // Connect quotes an invalid value after it has resolved its placeholders.
       const message = error.message.replaceAll(
         /^Invalid value .* for configuration (\S+):.*$/gm,
         (line, key: string) =>
           hasPlaceholder(config[key] ?? '') ? `The value that ${key} resolves to is not valid.` : line,
       );
-      throw new ClusterError(error.code, createRedactor(config, isSecret)(message), error.advice);
+      const redact = createRedactor(config, (key) => isSecret(key) || wasMasked(key));
+      throw new ClusterError(error.code, redact(message), error.advice);
     }
   }
 }

@@ -9,6 +9,8 @@ import { responseSchemas } from './responses.ts';
 
 export type SecretKeys = {
   readonly isSecret: IsSecretKey;
+  /** The keys that a plugin defines as PASSWORD. */
+  readonly passwords: ReadonlySet<string>;
   /** The plugins whose definitions could not be read. All their settings are treated as secret. */
   readonly unreadPlugins: readonly string[];
 };
@@ -35,10 +37,11 @@ export class PluginDefinitions {
     const plugins = Object.entries(config).flatMap(([key, className]) => {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
-      // A transformation can have a setting that ends in `.type`, such as `target.type`, so check the alias.
+      // A transformation can have a setting that ends in `.type`, such as `target.type`, so an alias with a dot must
+      // be listed. Other aliases need not be, because a disabled transformation keeps its passwords in the config.
       const [list = '', ...alias] = transform?.split('.') ?? [];
       const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
-      const prefix = isListed ? transform : converter;
+      const prefix = isListed || alias.length === 1 ? transform : converter;
       return prefix === undefined || className.trim() === '' ? [] : [{ prefix: `${prefix}.`, className }];
     });
     const read = await Promise.all(
@@ -51,6 +54,7 @@ export class PluginDefinitions {
         passwords.has(key) ||
         hasSecretName(key) ||
         (!frameworkKey.test(key) && unread.some(({ prefix }) => key.startsWith(prefix))),
+      passwords,
       unreadPlugins: [...new Set(unread.map(({ className }) => className))],
     };
   }

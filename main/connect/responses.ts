@@ -76,6 +76,8 @@ export const responseSchemas = {
   definitions: v.array(definition),
   validation,
   message: v.object({ message: v.string() }),
+  /** Jetty's own 404 page, in the form that it has for a request that accepts JSON. */
+  jettyNotFound: v.object({ url: v.string(), status: v.literal('404') }),
 };
 
 /** Returns null if the body is not JSON of the expected shape. */

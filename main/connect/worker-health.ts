@@ -4,8 +4,7 @@
 import type { WorkerView } from '../contract/connect-views.ts';
 import { NetworkError } from '../runtime/runtime.ts';
 import { workerAddress, type ConnectClient } from './connect-client.ts';
-import { classifyResponse } from './connect-errors.ts';
-import { responseSchemas, tryParseResponse } from './responses.ts';
+import { classifyResponse, connectErrorMessage } from './connect-errors.ts';
 
 /** An unhealthy worker takes 10 s to report it. */
 const checkTimeoutMs = 12_000;
@@ -57,8 +56,8 @@ export class WorkerHealth {
       const request = { method: 'GET', path: '/health', isChange: false } as const;
       const { status, body } = await this.#client.send(url, request, checkTimeoutMs);
       if (status === 200) return view('healthy', null);
-      const message = tryParseResponse(responseSchemas.message, body)?.message;
-      if (status === 403 || (status === 404 && message !== undefined)) return view('unchecked', null);
+      const message = connectErrorMessage(body);
+      if (status === 403 || (status === 404 && message !== null)) return view('unchecked', null);
       return view('unhealthy', message ?? classifyResponse(status, body, url.host).error.message);
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;

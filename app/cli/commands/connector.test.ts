@@ -68,6 +68,7 @@ test('restart includes the failed tasks, and reports when there are none', async
 
 test('delete needs confirmation', async () => {
   expect((await connector('delete db')).code).toBe(2);
+  expect((await connector('delete .. --dry-run')).stderr).toContain('cannot be . or ..');
   expect((await connector('delete db --dry-run')).stdout).toContain('This will delete connector db (degraded)');
   expect(worker.changes).toEqual([]);
   expect((await connector('delete db --yes')).code).toBe(0);

@@ -2,6 +2,7 @@
 
 import { buffer } from 'node:stream/consumers';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { connectorPath } from '../../../main/connect/connect-client.ts';
 import { connectorNameProblem, type WorkerView } from '../../../main/contract/connect-views.ts';
 import { parseConnectorConfig } from '../../../main/contract/connector-config-text.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
@@ -120,6 +121,8 @@ async function confirm(
   action: string,
   effect: string,
 ): Promise<boolean> {
+  // Reject a name that the REST API cannot address before asking for confirmation.
+  connectorPath(name);
   const { state } = (await target.handlers['connect.describe']({ name })).connector;
   const where = target.isProduction ? `the production cluster ${target.name}` : target.name;
   return confirmChange(io, parsed, {

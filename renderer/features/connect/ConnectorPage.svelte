@@ -1,7 +1,7 @@
 <!-- One connector: its state and actions, with tabs for its tasks, config and offsets. -->
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
-  import { shortClassName, type ConnectorConfig } from '../../../main/contract/connect-views.ts';
+  import { connectorNameProblem, shortClassName, type ConnectorConfig } from '../../../main/contract/connect-views.ts';
   import { sortConnectorConfig } from '../../../main/contract/connector-config-text.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
@@ -37,7 +37,10 @@
   const configText = $derived(JSON.stringify(config, null, 2));
   const reported = $derived(details?.connector.instance?.state);
   const isHalted = $derived(reported === 'PAUSED' || reported === 'STOPPED');
-  const blocked = $derived(readOnlyReason(page));
+  const blocked = $derived(
+    readOnlyReason(page) ??
+      (connectorNameProblem(name) === null ? null : 'Connect’s REST API cannot address this name'),
+  );
 
   const tabs = [
     { id: 'overview', label: 'Overview' },
@@ -53,7 +56,7 @@
     {
       kind: 'action',
       label: 'Restart connector and tasks',
-      blocked,
+      blocked: blocked ?? (reported === 'STOPPED' ? 'It is stopped' : null),
       run: () => void actions.restart(name, 'all'),
     },
     {
