@@ -84,13 +84,28 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   const results = await Promise.all(jobs);
   const api = readFileSync(join(root, 'main/host/embed.ts'), 'utf8');
   writeFileSync(join(root, 'dist/embed.js'), generateEsmWrapper(api));
-  for (const entry of ['cli/main.js', 'broker/process.js'])
+  for (const entry of ['cli/main.js', 'broker/process.js']) {
     cpSync(join(root, 'build/building/launcher.mjs'), join(root, 'dist', entry));
+    escapeNonAscii(join(root, 'dist', entry.replace(/\.js$/, '.cjs')));
+  }
   rmSync(join(root, 'dist/drills'), { recursive: true, force: true });
   cpSync(join(root, 'main/rehearsal/drills/catalog'), join(root, 'dist/drills'), { recursive: true });
   chmodSync(join(root, 'dist/cli/main.js'), 0o755);
   const inPlayer = await bundleReportPlayer(join(root, 'dist/drills'));
   return [...results.flatMap(({ metafile }) => Object.keys(metafile.inputs)), ...inPlayer];
+}
+
+/**
+ * The launcher reads a bundle as Latin-1. esbuild escapes non-ASCII characters in strings but not in regular
+ * expressions, which would then match other characters.
+ * @param {string} path
+ */
+function escapeNonAscii(path) {
+  const escaped = readFileSync(path, 'utf8').replaceAll(
+    /[\u0080-\uffff]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  writeFileSync(path, escaped);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
