@@ -159,6 +159,7 @@ export const clientCommands = {
       'key-column': valueOption('NAME', 'the column or JSON member that holds the key'),
       'value-column': valueOption('NAME', 'the column or JSON member that holds the value'),
       'no-schema': flagOption('writes the bytes unchanged even if the topic has a schema'),
+      reencode: flagOption('encodes the "decoded" form in the output of consume --json with the topic’s schema'),
       message: valueOption('NAME', 'which message of a Protobuf schema (default: the first)'),
       'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
       registry,

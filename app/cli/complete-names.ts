@@ -1,6 +1,7 @@
 // Prints the names of the topics, groups, subjects or clusters that can follow the words typed so far. The completion
 // scripts call it.
 
+import { homedir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CommandDefinition } from './command-definition.ts';
 import { commands, isCommandName } from './command-table.ts';
@@ -15,7 +16,7 @@ import { selectTarget } from './target/select-target.ts';
 const timeoutMs = 3000;
 
 export async function run(words: string[], io = processConsole()): Promise<number> {
-  const names = await Promise.race([namesAfter(rejoin(words)), pause(timeoutMs, [], { ref: false })]);
+  const names = await Promise.race([namesAfter(rejoin(words).map(unquote)), pause(timeoutMs, [], { ref: false })]);
   if (names.length > 0) io.print(names.toSorted().join('\n'));
   return 0;
 }
@@ -28,6 +29,14 @@ function rejoin(words: readonly string[]): string[] {
     joined.push(isJoint(word) || isJoint(words[index - 1]) ? `${joined.pop() ?? ''}${word}` : word);
   }
   return joined;
+}
+
+/** Bash passes words as they were typed, with their quotes, backslashes and `~`. */
+function unquote(word: string): string {
+  return word.replaceAll(
+    /'([^']*)'|"([^"]*)"|\\(.)|^~(?=\/)/g,
+    (_all, single?: string, double?: string, escaped?: string) => single ?? double ?? escaped ?? homedir(),
+  );
 }
 
 async function namesAfter([name, ...args]: string[]): Promise<readonly string[]> {

@@ -2,7 +2,7 @@
 // to standard error, and a destructive change is previewed and confirmed. Tests pass their own `CommandConsole`.
 
 import { createInterface } from 'node:readline/promises';
-import { escapeControlCharacters, isClosedPipe } from './output/terminal.ts';
+import { escapeControlCharacters } from './output/terminal.ts';
 import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
@@ -11,7 +11,7 @@ export type CommandConsole = {
   print(text: string): void;
   /** Prints a line to standard error. */
   note(text: string): void;
-  /** Writes to standard output unchanged, and waits for the reader. Returns false if the reader has closed the pipe. */
+  /** Writes to standard output unchanged, and waits for the reader. Returns false if no more can be written. */
   write(bytes: Uint8Array): Promise<boolean>;
   /** Shows the progress of long work until the next output. Does nothing unless standard error is a terminal. */
   progress(text: string): void;
@@ -44,13 +44,10 @@ export function processConsole(): CommandConsole {
       console.error(text);
     },
     write: (bytes) =>
-      new Promise((resolve, reject) => {
+      new Promise((resolve) => {
         if (stdout.isTTY) clearProgress();
-        stdout.write(bytes, (error) => {
-          if (!error) resolve(true);
-          else if (isClosedPipe(error)) resolve(false);
-          else reject(error);
-        });
+        // Unless the error is a closed pipe, main.ts reports it and sets the exit code.
+        stdout.write(bytes, (error) => resolve(!error));
       }),
     progress(text) {
       if (!stderr.isTTY || performance.now() - shownMs < progressIntervalMs) return;
@@ -65,9 +62,11 @@ export function processConsole(): CommandConsole {
       if (!process.stdin.isTTY || !stderr.isTTY) return null;
       const lines = createInterface({ input: process.stdin, output: stderr });
       // Ctrl-C and Ctrl-D close the interface or reject the question. Both mean no.
-      const closed = new Promise<string>((resolve) => lines.once('close', () => resolve('')));
-      const answer = lines.question(escapeControlCharacters(question)).catch(() => '');
-      return Promise.race([answer, closed]).finally(() => lines.close());
+      const closed = new Promise<null>((resolve) => lines.once('close', () => resolve(null)));
+      const typed = lines.question(escapeControlCharacters(question)).catch(() => null);
+      const answer = await Promise.race([typed, closed]).finally(() => lines.close());
+      if (answer === null) stderr.write('\n');
+      return answer ?? '';
     },
     input: () => process.stdin,
     get isInputTerminal() {
@@ -92,11 +91,13 @@ export type ChangePreview = {
 
 /**
  * Shows the preview of a destructive change and obtains consent, from `--yes` or from the terminal. Returns false for
- * `--dry-run`, which prints the preview as the result. Throws UsageError without consent.
+ * `--dry-run`, which prints the preview as the result. On a production cluster, the answer must be the cluster's name,
+ * as in the app. Throws UsageError without consent.
  */
 export async function confirmChange(
   io: CommandConsole,
   parsed: ParsedArguments,
+  target: { readonly name: string; readonly isProduction?: boolean },
   preview: ChangePreview,
 ): Promise<boolean> {
   if (parsed.values['dry-run'] === true) {
@@ -105,8 +106,10 @@ export async function confirmChange(
   }
   io.note(preview.text);
   if (parsed.values['yes'] === true) return true;
-  const answer = await io.ask(`${preview.question} [y/N] `);
+  const { name, isProduction = false } = target;
+  const hint = isProduction ? `This is a production cluster. Type "${name}" to confirm:` : '[y/N]';
+  const answer = await io.ask(`${preview.question} ${hint} `);
   if (answer === null) throw new UsageError('nothing was changed: add --yes to confirm without a terminal');
-  if (!/^y(?:es)?$/i.test(answer.trim())) throw new UsageError('nothing was changed: the answer was not "yes"');
-  return true;
+  if (isProduction ? answer.trim() === name.trim() : /^y(?:es)?$/i.test(answer.trim())) return true;
+  throw new UsageError(`nothing was changed: the answer was not "${isProduction ? name : 'yes'}"`);
 }

@@ -1,7 +1,9 @@
 // Tests the client commands on a real cluster. They run in this process, except where a real pipe matters.
 
+import { isAscii } from 'node:buffer';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -119,6 +121,7 @@ test.each([
   ['consume ranges --from 999', 1, 'offset 999 is beyond the end of ranges'],
   ['consume ranges --partition 3', 1, 'ranges has no partition 3'],
   ['consume ranges --filter value.n<', 2, '--filter: '],
+  ['consume ranges --from 2 --until 1', 2, '--until is before --from'],
   ['consume typo', 1, 'there is no topic typo'],
   ['produce typo --value a', 1, 'there is no topic typo'],
   ['topic describe typo', 1, 'there is no topic typo'],
@@ -219,6 +222,31 @@ test('schemas are checked, registered and used by produce, consume and generate'
   expect(withoutRegistry.stderr).toContain('records not decoded');
 });
 
+test('produce rejects bytes that the registry reads differently from "decoded", unless it re-encodes', async () => {
+  for (const topic of ['payments', 'schemaless']) await output(`topic create ${topic} --partitions 1`);
+  await output('schema register payments-value -', { stdin: orderSchema.replace('"id"', '"cents"') });
+  // The bytes are 1 with schema id 1, which is Order in this registry.
+  const stdin = '{"key":null,"value":{"base64":"AAAAAAEC","decoded":{"cents":9007199254740993}}}';
+  for (const topic of ['payments', 'schemaless']) {
+    const rejected = await run(`produce ${topic}`, { stdin });
+    expect(rejected).toMatchObject({ code: 1, stderr: expect.stringContaining('differs from "decoded"') });
+  }
+  expect((await run('produce schemaless --reencode', { stdin })).stderr).toContain('needs the subject');
+  await output('produce payments --reencode', { stdin });
+  const rounded = JSON.stringify(JSON.parse(await output('consume payments --json')));
+  expect(await output('produce payments', { stdin: rounded })).not.toContain('encoded with');
+  expect(await values('payments')).toBe('{"cents":9007199254740993} {"cents":9007199254740993}');
+});
+
+test.each([
+  ['{"key":"a","value":1,"timestamp":"2020-01-01T00:00:00Z"}', 'older than the retention of schemaless (7 d)'],
+  ['{"key":"a","value":1,"unit":"m"}', 'not written: unit'],
+  ['caf\u00e9\n', 'read as Windows-1252'],
+])('produce warns when %j is not kept as it is', async (text, warning) => {
+  const result = await run('produce schemaless', { stdin: Buffer.from(text, 'latin1') });
+  expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining(warning) });
+});
+
 test('topic alter leaves other settings alone, and destructive changes need consent', async () => {
   await output('topic create settings --partitions 1 --config retention.ms=60000');
   expect(await json('topic create settings --if-not-exists')).toMatchObject({ created: false });
@@ -250,7 +278,7 @@ test('groups are listed, reset and deleted, and reading has created none', async
   });
   await output('group reset billing --topic ranges --to latest --yes');
   expect(await json('group describe')).toMatchObject([{ groupId: 'billing', members: [], totalLag: 0 }]);
-  const words = ['group', 'delete', '--bootstrap', ...cluster.ready.bootstrap.split(/(:)/)];
+  const words = ['group', 'delete', '--bootstrap', ...`"${cluster.ready.bootstrap}"`.split(/(:)/)];
   expect((await runCaptured(completeNames, words)).stdout).toBe('billing\n');
   await output('group delete billing --yes');
   expect(await json('group list')).toEqual([]);
@@ -271,6 +299,21 @@ test('consume --follow ends quietly when its reader closes the pipe', async () =
   let stderr = '';
   child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
   expect([(await once(child, 'close'))[0], stderr]).toEqual([0, '']);
+});
+
+test.each(['consume ranges', 'topic list'])('%s exits with code 1 if its output cannot be written', async (line) => {
+  const readOnly = openSync(cliPath, 'r');
+  const args = [cliPath, ...line.split(' '), '--data', cluster.ready.dataDir];
+  const child = spawn(process.execPath, args, { stdio: ['ignore', readOnly, 'pipe'] });
+  closeSync(readOnly);
+  let stderr = '';
+  child.stderr?.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
+  expect((await once(child, 'close'))[0]).toBe(1);
+  expect(stderr).toMatch(/^highwater: the output could not be written: .*\n$/);
+});
+
+test('the bundle is ASCII, because its launcher reads it as Latin-1', () => {
+  expect(isAscii(readFileSync(cliPath.replace(/\.js$/, '.cjs')))).toBe(true);
 });
 
 test('status describes a cluster that is given by its address', async () => {

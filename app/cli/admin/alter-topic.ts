@@ -50,7 +50,7 @@ export async function alterTopic(
   const json = { cluster: target.name, topic, configs: changes, partitions };
   if (partitions !== null || changes.some(mayLoseRecords) || 'dry-run' in parsed.values) {
     const text = [`This changes ${topic} on ${target.name}:`, ...lines].join('\n');
-    if (!(await confirmChange(io, parsed, { text, json, question: `Change ${topic}?` }))) return 0;
+    if (!(await confirmChange(io, parsed, target, { text, json, question: `Change ${topic}?` }))) return 0;
   }
   await apply(false);
   const heading =

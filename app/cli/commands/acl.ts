@@ -49,7 +49,13 @@ async function add(
   const count = plural(acls.length, 'ACL');
   if ('deny' in parsed.values || 'dry-run' in parsed.values) {
     const text = `This adds to ${target.name}:\n${aclTable(acls)}`;
-    if (!(await confirmChange(io, parsed, { text, json: { cluster: target.name, acls }, question: `Add ${count}?` })))
+    if (
+      !(await confirmChange(io, parsed, target, {
+        text,
+        json: { cluster: target.name, acls },
+        question: `Add ${count}?`,
+      }))
+    )
       return 0;
   }
   await client.request('access.createAcls', { acls });
@@ -74,7 +80,7 @@ async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io:
     json: { cluster: target.name, acls },
     question: `Remove ${plural(acls.length, 'ACL')}?`,
   };
-  if (!(await confirmChange(io, parsed, preview))) return 0;
+  if (!(await confirmChange(io, parsed, target, preview))) return 0;
   const removed: AclView[] = [];
   const refused: { acl: AclView; message: string }[] = [];
   for (const acl of acls) {

@@ -125,7 +125,7 @@ async function confirm(
   connectorPath(name);
   const { state } = (await target.handlers['connect.describe']({ name })).connector;
   const where = target.isProduction ? `the production cluster ${target.name}` : target.name;
-  return confirmChange(io, parsed, {
+  return confirmChange(io, parsed, target, {
     text: `This will ${action} connector ${name} (${state}) on ${where}. ${effect}`,
     json: { connector: name, action, state },
     question: `Really ${action} ${name}?`,

@@ -12,7 +12,7 @@ import { partitionsOption, positiveIntegerOption, rejectCombination, stringOptio
 import { escapeControlCharacters } from '../output/terminal.ts';
 import { parseArguments } from '../parse-options.ts';
 import { rangeOfLast } from '../records/last-records.ts';
-import { positionOption } from '../records/log-position.ts';
+import { positionOption, type LogPosition } from '../records/log-position.ts';
 import { readLines, type Lines, type LinesQuery } from '../records/read-lines.ts';
 import { offsetsByPartition, rangeBetween, type ReadRange } from '../records/read-range.ts';
 import { selectTarget } from '../target/select-target.ts';
@@ -27,6 +27,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   rejectCombination(parsed, 'follow', 'until');
   rejectCombination(parsed, 'json', 'raw');
   const [from, until] = [positionOption(parsed, 'from'), positionOption(parsed, 'until')];
+  if (isReversed(from, until)) throw new UsageError('--until is before --from');
   const last = positiveIntegerOption(parsed, 'last');
   const query: LinesQuery = {
     topic,
@@ -49,6 +50,11 @@ export async function run(args: string[], io = processConsole()): Promise<number
     if (range.warning !== null) io.note(`highwater: ${range.warning}`);
     return print(client, query, range, io);
   });
+}
+
+function isReversed(from: LogPosition | undefined, until: LogPosition | undefined): boolean {
+  if (from?.kind === 'offset' && until?.kind === 'offset') return until.offset < from.offset;
+  return from?.kind === 'time' && until?.kind === 'time' && until.wallMs < from.wallMs;
 }
 
 async function print(client: Bridge, query: LinesQuery, range: ReadRange, io: CommandConsole): Promise<number> {

@@ -173,7 +173,7 @@ async function reset(
     json: { cluster: target.name, groupId, partitions: plan.rows },
     question: `Reset ${groupId}?`,
   };
-  if (!(await confirmChange(io, parsed, preview))) return 0;
+  if (!(await confirmChange(io, parsed, target, preview))) return 0;
   const { rows } = await client.request('groups.reset', input);
   for (const { topic: name, partition, error } of rows) {
     if (error !== null) io.note(`highwater: ${name}-${partition} was not reset: ${error}`);
@@ -212,7 +212,7 @@ async function remove(
     json: { cluster: target.name, groups },
     question: `Delete ${plural(groups.length, 'group')}?`,
   };
-  if (!(await confirmChange(io, parsed, preview))) return 0;
+  if (!(await confirmChange(io, parsed, target, preview))) return 0;
   const deleted: string[] = [];
   const refused: { groupId: string; message: string }[] = [];
   for (const { groupId } of groups) {

@@ -6,10 +6,12 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { formatCount, formatList, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import type { FileAnalysis, ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
-import { wholeLineColumn } from '../../../main/serde/import/import-format.ts';
+import { isRecordFieldName, wholeLineColumn, wholeRowColumn } from '../../../main/serde/import/import-format.ts';
 import { toRecord } from '../../../main/serde/import/import-records.ts';
+import type { Row } from '../../../main/serde/import/rows.ts';
 import { UnreadableFile } from '../../../main/serde/import/unreadable-file.ts';
 import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
+import { decodedOfJson } from '../../../main/serde/records/record-text.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
@@ -18,11 +20,12 @@ import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { withInputRows, type InputRows } from '../records/input-rows.ts';
 import { requireInRange } from '../records/read-range.ts';
 import { RecordWriter, type WriteResult } from '../records/record-writer.ts';
-import { TopicSchemas } from '../records/topic-schemas.ts';
+import { retentionWarning } from '../records/retention-check.ts';
+import { TopicSchemas, type DecodedJson } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
-type Write = (record: PackedRecord, line: number | null) => Promise<void>;
+type Write = (record: PackedRecord, line: number | null, decoded: DecodedJson) => Promise<void>;
 
 export async function run(args: string[], io = processConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.produce);
@@ -33,6 +36,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   }
   rejectCombination(parsed, 'file', 'value', 'value-file', 'tombstone');
   rejectCombination(parsed, 'partition', 'keep-partitions');
+  rejectCombination(parsed, 'no-schema', 'reencode');
   const [single, choices, override] = [singleRecord(parsed), importChoices(parsed, io), recordOverrides(parsed)];
   const partition = integerOption(parsed, 'partition');
   const target = selectTarget(parsed, 'cert-key');
@@ -40,21 +44,25 @@ export async function run(args: string[], io = processConsole()): Promise<number
     // Fail for a missing topic or partition before any input is read.
     const place = { topic, partitions: partition === undefined ? [] : [partition], from: { kind: 'newest' } as const };
     requireInRange(place, await client.request('messages.positions', { ...place, isolation: 'read_uncommitted' }));
-    const message = stringOption(parsed, 'message') ?? null;
-    const schemas = 'no-schema' in parsed.values ? null : await TopicSchemas.load(client.request, topic, message);
+    const options = { message: stringOption(parsed, 'message') ?? null, reencodes: 'reencode' in parsed.values };
+    const schemas = 'no-schema' in parsed.values ? null : await TopicSchemas.load(client.request, topic, options);
     const writer = new RecordWriter(client, topic, (text) => io.note(`highwater: ${text}`));
-    const write: Write = async (record, line) => {
-      const encoded = schemas === null ? override(record) : await schemas.encode(override(record));
+    let oldestTimestamp = Infinity;
+    const write: Write = async (record, line, decoded) => {
+      if (record.timestamp !== null && Number(record.timestamp) >= 0) {
+        oldestTimestamp = Math.min(oldestTimestamp, Number(record.timestamp));
+      }
+      const encoded = schemas === null ? override(record) : await schemas.encode(override(record), decoded);
       if (typeof encoded === 'string') writer.reject(line, encoded);
       else await writer.add(encoded, line);
     };
     const summarize = (): void => {
       const subjects = schemas?.subjects ?? [];
-      const text = summaryText(topic, target.name, subjects, writer.result);
+      const text = summaryText(topic, target.name, [...(schemas?.usedSubjects ?? [])], writer.result);
       printResult(io, parsed, { cluster: target.name, topic, subjects, ...writer.result }, text);
     };
     try {
-      if (single !== null) await write(single, null);
+      if (single !== null) await write(single, null, { key: null, value: null });
       else
         await withInputRows(stringOption(parsed, 'file'), choices, io, (input) =>
           writeRows(input, parsed, write, writer, io),
@@ -66,6 +74,10 @@ export async function run(args: string[], io = processConsole()): Promise<number
       throw error instanceof UnreadableFile ? new ClusterError('UNREADABLE_FILE', error.message) : error;
     }
     await writer.finish();
+    if (writer.result.written > 0 && oldestTimestamp < Infinity) {
+      const warning = await retentionWarning(client, topic, oldestTimestamp);
+      if (warning !== null) io.note(`highwater: ${warning}`);
+    }
     summarize();
     return writer.result.failed + writer.result.unconfirmed > 0 ? 1 : 0;
   });
@@ -87,6 +99,8 @@ async function writeRows(
     );
     io.note(`highwater: format ${plan.form.kind}; ${parts.join(', ')}. --format lines sends each line as a value.`);
   }
+  const omitted = omittedColumns(plan);
+  if (omitted.length > 0) io.note(`highwater: not written: ${formatList(omitted)}`);
   let isFirst = true;
   for await (const { rows, readBytes } of chunks) {
     if (isFirst && rows.length > 0) requireColumns(parsed, new Set(rows.flatMap(({ cells }) => [...cells.keys()])));
@@ -94,7 +108,7 @@ async function writeRows(
     for (const row of rows) {
       if (writer.result.stoppedBy !== null) return;
       const record = toRecord(row, plan);
-      if (record.problem === null) await write(record, record.line);
+      if (record.problem === null) await write(record, record.line, decodedJson(row, plan));
       else writer.reject(record.line, record.problem);
     }
     writer.send();
@@ -102,6 +116,20 @@ async function writeRows(
     if (sizeBytes !== null || !io.isInputTerminal)
       io.progress(`${plural(writer.result.written, 'record')} written${share}`);
   }
+}
+
+function decodedJson({ cells }: Row, { form, mapping }: FileAnalysis): DecodedJson {
+  const decodedIn = (column: string | null): string | null =>
+    column === null || form.kind !== 'json' ? null : decodedOfJson(cells.get(column) ?? '');
+  return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
+}
+
+/** Returns the columns whose data reaches no part of the record, except for metadata such as the offset. */
+function omittedColumns({ columns, mapping }: FileAnalysis): readonly string[] {
+  const wholes = [wholeLineColumn, wholeRowColumn];
+  if (mapping.value !== null && wholes.includes(mapping.value)) return [];
+  const used = new Set([...Object.values(mapping), ...wholes]);
+  return columns.filter((column) => !used.has(column) && !isRecordFieldName(column));
 }
 
 function requireUnambiguous({ questions, firstLine, unclearDate }: FileAnalysis): void {

@@ -148,7 +148,7 @@ async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io:
     json: { cluster: target.name, topics: chosen },
     question: `Delete ${plural(chosen.length, 'topic')}?`,
   };
-  if (!(await confirmChange(io, parsed, preview))) return 0;
+  if (!(await confirmChange(io, parsed, target, preview))) return 0;
   const topics = chosen.map(({ topic }) => topic);
   const { refused } = await client.request('topics.delete', { topics });
   for (const { topic, code, message } of refused) io.note(`highwater: ${topic} was not deleted: ${message ?? code}`);

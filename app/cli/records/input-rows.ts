@@ -10,7 +10,7 @@ import { utf8Of } from '../../../main/core/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatPercent } from '../../../main/rehearsal/timeline/format.ts';
 import { analyzeSample, type FileAnalysis, type ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
-import type { TextChunk } from '../../../main/serde/import/decode-file.ts';
+import { fileEncodings, type TextChunk } from '../../../main/serde/import/decode-file.ts';
 import { scanFile } from '../../../main/serde/import/import-job.ts';
 import { readRows, splitRows, type RowsRead } from '../../../main/serde/import/read-file.ts';
 import { rowCharactersMax } from '../../../main/serde/import/rows.ts';
@@ -65,7 +65,12 @@ async function useFile(
   // The first pass settles the encoding, and finds a damaged archive before any record is written.
   for await (const { view, readBytes, isComplete } of scanFile(source, choices)) {
     io.progress(`Checking the input: ${formatPercent(readBytes / sizeBytes)}`);
-    if (isComplete) await use({ plan: view, chunks: readRows(source, view), sizeBytes });
+    if (!isComplete) continue;
+    if (!view.encoding.startsWith('utf-8')) {
+      const advice = 'For binary data, use --value-file or the output of consume --json.';
+      io.note(`highwater: the input is read as ${fileEncodings[view.encoding]} and converted to UTF-8. ${advice}`);
+    }
+    await use({ plan: view, chunks: readRows(source, view), sizeBytes });
   }
 }
 

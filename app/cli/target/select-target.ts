@@ -21,6 +21,8 @@ export type Target = {
   readonly name: string;
   /** The options that select the cluster again, for advice. */
   readonly selector: string;
+  /** True for a saved connection whose environment is `production`. */
+  readonly isProduction?: boolean;
   /** The value of `--registry`, which replaces the cluster's own registry. */
   readonly registryUrl?: string | undefined;
   /** Names of the settings in `--config-file` that have no effect. */
@@ -91,7 +93,9 @@ export function savedTarget(name: string): Target {
 function targetOf(saved: SavedCluster, selector: string): Target {
   const { name, settings, path } = saved;
   if (settings.kind === 'local') return { kind: 'local', name, selector, dataDir: path };
-  return { kind: 'external', name, selector, dataDir: path, connection: { settings, secrets: saved.readSecrets() } };
+  const connection = { settings, secrets: saved.readSecrets() };
+  const isProduction = settings.environment === 'production';
+  return { kind: 'external', name, selector, isProduction, dataDir: path, connection };
 }
 
 export type TargetConnection = SavedConnection & {

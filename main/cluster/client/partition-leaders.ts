@@ -29,7 +29,11 @@ export async function fetchPartitionNumbers(client: ClusterClient, topic: string
   await client.refresh([topic]);
   const known = client.topic(topic);
   if (known !== null) return [...known.partitions.keys()];
-  throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`, 'it may have been deleted');
+  throw new ClusterError(
+    'UNKNOWN_TOPIC_OR_PARTITION',
+    `there is no topic ${topic}`,
+    'check its name; it may also have been deleted',
+  );
 }
 
 /** Returns the partitions that have a leader in the cached metadata. */

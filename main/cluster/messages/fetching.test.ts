@@ -15,6 +15,7 @@ import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
 import { fetchApi, type FetchRequest, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
+import { listOffsetsApi, type ListOffsetsRequest } from '../../wire/protocol/messages/list-offsets.ts';
 import { produceApi, type ProduceRequest } from '../../wire/protocol/messages/produce.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
@@ -285,4 +286,17 @@ test('a scan for the latest values reports throttles and deleted ranges', async 
   }
   expect(obstacles.gaps).toEqual([{ partition: 0, fromOffset: 0, toOffset: 100, cause: 'deleted' }]);
   expect(obstacles.throttledMs).toBeGreaterThan(0);
+});
+
+test('a search by time reports a partition whose leader fails, instead of starting at its end', async () => {
+  const { client, handlers, settle } = await setUp({ batches: 1 });
+  const input = { topic, partitions: null, from: { kind: 'time', wallMs: 1 }, isolation: 'read_uncommitted' } as const;
+  const locate = () => settle(handlers['messages.positions'](input));
+  expect(await locate()).toMatchObject({ positions: [{ partition: 0, offset: 0 }], unanswered: [] });
+  // The leader still reports the start and the end of the log, and fails only for the search.
+  client.intercept = (api, request, send) =>
+    api === listOffsetsApi && (request as ListOffsetsRequest).topics[0]?.partitions[0]?.timestamp === 1
+      ? Promise.reject(new Error('the connection was closed'))
+      : send();
+  expect(await locate()).toEqual({ positions: [], bounds: [], unanswered: [0] });
 });

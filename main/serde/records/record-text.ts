@@ -4,7 +4,7 @@
 // - `null`: a null key or value
 // - `"text"`: UTF-8 text
 // - `{…}`, `[…]`, `1.10`, `true`: that JSON text itself, with its digits, key order and whitespace
-// - `{"base64":"AP8="}`: binary data. An optional "decoded" member shows the decoded value and is ignored on import.
+// - `{"base64":"AP8="}`: binary data. An optional "decoded" member shows the decoded value; an import uses the bytes.
 //
 // "headers" is `{"h":"w"}`, or `[{"key":"h","value":"w"},…]` if a name is repeated. "timestamp" is ISO 8601, or epoch
 // milliseconds if it is negative or after the year 9999. "timestampType" appears only if it is not CreateTime.
@@ -167,6 +167,13 @@ export function bytesOfJson(text: string): Uint8Array | null {
   if (text === 'null') return null;
   if (text.startsWith('"')) return bytesOfUtf8(textIn(text));
   return unwrapBase64(text) ?? bytesOfUtf8(text);
+}
+
+/** Returns the JSON text of the "decoded" member of a {"base64":"…"} wrapper, or null if there is none. */
+export function decodedOfJson(text: string): string | null {
+  if (!/^\{\s*"base64"/.test(text)) return null;
+  const members = jsonMembers(text) ?? [];
+  return members.length === 2 && members[1]?.name === 'decoded' ? members[1].text : null;
 }
 
 /** Decodes the {"base64":"…"} wrapper. Returns null for any other object, even one with a "base64" member. */

@@ -26,7 +26,7 @@
     type SegmentRetention,
     forecastRetention,
   } from './retention-forecast.ts';
-  import { readConfigs } from '../../state/retention-configs.ts';
+  import { readConfigs } from '../../../main/contract/retention-configs.ts';
 
   type Props = {
     view: PartitionView;

@@ -7,7 +7,7 @@ import {
   countSegmentOffsets,
   forecastRetention,
 } from './retention-forecast.ts';
-import { readConfigs } from '../../state/retention-configs.ts';
+import { readConfigs } from '../../../main/contract/retention-configs.ts';
 
 const hour = 3_600_000;
 const segment = (baseOffset: number, next: number | null, newest: number, logBytes = 100): SegmentView => ({

@@ -2,7 +2,7 @@
 // configs.
 
 import type { SegmentView } from '../../../main/contract/endpoints/segments.ts';
-import type { RetentionConfigs } from '../../state/retention-configs.ts';
+import type { RetentionConfigs } from '../../../main/contract/retention-configs.ts';
 
 export type SegmentRetention = {
   readonly segment: SegmentView;

@@ -10,9 +10,9 @@ export type RetentionConfigs = {
   readonly segmentBytes: number;
 };
 
-export function readConfigs(
-  configs: readonly { readonly name: string; readonly value: string | null }[],
-): RetentionConfigs {
+type Config = { readonly name: string; readonly value: string | null };
+
+export function readConfigs(configs: readonly Config[]): RetentionConfigs {
   const value = (name: string): string => configs.find((config) => config.name === name)?.value ?? '';
   const number = (name: string): number => (value(name) === '' ? -1 : Number(value(name)));
   const policies = value('cleanup.policy').split(',');
@@ -24,4 +24,13 @@ export function readConfigs(
     segmentMs: number('segment.ms'),
     segmentBytes: number('segment.bytes'),
   };
+}
+
+/** Returns the retention period that a record with this timestamp has already exceeded, or null if it has not. */
+export function exceededRetentionMs(configs: readonly Config[], timestamp: number, nowMs: number): number | null {
+  const { deletes, retentionMs } = readConfigs(configs);
+  // With LogAppendTime the broker replaces the timestamp. A negative timestamp means that the record has none.
+  const isReplaced = configs.some(({ name, value }) => name === 'message.timestamp.type' && value === 'LogAppendTime');
+  if (!deletes || retentionMs < 0 || isReplaced || timestamp < 0) return null;
+  return nowMs - timestamp > retentionMs ? retentionMs : null;
 }

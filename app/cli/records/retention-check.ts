@@ -1,0 +1,21 @@
+// Warns when `produce` writes records whose timestamps are already past the topic's retention.
+
+import type { Bridge } from '../../../main/contract/contract.ts';
+import { exceededRetentionMs } from '../../../main/contract/retention-configs.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { formatPeriod } from '../../../main/rehearsal/timeline/format.ts';
+
+/** Returns the warning for the oldest timestamp that was sent, or null if the topic keeps such a record. */
+export async function retentionWarning(client: Bridge, topic: string, oldestTimestamp: number): Promise<string | null> {
+  try {
+    const { configs } = await client.request('topic.configs', { topic });
+    const retentionMs = exceededRetentionMs(configs, oldestTimestamp, Date.now());
+    if (retentionMs === null) return null;
+    return (
+      `some timestamps are older than the retention of ${topic} (${formatPeriod(retentionMs)}), so the next ` +
+      'retention check may delete those records. To keep them, raise retention.ms or use --new-timestamps.'
+    );
+  } catch (error) {
+    return `the retention of ${topic} is unknown, so records with old timestamps may be deleted: ${errorMessage(error)}`;
+  }
+}
