@@ -40,3 +40,15 @@ test('lists every command in group order when no text is typed', () => {
   const groups = rankCommands(commands, ' ', () => 0).map(([group, found]) => `${group} ${found.length}`);
   expect(groups).toEqual(['This screen 1', 'Brokers 3', 'Topics 1', 'Search 1']);
 });
+
+test('a glossary term with the typed name ranks first, unless a screen has that name', () => {
+  const items = [
+    { group: 'Drills', label: 'Minority partition', hint: 'No split brain between brokers' },
+    { group: 'Learn', label: 'Glossary: Split brain' },
+    { group: 'Learn', label: 'Glossary: Broker' },
+    { group: 'Screens', label: 'Brokers' },
+  ] as const;
+  const first = (typed: string) => rankCommands(items, typed, (label) => (label.includes(':') ? 0.1 : 1))[0]?.[1][0];
+  expect(first('split brain')).toBe(items[1]);
+  expect(first('broker')).toBe(items[3]);
+});

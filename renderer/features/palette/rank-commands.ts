@@ -16,6 +16,9 @@ const destructiveVerbs: ReadonlySet<string> = new Set(
  * followed by the message search and then by fuzzy matches.
  */
 const wordMatchScore = 1;
+/** A glossary term whose name is the typed text ranks above all word matches, except a command of the same name. */
+const exactTermScore = 3;
+const exactLabelScore = 4;
 const searchScore = 0.5;
 const fuzzyScoreMax = 0.4;
 
@@ -47,11 +50,14 @@ const wordsOf = (text: string): string[] => text.toLowerCase().split(/\s+/);
 function scoreOf({ group, label, hint = '', words = '' }: Rankable, text: string, fuzzyScore: FuzzyScore): number {
   if (group === 'Search') return searchScore;
   const typedWords = wordsOf(text);
+  if (label.toLowerCase() === `glossary: ${typedWords.join(' ')}`) return exactTermScore;
   const description = `${label} ${hint} ${words}`.toLowerCase();
   const hasEveryWord = typedWords.every((word) => description.includes(word));
   const verb = /^[a-z]+/.exec(description)?.[0] ?? '';
   if (destructiveVerbs.has(verb) && !(hasEveryWord && typedWords.some((word) => word.replace(/…$/, '') === verb)))
     return 0;
+  if (hasEveryWord && label.toLowerCase().replace(/s$/, '') === text.toLowerCase().replace(/s$/, ''))
+    return exactLabelScore;
   const fuzzy = fuzzyScore(label, text, [hint, words]);
   return hasEveryWord ? wordMatchScore + fuzzy : fuzzy * fuzzyScoreMax;
 }
