@@ -118,7 +118,11 @@ it('configures TLS and SASL for every library', () => {
   }
   expect(generateClientSnippet('properties', secured)).toContain('ssl.truststore.type=PEM');
   expect(generateClientSnippet('java', secured)).toContain('username=\\"alice\\" password=\\"PASSWORD\\";");');
-  expect(generateClientSnippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(2);
+  expect(generateClientSnippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(1);
+});
+
+it('the kcat producer snippet has only the produce command', () => {
+  expect(generateClientSnippet('kcat', subject).match(/^kcat .*/gm)).toEqual([expect.stringContaining(' -P ')]);
 });
 
 it('includes a client certificate only if the listener requests one', () => {
@@ -188,7 +192,9 @@ const local = {
 it('uses the local registry URL and credentials that match the selected listener', () => {
   const open = registrySnippetOptions(local, null);
   for (const { id } of snippetLanguages) {
-    const code = generateClientSnippet(id, { ...subject, registry: open });
+    // kcat uses the registry only to consume.
+    const options = { ...subject, registry: open };
+    const code = id === 'kcat' ? generateConsumerSnippet(id, options) : generateClientSnippet(id, options);
     expect(code, id).toContain('http://127.0.0.1:19200');
     expect(code, id).not.toContain('PASSWORD');
   }
@@ -217,7 +223,7 @@ it('uses the separate registry credentials of an external cluster', () => {
   const schemaRegistryUrl = 'https://one.example.com,https://two.example.com';
   const registry = (login: 'basic' | 'bearer') =>
     registrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: { login, user: 'SRKEY' } }, tlsListener);
-  const code = (id: 'node' | 'go' | 'kcat' | 'properties', login: 'basic' | 'bearer') =>
+  const code = (id: 'node' | 'go' | 'properties', login: 'basic' | 'bearer') =>
     generateClientSnippet(id, { ...subject, registry: registry(login) });
   expect(code('properties', 'basic')).toContain('basic.auth.user.info=SRKEY:PASSWORD');
   expect(code('properties', 'bearer')).toContain('bearer.auth.credentials.source=STATIC_TOKEN');
@@ -243,5 +249,7 @@ it('uses the separate registry credentials of an external cluster', () => {
     expect(oauth(id)).toMatch(/Confluent-Identity-Pool-Id.*pool-2/);
   }
   // kcat does not support token authentication to the registry.
-  expect(code('kcat', 'bearer')).not.toContain('one.example.com');
+  expect(generateConsumerSnippet('kcat', { ...subject, registry: registry('bearer') })).not.toContain(
+    'one.example.com',
+  );
 });

@@ -12,7 +12,6 @@ import { kafkajsSaslOptions, describeLoginPrerequisites } from '../../../main/co
 import type { ProducerPresetView } from '../../../main/contract/producer-views.ts';
 import {
   goRegistrySnippet,
-  kcatRegistrySnippet,
   nodeRegistrySnippet,
   pythonRegistrySnippet,
   javaRegistrySettings,
@@ -299,10 +298,9 @@ export function registryLines(
 }
 
 function kcat(subject: SnippetOptions): string {
-  const { bootstrap, topic, preset, security, registry } = subject;
+  const { bootstrap, topic, preset } = subject;
   const options = (settings: readonly (readonly [string, string])[]): string[] =>
     settings.map(([name, value], index) => `  -X ${name}=${value}${index < settings.length - 1 ? ' \\' : ''}`);
-  const toRead = security === null ? [] : librdkafkaSecuritySettings(security);
   return [
     ...topicNote(preset, '#'),
     ...codecNote(preset, '#'),
@@ -311,10 +309,5 @@ function kcat(subject: SnippetOptions): string {
     '# Produce: one record per line, key and value separated by a colon',
     `kcat -b ${bootstrap} -t ${topic} -P -K : \\`,
     ...options(librdkafka(subject)),
-    '',
-    '# Consume from the beginning',
-    ...(registry === null ? [] : kcatRegistrySnippet(registry)),
-    `kcat -b ${bootstrap} -t ${topic} -C -o beginning -f '%t-%p@%o %k: %s\\n'${toRead.length === 0 ? '' : ' \\'}`,
-    ...options(toRead),
   ].join('\n');
 }
