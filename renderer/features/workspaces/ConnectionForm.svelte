@@ -52,12 +52,15 @@
             bootstrap: v.string(),
             protocol: v.picklist(securityProtocols),
             mechanism: v.picklist(saslMechanisms),
+            user: v.string(),
             environment: v.picklist(environments),
             readOnly: v.boolean(),
           }),
           read: () => {
             const { name, bootstrap, protocol, mechanism, environment, readOnly } = draft;
-            return { name, bootstrap, protocol, mechanism, environment, readOnly };
+            // An AWS access key id is half of a credential, not a user name.
+            const user = mechanism === 'AWS_MSK_IAM' ? '' : draft.user;
+            return { name, bootstrap, protocol, mechanism, user, environment, readOnly };
           },
           write: (saved) => Object.assign(draft, saved),
         });
