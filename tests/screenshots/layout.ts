@@ -42,6 +42,8 @@ const addresses = [
     name,
     ...parts.map(({ path = [], query }) => `${[name, ...path].join('/')}?${new URLSearchParams(query)}`),
   ]),
+  'cluster?view=stage',
+  'cluster?view=table',
   'cluster?network=shown',
   'topics/orders',
   'topics/balances?tab=configs',

@@ -1,7 +1,7 @@
 // Finds the periods in which a run's clients could not write or read. The timeline and the charts both draw them.
 
-import type { ClientOutage, DrillSample } from '../../contract/drill-views.ts';
-import { formatDuration } from './format.ts';
+import type { ClientOutage, DrillSample, ProducerVerdict } from '../../contract/drill-views.ts';
+import { formatDuration, plural } from './format.ts';
 
 export type ClientGap = {
   readonly fromMs: number;
@@ -11,6 +11,8 @@ export type ClientGap = {
   readonly partitions: readonly string[];
   /** The longest outage of one partition within the gap, which is the figure that the verdict reports. */
   readonly longestMs: number | null;
+  /** True if writes were acknowledged late rather than not at all. */
+  readonly isSlow?: boolean;
 };
 
 export type GapInput = {
@@ -23,6 +25,8 @@ export type GapInput = {
 export const blockedFromMs = 250;
 /** A group counts as blocked once it has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
+/** A shorter gap has too few samples to distinguish slow writes from blocked ones. */
+const slowFromMs = 2000;
 /** A gap is labeled with its longest outage only if that outage covers at least this share of it. */
 const coveredShareMin = 0.9;
 
@@ -45,7 +49,7 @@ export function findClientGaps(
     if (last === undefined || gap.fromMs > (last.toMs ?? Infinity)) merged.push(gap);
     else merged[merged.length - 1] = joinGaps(last, gap);
   }
-  return merged;
+  return kind === 'reads' ? merged : merged.map((gap) => ({ ...gap, isSlow: areWritesSlow(gap, clients, samples) }));
 }
 
 function joinGaps(first: ClientGap, second: ClientGap): ClientGap {
@@ -59,11 +63,24 @@ function joinGaps(first: ClientGap, second: ClientGap): ClientGap {
   };
 }
 
-/** Returns a label such as `writes blocked 1.2 s`. */
-export function gapLabel(kind: ClientOutage['kind'], { fromMs, toMs, longestMs }: ClientGap): string {
-  const state = kind === 'writes' ? 'writes blocked' : 'backlog unread';
+/** Returns a label such as `writes blocked 1.2 s on 3 partitions`. */
+export function gapLabel(kind: ClientOutage['kind'], gap: ClientGap): string {
+  const { fromMs, toMs, longestMs, partitions, isSlow } = gap;
+  const state = kind === 'reads' ? 'backlog unread' : isSlow ? 'writes slow' : 'writes blocked';
   const isCovered = toMs !== null && longestMs !== null && longestMs >= (toMs - fromMs) * coveredShareMin;
-  return isCovered ? `${state} ${formatDuration(longestMs)}` : state;
+  const duration = isCovered ? ` ${formatDuration(longestMs)}` : '';
+  return `${state}${duration}${partitions.length === 0 ? '' : ` on ${plural(partitions.length, 'partition')}`}`;
+}
+
+/** Whether acknowledgements were late but kept arriving. In a real outage, the first record waits until it ends. */
+function areWritesSlow(gap: ClientGap, clients: readonly string[], samples: readonly DrillSample[]): boolean {
+  const toMs = gap.toMs ?? samples.at(-1)?.atMs ?? gap.fromMs;
+  const lengthMs = gap.longestMs ?? toMs - gap.fromMs;
+  const during = samples.filter(({ atMs }) => atMs >= gap.fromMs && atMs <= toMs);
+  const producers = clients.map((name) => during.flatMap((sample) => sample.producers[name] ?? []));
+  if (lengthMs < slowFromMs || producers.some((each) => each.at(-1)?.failed !== each[0]?.failed)) return false;
+  const longestWaitMs = producers.flat().reduce((most, { unansweredMs = 0 }) => Math.max(most, unansweredMs), 0);
+  return longestWaitMs >= blockedFromMs && longestWaitMs < lengthMs / 2;
 }
 
 function sampledGap(fromMs: number, toMs: number | null): ClientGap {
@@ -111,4 +128,11 @@ function sampleReadGaps(name: string, samples: readonly DrillSample[]): readonly
 /** Returns the names of the producers, groups or topics that appear in any sample. */
 export function sampledNames(of: 'producers' | 'groups' | 'topics', samples: readonly DrillSample[]): string[] {
   return [...new Set(samples.flatMap((sample) => Object.keys(sample[of] ?? {})))];
+}
+
+/** Describes a producer's longest outage by the same rule as a gap, from the figures in its verdict. */
+export function describeWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
+  const { failed, latencyMaxMs, unavailableMs } = producer;
+  const isSlow = failed === 0 && unavailableMs >= slowFromMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2;
+  return isSlow ? 'slow' : 'blocked';
 }

@@ -23,6 +23,7 @@ const meanings: readonly (readonly [TimelineLane['kind'], LegendEntry['shape'], 
   ['broker', 'tick', 'ok', 'joins the ISR'],
   ['broker', 'cross', 'degraded', 'log truncated'],
   ['client', 'bar', 'lost', 'client blocked'],
+  ['client', 'bar', 'degraded', 'writes slow'],
   ['client', 'tick', 'degraded', 'retry or rebalance'],
   ['client', 'cross', 'lost', 'client gives up or crashes'],
   ['client', 'tick', 'accent', 'new leader found or group joined'],
@@ -65,12 +66,33 @@ export const markPaths: Readonly<Record<LaneMark['shape'], string>> = {
 };
 
 /** A label starts this many pixels into its bar, clear of a mark at the bar's start. */
-export const barLabelInset = 9;
+const barLabelInset = 9;
+const markRadius = 6;
 const letterWidth = 5.8;
 const lettersMin = 6;
 
+/**
+ * Places a label in the bar between the pixel positions `left` and `right`, clear of the lane's marks: in the first
+ * free stretch that holds all of it, or else shortened in the widest one.
+ */
+export function placeBarLabel(
+  label: string,
+  left: number,
+  right: number,
+  marks: readonly number[],
+): { readonly x: number; readonly text: string } {
+  const edges = [left, ...marks.filter((at) => at > left && at < right).sort((one, other) => one - other)];
+  const places = edges.map((from, index) => {
+    const next = edges[index + 1];
+    const to = next === undefined ? right : next - markRadius;
+    return { x: from + barLabelInset, text: fitBarLabel(label, to - from) };
+  });
+  const whole = places.find(({ text }) => text === label);
+  return whole ?? places.reduce((best, place) => (place.text.length > best.text.length ? place : best));
+}
+
 /** Shortens a label to fit into a bar of `width` pixels. Returns an empty string if too little of it would remain. */
-export function fitBarLabel(label: string, width: number): string {
+function fitBarLabel(label: string, width: number): string {
   const letters = Math.floor((width - barLabelInset - 2) / letterWidth);
   if (label.length <= letters) return label;
   return letters < lettersMin ? '' : `${label.slice(0, letters - 1).trimEnd()}…`;

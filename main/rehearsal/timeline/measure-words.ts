@@ -11,7 +11,7 @@ const labels: Readonly<Record<string, string>> = {
   lost: 'Acknowledged and lost',
   duplicated: 'Duplicated',
   reordered: 'Reordered',
-  writesUnavailableMs: 'Longest time with writes blocked',
+  writesUnavailableMs: 'Longest time with a partition’s writes blocked or slow',
   readsUnavailableMs: 'Longest time with a backlog and nothing read',
   latencyP99Ms: 'Latency, p99',
   refusedAttempts: 'Refused attempts',

@@ -54,7 +54,13 @@ test('an outage is shaded during a run, and with the verdict’s duration afterw
     samples,
     gaps: [gap, { ...gap, partition: 'payments-1', fromMs: 1200, toMs: 42_600 }],
   });
-  expect(writes?.bands).toEqual([{ fromMs: 1000, toMs: 42_600, label: 'writes blocked 41.5 s' }]);
+  expect(writes?.bands).toEqual([{ fromMs: 1000, toMs: 42_600, label: 'writes blocked 41.5 s on 2 partitions' }]);
+});
+
+test('writes that are acknowledged late but steadily are labeled slow, not blocked', () => {
+  const slow = samplesOf([10, 300], [140, 200, () => 900], [10, 300]);
+  const gaps = [{ client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1000, toMs: 15_100 }] as const;
+  expect(buildRunCharts({ samples: slow, gaps })[0]?.bands[0]?.label).toBe('writes slow 14.1 s on 1 partition');
 });
 
 test('the zeros that earlier versions saved for a leaderless partition are not drawn as offsets', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClientTimelineEvent, DrillSample } from '../../contract/drill-views.ts';
 import type { JournalEntry } from '../../contract/views.ts';
-import { buildLaneLegend, fitBarLabel } from './lane-legend.ts';
+import { buildLaneLegend, placeBarLabel } from './lane-legend.ts';
 import type { TimedEvent } from './lane-types.ts';
 import { buildRunLanes } from './run-lanes.ts';
 
@@ -69,9 +69,14 @@ test("a broker's bars are labeled, do not overlap, and are the only entries of t
 });
 
 test('a label is shortened to fit its bar, or omitted', () => {
-  expect([200, 70, 20].map((width) => fitBarLabel('broker 2, epoch 1', width))).toEqual([
+  expect([200, 70, 20].map((width) => placeBarLabel('broker 2, epoch 1', 0, width, []).text)).toEqual([
     'broker 2, epoch 1',
     'broker 2,…',
     '',
   ]);
+});
+
+test('a bar’s label avoids the marks on the bar', () => {
+  expect(placeBarLabel('fenced', 100, 300, [20, 130, 110])).toEqual({ x: 139, text: 'fenced' });
+  expect(placeBarLabel('fenced', 100, 180, [120, 150]).text).toBe('');
 });

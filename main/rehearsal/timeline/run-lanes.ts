@@ -161,7 +161,9 @@ function outageSpans(kind: ClientOutage['kind'], name: string, input: TimelineIn
     const { fromMs, toMs, partitions } = gap;
     const what = kind === 'reads' ? 'read nothing' : toMs === null ? 'can’t write' : 'could not write';
     const where = partitions.length === 0 ? '' : ` ${kind === 'reads' ? 'of' : 'to'} ${formatList(partitions)}`;
-    return { fromMs, toMs, tone: 'lost', text: `${name} ${what}${where}`, label: gapLabel(kind, gap) };
+    const label = gapLabel(kind, gap);
+    if (gap.isSlow) return { fromMs, toMs, tone: 'degraded', text: `${name} wrote slowly${where}`, label };
+    return { fromMs, toMs, tone: 'lost', text: `${name} ${what}${where}`, label };
   });
 }
 

@@ -41,7 +41,7 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
     {
       label: 'Longest wait',
       value: duration('writesUnavailableMs'),
-      tip: 'Longest time in which records of a producer were not acknowledged, after the fault',
+      tip: 'Longest period after the fault in which a partition’s records failed or waited over 250 ms',
     },
   ];
   const ofPrograms = (): readonly VerdictFigure[] => [

@@ -34,7 +34,7 @@ test('an outage is amber and names the new leader', () => {
   const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
   const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
-    'Passed | [ok: No acknowledged record was lost], and [degraded: writes were blocked for 39.5 s during the failover to broker 2].',
+    'Passed | [ok: No acknowledged record was lost], and [degraded: writes to 1 partition were blocked for 39.5 s during the failover to broker 2].',
   );
 });
 
@@ -55,5 +55,14 @@ test('an incident leads with its cause and its effect on the clients', () => {
   const incident = { cause: 'broker-hangs', at: ['3'], ...times } as unknown as IncidentReport;
   expect(headline({ incident })).toBe(
     'Found and fixed | Broker 3 is hung, and [degraded: the clients needed 8.1 s to recover].',
+  );
+});
+
+test('late acknowledgements are reported as slow writes, with the number of partitions', () => {
+  const gap = { client: 'shop', kind: 'writes', partition: 'orders-0', fromMs: 0, toMs: 14_100 } as const;
+  const producers = [{ producer: 'shop', failed: 0, latencyMaxMs: 900, unavailableMs: 14_100 } as ProducerVerdict];
+  const gaps = [gap, { ...gap, partition: 'orders-3', toMs: 9000 }];
+  expect(headline({ measures: { lost: 0, writesUnavailableMs: 14_100 }, gaps, producers })).toContain(
+    'writes to 2 partitions were slow for up to 14.1 s',
   );
 });

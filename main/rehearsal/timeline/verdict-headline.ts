@@ -9,6 +9,7 @@ import {
   incidentCauses,
   type IncidentReport,
 } from '../../contract/incident-views.ts';
+import { describeWriteOutage } from './client-gaps.ts';
 import { formatDuration, plural } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 import { measureLabel, measureText } from './measure-words.ts';
@@ -138,7 +139,14 @@ function describeAvailability({ measures, expectations, gaps, elections, produce
       )
       .map(({ leader }) => `broker ${leader}`);
     const failover = leaders.length === 0 ? '' : ` during the failover to ${leaders.at(-1) ?? ''}`;
-    return degraded(`writes were blocked for ${formatDuration(blockedMs)}${failover}`);
+    const overlapping = gaps.filter(
+      ({ kind, fromMs, toMs }) => gap !== undefined && kind === 'writes' && fromMs <= gap.toMs && toMs >= gap.fromMs,
+    );
+    const count = new Set(overlapping.map(({ partition }) => partition)).size;
+    const writes = count === 0 ? 'writes' : `writes to ${plural(count, 'partition')}`;
+    const producer = producers.find((each) => each.producer === gap?.client);
+    const state = producer === undefined ? 'blocked' : describeWriteOutage(producer);
+    return degraded(`${writes} were ${state} for ${count > 1 ? 'up to ' : ''}${formatDuration(blockedMs)}${failover}`);
   }
   const unreadMs = value('readsUnavailableMs');
   if (unreadMs > 0) return degraded(`a backlog went unread for ${formatDuration(unreadMs)}`);

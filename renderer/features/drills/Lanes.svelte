@@ -1,6 +1,6 @@
 <!-- A timeline with a lane for each broker and client, and a cursor. Its events are also listed for screen readers. -->
 <script lang="ts">
-  import { barLabelInset, fitBarLabel, markPaths } from '../../../main/rehearsal/timeline/lane-legend.ts';
+  import { markPaths, placeBarLabel } from '../../../main/rehearsal/timeline/lane-legend.ts';
   import type { TimelineLane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { observeSize } from '../../ui/observe-size.ts';
   import LaneLegend from './LaneLegend.svelte';
@@ -60,6 +60,8 @@
     {#each lanes as lane, row (lane.id)}
       {@const top = row * laneHeight}
       {@const spans = lane.spans.filter((span) => span.fromMs <= endMs && (span.toMs ?? endMs) >= fromMs)}
+      {@const marks = lane.marks.filter((mark) => isShown(mark.atMs))}
+      {@const markPositions = marks.map((mark) => x(mark.atMs))}
       <text class="label" x="0" y={top + 16}
         >{cut(lane.label)}{#if lane.label.length > labelMax}<title>{lane.label}</title>{/if}</text
       >
@@ -76,7 +78,7 @@
           rx="2"><title>{span.text}</title></rect
         >
       {/each}
-      {#each lane.marks.filter((mark) => isShown(mark.atMs)) as mark, index (index)}
+      {#each marks as mark, index (index)}
         {@const left = x(mark.atMs)}
         <g transform="translate({left} {top + 12})" style:color={colour(mark.tone)}>
           <title>{mark.text}</title>
@@ -84,11 +86,9 @@
         </g>
       {/each}
       {#each spans as span, index (index)}
-        {@const label = fitBarLabel(span.label, x(span.toMs ?? endMs) - x(span.fromMs))}
-        {#if label !== ''}
-          <text class="bar-label" style:--tone={colour(span.tone)} x={x(span.fromMs) + barLabelInset} y={top + 16}
-            >{label}</text
-          >
+        {@const label = placeBarLabel(span.label, x(span.fromMs), x(span.toMs ?? endMs), markPositions)}
+        {#if label.text !== ''}
+          <text class="bar-label" style:--tone={colour(span.tone)} x={label.x} y={top + 16}>{label.text}</text>
         {/if}
       {/each}
     {/each}
@@ -141,7 +141,7 @@
   rect.degraded {
     stroke-dasharray: 3 2;
   }
-  /* The outline keeps a label readable where marks lie beneath it. */
+  /* The outline keeps a label readable where the axis or another bar lies beneath it. */
   .bar-label {
     fill: var(--text-1);
     stroke: color-mix(in srgb, var(--tone) 25%, var(--surface-1));

@@ -8,7 +8,7 @@ story: >
   3 and 6, which have the same leader. Each broker can send 400 KB/s to its clients, so the cluster could send one and a
   half times the traffic. But the hot broker's link saturates while the other two idle, and lag grows although the
   consumers are fast enough. More consumers would wait for the same link, as its acknowledgements do: they
-  take long enough to count as blocked writes. The producer switches to a composite key (the
+  keep arriving, but late. The producer switches to a composite key (the
   product and a small number), the traffic spreads over all brokers, and the lag drains. The price is the order of each
   product's records. Moving the leaders of the hot partitions apart would keep it, as long as no single key is too much
   for a broker.

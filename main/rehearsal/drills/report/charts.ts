@@ -1,7 +1,7 @@
 // Draws a report's SVG charts: lanes for brokers, clients and transactions, and curves on the same time axis.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
-import { barLabelInset, buildLaneLegend, fitBarLabel, markPaths } from '../../timeline/lane-legend.ts';
+import { buildLaneLegend, markPaths, placeBarLabel } from '../../timeline/lane-legend.ts';
 import { epochTones, type TimelineLane, type LaneTone } from '../../timeline/lane-types.ts';
 import type { RunChart, RunChartLine } from '../../timeline/run-charts.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
@@ -62,11 +62,12 @@ function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number,
     ({ atMs, shape, tone, text: what }) =>
       `<path transform="translate(${x(atMs)} ${middle})" d="${markPaths[shape]}" fill="${colours[tone]}"><title>${text(what)}</title></path>`,
   );
+  const markPositions = lane.marks.map(({ atMs }) => x(atMs));
   const labels = lane.spans.map(({ fromMs, toMs, label, tone }) => {
-    const fitted = fitBarLabel(label, x(toMs ?? endMs) - x(fromMs));
-    return fitted === ''
+    const fitted = placeBarLabel(label, x(fromMs), x(toMs ?? endMs), markPositions);
+    return fitted.text === ''
       ? ''
-      : `<text class="bar-label" x="${x(fromMs) + barLabelInset}" y="${middle + 4}" style="--tone:${colours[tone]}">${text(fitted)}</text>`;
+      : `<text class="bar-label" x="${fitted.x}" y="${middle + 4}" style="--tone:${colours[tone]}">${text(fitted.text)}</text>`;
   });
   return `<text x="0" y="${middle + 4}">${text(lane.label)}</text><line x1="${labelWidth}" x2="${width}" y1="${middle}" y2="${middle}" stroke="var(--line)"/>${spans.join('')}${marks.join('')}${labels.join('')}`;
 }
