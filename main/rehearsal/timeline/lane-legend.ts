@@ -81,7 +81,7 @@ export function placeBarLabel(
   right: number,
   marks: readonly number[],
 ): { readonly x: number; readonly text: string } {
-  const edges = [left, ...marks.filter((at) => at > left && at < right).sort((one, other) => one - other)];
+  const edges = [left, ...marks.filter((at) => at > left && at < right + markRadius).sort((one, other) => one - other)];
   const places = edges.map((from, index) => {
     const next = edges[index + 1];
     const to = next === undefined ? right : next - markRadius;

@@ -78,5 +78,6 @@ test('a label is shortened to fit its bar, or omitted', () => {
 
 test('a bar’s label avoids the marks on the bar', () => {
   expect(placeBarLabel('fenced', 100, 300, [20, 130, 110])).toEqual({ x: 139, text: 'fenced' });
+  expect(placeBarLabel('fenced', 100, 148, [148]).text).toBe('');
   expect(placeBarLabel('fenced', 100, 180, [120, 150]).text).toBe('');
 });

@@ -2,6 +2,7 @@
 
 import type { DrillVerdict } from '../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
+import { describeWriteOutage } from './client-gaps.ts';
 import { formatCount, formatDuration, unknown } from './format.ts';
 
 export type VerdictFigure = {
@@ -28,6 +29,8 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
     const value = measure(name);
     return value === null ? unknown : formatDuration(value);
   };
+  const worst = verdict.producers.find(({ unavailableMs }) => unavailableMs === measure('writesUnavailableMs'));
+  const areWritesSlow = worst !== undefined && describeWriteOutage(worst) === 'slow';
   const ofProducers = (): readonly VerdictFigure[] => [
     {
       label: 'Acknowledged',
@@ -39,7 +42,7 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
     count('duplicated', 'Duplicated', 'In the log more than once'),
     count('reordered', 'Reordered', 'In a different order than sent'),
     {
-      label: 'Longest wait',
+      label: areWritesSlow ? 'Writes slow for' : 'Longest wait',
       value: duration('writesUnavailableMs'),
       tip: 'Longest period after the fault in which a partition’s records failed or waited over 250 ms',
     },
