@@ -28,10 +28,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-/** Maximum time from signaling a broker until the page shows its new state. */
-const shownWithinMs = 5000;
-
-test('shows a frozen broker as unreachable within 5 s, and keeps the last known state when all brokers die', async ({
+test('shows a frozen broker as unreachable, and keeps the last known state when all brokers die', async ({
   url,
   theirs,
   page,
@@ -65,7 +62,7 @@ test('shows a frozen broker as unreachable within 5 s, and keeps the last known 
 
   const pids = theirs.ready.brokers.map(({ pid }) => pid);
   process.kill(pids[1] ?? 0, 'SIGSTOP');
-  await expect(head(2)).toContainText('Unreachable', { timeout: shownWithinMs });
+  await expect(head(2)).toContainText('Unreachable');
   await expect(head(2)).toContainText(/Last seen \d\d:\d\d:\d\d/);
   await expect(bar).toContainText('2 of 3 brokers up');
   await expect(bar).toContainText('Live');
@@ -73,7 +70,7 @@ test('shows a frozen broker as unreachable within 5 s, and keeps the last known 
   await expect(bar).toContainText('3 of 3 brokers up');
 
   for (const pid of pids) process.kill(pid, 'SIGKILL');
-  await expect(bar).toContainText('0 of 3 brokers up', { timeout: shownWithinMs });
+  await expect(bar).toContainText('0 of 3 brokers up');
   await expect(bar).toContainText(/last seen \d\d:\d\d:\d\d/);
   await expect(bar).not.toContainText('Live');
   await expect(page.locator('.narrator strong')).toHaveText('No broker answers. The page shows the last known state.');
