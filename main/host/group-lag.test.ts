@@ -102,7 +102,7 @@ async function startCluster(...counts: number[]) {
       (await world.settle(Promise.resolve(handlers['groups.lagTimes']({ groupIds: [id] }))))[0];
     return { external, handlers, subscribe, groups, group, times };
   };
-  return { cluster, world, disk: runtime.disk, commit, join, connect };
+  return { cluster, world, disk: runtime.disk, topic, commit, join, connect };
 }
 
 test('a commit beyond the log end keeps the real log end and has no lag', async () => {
@@ -125,13 +125,16 @@ test('an assigned partition without a commit makes the lag incomplete', async ()
   expect(lagWarnings(group)).toEqual(['The lag is incomplete: the group has no offset for orders-1.']);
 });
 
-test('records that were deleted unread are reported', async () => {
-  const { cluster, commit, connect } = await startCluster(1000);
+test('records that were deleted unread are reported, and do not make a group caught up', async () => {
+  const { cluster, world, commit, connect } = await startCluster(1000);
   await commit('g-trunc', 100);
   const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 1000 }] }];
   await cluster.ask(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
-  const group = await (await connect()).group('g-trunc');
-  expect(group.partitions).toMatchObject([{ lag: 900, deletedUnread: 900 }]);
+  const connection = await connect();
+  expect(await connection.times('g-trunc')).toMatchObject({ timeBehindMs: 0 });
+  await world.runFor(65_000);
+  const group = await connection.group('g-trunc');
+  expect(group).toMatchObject({ status: 'stopped', partitions: [{ lag: 900, deletedUnread: 900 }] });
   expect(lagWarnings(group)).toEqual([expect.stringContaining('900 records were deleted before the group read them')]);
 });
 
@@ -174,6 +177,22 @@ test('a group stays watched across a restart, and raises one alert when it stall
   await stayFor(130_000);
   expect(alerts).toMatchObject([{ groupId: 'billing', status: 'stalled' }]);
   expect(await group('billing')).toMatchObject({ status: 'stalled', isWatched: true });
+});
+
+test('a member that has never committed stalls only after new records arrive', async () => {
+  const { cluster, topic, join, connect } = await startCluster(10);
+  const stayFor = await join('billing');
+  await stayFor(5000);
+  const { handlers, subscribe, group } = await connect();
+  await handlers['groups.watch']({ groupId: 'billing', isWatched: true });
+  const alerts: GroupAlert[] = [];
+  subscribe('groups.alert', (alert) => alerts.push(alert));
+  await stayFor(130_000);
+  expect(await group('billing')).toMatchObject({ status: null });
+  const partitionData = [{ index: 0, records: buildBatch({}, [{ key: null, value: null, timestamp: 0 }]) }];
+  await cluster.ask(1, produceApi, { acks: -1, timeoutMs: 5000, topicData: [{ ...topic, partitionData }] });
+  await stayFor(160_000);
+  expect(alerts).toMatchObject([{ status: 'stalled', body: expect.stringContaining('The lag is unknown.') as string }]);
 });
 
 test('the history survives a restart with a gap, and a damaged file does not block a start', async () => {

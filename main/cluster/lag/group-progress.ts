@@ -27,12 +27,15 @@ const observationGapMsMax = 5 * 60_000;
 export type HasUnreadRecord = (partition: GroupPartitionView) => boolean | null;
 
 type PartitionProgress = { readonly position: number; readonly waitingSinceMs: number | null };
+/** An assigned partition without a commit, and its log end when it was first observed. */
+type UncommittedProgress = { readonly firstEndOffset: number; readonly waitingSinceMs: number | null };
 /** The totals right after a commit. Between commits, lag grows even for a group that keeps up. */
 type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
 type Lagging = { readonly partition: GroupPartitionView; readonly waitedMs: number };
 
 export class GroupProgress {
   #partitions = new Map<string, PartitionProgress>();
+  #uncommitted = new Map<string, UncommittedProgress>();
   #points: CommitPoint[] = [];
   /** The partitions over which `#points` were summed. Points over different partitions are not comparable. */
   #pointsKey = '';
@@ -61,10 +64,13 @@ export class GroupProgress {
     // Offsets of a topic that the members no longer subscribe to would make a healthy group look stalled.
     const assigned = group.partitions.filter(({ memberId }) => memberId !== null);
     const partitions = assigned.length > 0 ? assigned : group.partitions;
-    const hasCommitted = this.#trackPositions(group.partitions, nowMs, hasUnreadRecord);
+    const hasCommitted = this.#trackPositions(group, nowMs, hasUnreadRecord);
+    // A share group does not commit, so a missing position only means that the broker did not report it.
+    if (group.protocolType !== 'share') this.#trackUncommitted(assigned, nowMs);
     this.#trackMembers(group, hasCommitted, nowMs);
     this.#lagging = partitions.flatMap((partition) => {
-      const sinceMs = this.#partitions.get(keyOf(partition))?.waitingSinceMs ?? null;
+      const key = keyOf(partition);
+      const sinceMs = (this.#partitions.get(key) ?? this.#uncommitted.get(key))?.waitingSinceMs ?? null;
       return sinceMs === null ? [] : [{ partition, waitedMs: nowMs - sinceMs }];
     });
     this.#trackPoints(partitions, hasCommitted || this.#lagging.length === 0, nowMs);
@@ -105,7 +111,7 @@ export class GroupProgress {
   }
 
   /** Returns whether any position advanced. */
-  #trackPositions(partitions: readonly GroupPartitionView[], nowMs: number, hasUnreadRecord: HasUnreadRecord): boolean {
+  #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: HasUnreadRecord): boolean {
     const next = new Map<string, PartitionProgress>();
     let shortestWaitMs = Infinity;
     for (const partition of partitions) {
@@ -119,7 +125,9 @@ export class GroupProgress {
         this.#rewoundAtMs = nowMs;
         this.#points = [];
       }
-      const isWaiting = (partition.lag ?? 0) > 0 && hasUnreadRecord(partition) !== false;
+      // A group without members does not catch up by losing its unread records to retention.
+      const isAbandoned = members.length === 0 && (partition.deletedUnread ?? 0) > 0;
+      const isWaiting = (partition.lag ?? 0) > 0 && (isAbandoned || hasUnreadRecord(partition) !== false);
       const sinceMs = position === before?.position ? waitedSinceMs : nowMs;
       next.set(keyOf(partition), { position, waitingSinceMs: isWaiting ? sinceMs : null });
     }
@@ -127,6 +135,23 @@ export class GroupProgress {
     if (shortestWaitMs === Infinity) return false;
     this.#intervalsMs = [...this.#intervalsMs, shortestWaitMs].slice(-intervalsKept);
     return true;
+  }
+
+  /**
+   * A member without a commit may have started at the log end, so only records that arrive after the assignment count
+   * as waiting.
+   */
+  #trackUncommitted(assigned: readonly GroupPartitionView[], nowMs: number): void {
+    const next = new Map<string, UncommittedProgress>();
+    for (const partition of assigned) {
+      const { logEndOffset } = partition;
+      if (positionOf(partition) !== null || logEndOffset === null) continue;
+      const before = this.#uncommitted.get(keyOf(partition));
+      const firstEndOffset = before?.firstEndOffset ?? logEndOffset;
+      const waitingSinceMs = logEndOffset > firstEndOffset ? (before?.waitingSinceMs ?? nowMs) : null;
+      next.set(keyOf(partition), { firstEndOffset, waitingSinceMs });
+    }
+    this.#uncommitted = next;
   }
 
   #trackMembers({ members }: GroupView, hasCommitted: boolean, nowMs: number): void {

@@ -132,7 +132,7 @@ export class LagMonitor {
     if (status === null || status === state.lastStatus) return status;
     // A group that was already stopped when the app started is not reported again.
     const isAlarming = status === 'stalled' || (status === 'stopped' && state.lastStatus !== null);
-    if (isWatched && isAlarming) onAlert(buildAlert(group, status, lag ?? 0));
+    if (isWatched && isAlarming) onAlert(buildAlert(group, status, lag));
     state.lastStatus = status;
     return status;
   }
@@ -171,8 +171,10 @@ export class LagMonitor {
   }
 }
 
-function buildAlert({ groupId }: GroupView, status: GroupAlert['status'], lag: number): GroupAlert {
+function buildAlert({ groupId, totalLag }: GroupView, status: GroupAlert['status'], lag: number | null): GroupAlert {
   const cause = status === 'stalled' ? 'Records are waiting, but an offset no longer advances.' : 'It has no members.';
-  const body = `${cause} The lag is ${lag.toLocaleString('en-US')}.`;
+  const bound = totalLag === null ? 'at least ' : '';
+  const figure = lag === null || (lag === 0 && totalLag === null) ? 'unknown' : bound + lag.toLocaleString('en-US');
+  const body = `${cause} The lag is ${figure}.`;
   return { groupId, status, title: `Group ${groupId} has ${status}`, body };
 }
