@@ -4,7 +4,7 @@ import type { Refusal } from '../../main/contract/contract.ts';
 
 export type Notice = {
   readonly id: number;
-  readonly tone: 'done' | 'refused';
+  readonly tone: 'done' | 'warning' | 'refused';
   readonly title: string;
   readonly detail: string | null;
   readonly action: { readonly label: string; run(): void } | null;
@@ -13,7 +13,7 @@ export type Notice = {
 };
 
 /** The interface through which components show notices. */
-export type Notifier = Pick<Notices, 'done' | 'refused'>;
+export type Notifier = Pick<Notices, 'done' | 'warn' | 'refused'>;
 
 const noticesMax = 4;
 const doneForMs = 7_000;
@@ -31,6 +31,12 @@ export class Notices {
     if (subject !== null) this.list = this.list.filter((notice) => notice.subject !== subject);
     const id = this.#add({ tone: 'done', title, detail: null, action, subject });
     setTimeout(() => (this.#isHeld ? this.#overdue.add(id) : this.dismiss(id)), doneForMs);
+  }
+
+  /** Shows a warning about an event that the user did not cause. It has no timeout, because the user may be away. */
+  warn(title: string, detail: string, action: Notice['action'], subject: string): void {
+    this.list = this.list.filter((notice) => notice.subject !== subject);
+    this.#add({ tone: 'warning', title, detail, action, subject });
   }
 
   /** Shows an error notice, which has no timeout, so that the user does not miss it. */
@@ -101,6 +107,11 @@ export class ClusterNotices implements Notifier {
     if (this.#hasLeft) return this.#all.done(this.#named(title));
     if (action !== null) this.#undoActions.add(action);
     this.#all.done(title, action, subject);
+  }
+
+  warn(title: string, detail: string, action: Notice['action'], subject: string): void {
+    if (action !== null) this.#undoActions.add(action);
+    this.#all.warn(this.#named(title), detail, this.#hasLeft ? null : action, subject);
   }
 
   refused(what: string, refusal: Refusal): void {

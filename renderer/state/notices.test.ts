@@ -21,6 +21,18 @@ test('keeps an error notice while success notices are evicted or expire', () => 
   expect(titles(notices)).toHaveLength(1);
 });
 
+test('keeps a warning until it is replaced or its page is left', () => {
+  const all = new Notices();
+  const page = new ClusterNotices(all, () => 'staging');
+  for (const title of ['Group a has stalled', 'Group a has stopped']) {
+    page.warn(title, 'The lag is 5.', { label: 'Open group', run: () => {} }, 'alert a');
+  }
+  vi.runAllTimers();
+  expect(all.list).toMatchObject([{ tone: 'warning', title: 'Group a has stopped' }]);
+  page.leave();
+  expect(all.list).toEqual([]);
+});
+
 test('reports a timeout as an unknown outcome, not as a failure', () => {
   const notices = new Notices();
   const message = 'The engine did not answer broker.start within 30 s.';

@@ -11,7 +11,7 @@
     cluster.bridge.subscribe('groups.alert', ({ groupId, title, body }) => {
       const href = router.href('groups', [groupId]);
       const run = (): void => void (location.hash = href);
-      notices.done(`${title}. ${body}`, { label: 'Open group', run }, `alert ${groupId}`);
+      notices.warn(title, body, { label: 'Open group', run }, `alert ${groupId}`);
       if (document.hasFocus() || !('Notification' in window) || Notification.permission !== 'granted') return;
       new Notification(title, { body, tag: href }).addEventListener('click', () => {
         window.focus();

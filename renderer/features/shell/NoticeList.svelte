@@ -1,4 +1,4 @@
-<!-- Renders the toast notifications. Error notices stay until they are dismissed. -->
+<!-- Renders the toast notifications. Warnings and errors stay until they are dismissed. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import type { Notices } from '../../state/notices.svelte.ts';
@@ -7,6 +7,8 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   const { notices }: { notices: Notices } = $props();
+
+  const glyphTones = { done: 'ok', warning: 'degraded', refused: 'lost' } as const;
 
   let section = $state<HTMLElement>();
 
@@ -35,7 +37,7 @@
 >
   {#each notices.list as notice (notice.id)}
     <div class="notice {notice.tone}" role={notice.tone === 'refused' ? 'alert' : undefined}>
-      <StateGlyph shape={notice.tone === 'done' ? 'disc' : 'triangle'} tone={notice.tone === 'done' ? 'ok' : 'lost'} />
+      <StateGlyph shape={notice.tone === 'done' ? 'disc' : 'triangle'} tone={glyphTones[notice.tone]} />
       <div class="text">
         <p>{notice.title}</p>
         {#if notice.detail}<p class="detail">{notice.detail}</p>{/if}
