@@ -124,9 +124,10 @@
 
   /** Break the line only after this many intervals without data, because a single value may be late or missing. */
   const missesMost = 3;
+  const gapSeconds = $derived(everyMs === null ? Infinity : (missesMost * everyMs) / 1000);
   function refineGaps(plot: uPlot, _: number, __: number, ___: number, ofNulls: TimeGap[]): TimeGap[] {
     const place = (time: number): number => plot.valToPos(time, 'x', true);
-    const ofTime = findTimeGaps([...plot.data[0]], (missesMost * (everyMs ?? 0)) / 1000);
+    const ofTime = findTimeGaps([...plot.data[0]], gapSeconds);
     return mergeGaps([...ofNulls, ...ofTime.map(([from, to]): TimeGap => [place(from), place(to)])]);
   }
 
@@ -152,7 +153,9 @@
             : spanMs === null
               ? {}
               : {
-                  range: (_: uPlot, oldest: number, newest: number) => windowOf(oldest, newest, spanMs / 1000),
+                  // uPlot widens the bounds of a single value by a day, so take them from the data.
+                  range: ({ data: [seconds] }: uPlot, oldest: number, newest: number) =>
+                    windowOf(seconds[0] ?? oldest, seconds[seconds.length - 1] ?? newest, spanMs / 1000),
                 }),
         },
         y: { range: (_: uPlot, __: number, most: number) => [0, ceiling ?? Math.max(1, (most || 0) * 1.1)] },
@@ -195,7 +198,8 @@
             show: false,
             size: 4,
             fill: colourOf(one.colour),
-            filter: (plot: uPlot, index: number) => findIsolatedPointIndexes([...(plot.data[index] ?? [])]),
+            filter: (plot: uPlot, index: number) =>
+              findIsolatedPointIndexes([...(plot.data[index] ?? [])], [...plot.data[0]], gapSeconds),
           },
           ...(one.fill ? { fill: `color-mix(in srgb, ${colourOf(one.colour)} 14%, transparent)` } : {}),
           ...(one.dashed ? { dash: [4, 3] } : {}),

@@ -4,8 +4,15 @@ type Value = number | null | undefined;
 
 const isThere = (value: Value): boolean => typeof value === 'number';
 
-export function findIsolatedPointIndexes(values: readonly Value[]): number[] {
+/** Values whose `times` are more than `mostApart` apart are not neighbors. */
+export function findIsolatedPointIndexes(
+  values: readonly Value[],
+  times: readonly number[] = [],
+  mostApart = Infinity,
+): number[] {
+  const isJoined = (index: number, other: number): boolean =>
+    isThere(values[other]) && Math.abs((times[index] ?? 0) - (times[other] ?? 0)) <= mostApart;
   return values.flatMap((value, index) =>
-    isThere(value) && !isThere(values[index - 1]) && !isThere(values[index + 1]) ? [index] : [],
+    isThere(value) && !isJoined(index, index - 1) && !isJoined(index, index + 1) ? [index] : [],
   );
 }
