@@ -6,9 +6,10 @@ import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
 import { lagWarnings, positionOf } from '../../../main/contract/lag-views.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { formatDuration, plural } from '../../../main/rehearsal/timeline/format.ts';
+import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
 import { requireTopic } from '../admin/describe-topic.ts';
+import { durationCell, expiryCell } from '../admin/lag-cells.ts';
 import { cell, reportGaps } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
@@ -85,9 +86,6 @@ async function describe(opened: CliClusterConnection, parsed: ParsedArguments, i
   return reportGaps(io, view, isConcerned) + unknown.length > 0 || groups.length < names.length ? 1 : 0;
 }
 
-const durationCell = (ms: number | 'never' | null = null): string =>
-  cell(typeof ms === 'number' ? formatDuration(ms) : ms);
-
 function groupText(group: GroupDescription): string {
   const { groupId, type, state, coordinator, totalLag, members, partitions, status, timeBehindMs, warnings } = group;
   const bound = group.isTimeBehindPartial && timeBehindMs !== null ? 'at least ' : '';
@@ -102,7 +100,7 @@ function groupText(group: GroupDescription): string {
       each.lag,
       clientOf.get(each.memberId ?? ''),
       durationCell(each.timeBehindMs),
-      durationCell(each.expiresInMs),
+      expiryCell(each),
     ].map(cell),
   );
   const memberRows = members.map(({ memberId, clientId, host, assignment }) => [
