@@ -209,3 +209,16 @@ test('a link that carries records shows a vote only briefly', () => {
   const label = (atMs: number) => replay.at(atMs, topic).links.find(({ key }) => key === 'replicate 2 3')?.label;
   expect([label(1596), label(2600)]).toEqual(['vote', null]);
 });
+
+test('the caption of a killed broker reports whether it was the active controller', () => {
+  const killCaptions = (drill: string): string[] => {
+    const run = load(drill);
+    const replay = new StageReplay(run);
+    const killedMs = run.events.find(({ entry }) => entry.kind === 'process.killed')?.atMs ?? NaN;
+    // The later time is after the next sample, which already reports the broker as killed.
+    return [killedMs, killedMs + 150].map((atMs) => replay.at(atMs, topic).caption.text);
+  };
+  for (const text of killCaptions('controller-crash'))
+    expect(text).toMatch(/^Broker 1, the active controller, was killed/);
+  for (const text of killCaptions('leader-crash')) expect(text).toMatch(/^Broker \d was killed/);
+});

@@ -82,3 +82,10 @@ test('narrates fencing only for a transactional id that was already used in this
     ]),
   ).toEqual([null, null, 'drill-exact has a new process with epoch 1: the previous one is fenced.']);
 });
+
+test('simplifyRebalanceReason names the members of a LeaveGroup request in plain words', () => {
+  const member = 'billing-1-0b1c2d3e-0000-4000-8000-0123456789ab';
+  expect(simplifyRebalanceReason(`explicit \`LeaveGroup\` request for (${member}) members.`)).toBe(
+    'billing-1 left the group',
+  );
+});

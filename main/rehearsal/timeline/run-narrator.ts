@@ -185,9 +185,10 @@ const told = (sentence: string, weight: NarratedSentence['weight']): NarratedSen
   weight,
 });
 
-/** Removes UUIDs and empty details such as "client reason: not provided" from Kafka's log text. */
+/** Simplifies Kafka's log text: rewords a LeaveGroup, and removes UUIDs and details that are "not provided". */
 export function simplifyRebalanceReason(reason: string): string {
   return withoutIds(reason)
+    .replace(/^explicit `LeaveGroup` request for \((.*)\) members\./, '$1 left the group')
     .replace(/ with group instance id null/g, '')
     .replace(/;? client reason: not provided/g, '')
     .replace(/: not provided/g, '');

@@ -4,8 +4,9 @@ import type { ActiveFault, JournalEntry, JournalEvent } from '../../../main/cont
 import { describeFault } from '../../../main/core/fault-text.ts';
 import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
-import { sourceBrokerOf } from './journal-facts.ts';
+import { readJournal, sourceBrokerOf } from './journal-facts.ts';
 import { findMoments, type Moment } from './moments.ts';
+import { activeController } from './stage-brokers.ts';
 import { isDown, isServing, type StageCaption, type StageInput, type StageState, type Tone } from './stage-state.ts';
 
 /** After this long without a moment, the caption describes the current state instead. */
@@ -23,7 +24,7 @@ export function writeCaption(input: StageInput, scene: Scene): StageCaption {
   // The workload's last recovery is outdated while it is blocked again, and would hide the cause.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
   const moment = findMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(-1);
-  const latest = (moment && describeMoment(moment, scene)) ?? describeState(scene);
+  const latest = (moment && describeMoment(moment, input, scene)) ?? describeState(scene);
   // Good news must not hide an outage that continues.
   return latest.tone === 'ok' && blocked !== '' ? caption('degraded', latest.text, blocked) : latest;
 }
@@ -51,7 +52,7 @@ function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEv
     .filter((entry): entry is JournalEntry & { kind: Kind } => entry.kind === kind);
 }
 
-function describeMoment(moment: Moment, scene: Scene): StageCaption | null {
+function describeMoment(moment: Moment, input: StageInput, scene: Scene): StageCaption | null {
   if (moment.kind === 'mark') {
     const { client, kind, partition } = moment.mark;
     const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
@@ -64,7 +65,7 @@ function describeMoment(moment: Moment, scene: Scene): StageCaption | null {
   const event = events.at(-1);
   if (event === undefined) return null;
   const { entry } = event;
-  if (moment.kind === 'process') return describeProcess(entry, scene);
+  if (moment.kind === 'process') return describeProcess(entry, controllerBefore(events[0] ?? event, input), scene);
   if (moment.kind === 'failover') return describeFailover(events, scene);
   if (moment.kind === 'truncation') return describeTruncation(events, scene);
   if (moment.kind === 'rejoin') {
@@ -129,7 +130,15 @@ function describeDown({ brokers }: Scene): string {
   return down.length === 0 ? '' : `${capitalize(brokersText(down))} ${down.length === 1 ? 'is' : 'are'} down.`;
 }
 
-function describeProcess(entry: JournalEntry, scene: Scene): StageCaption | null {
+/** Returns the active controller just before an event. Later samples no longer name a controller that was killed. */
+function controllerBefore({ monotonicMs }: JournalEvent, input: StageInput): number | null {
+  const nowMs = monotonicMs - 1;
+  const ageMs = input.cluster.facts.monotonicMs - nowMs;
+  const cluster = (ageMs > 0 ? input.earlier(ageMs) : null) ?? input.cluster;
+  return activeController(readJournal({ ...input, cluster, nowMs }));
+}
+
+function describeProcess(entry: JournalEntry, formerControllerId: number | null, scene: Scene): StageCaption | null {
   if (!('brokerId' in entry)) return null;
   const who = `Broker ${entry.brokerId}`;
   if (entry.kind === 'process.started') return caption('plain', `${who} is starting again with the log on its disk.`);
@@ -149,7 +158,8 @@ function describeProcess(entry: JournalEntry, scene: Scene): StageCaption | null
   const what =
     entry.kind === 'process.killed' ? 'was killed' : entry.kind === 'process.exited' ? 'crashed' : 'lost power';
   const fallback = 'The controller notices when its session ends.';
-  return caption('lost', `${who} ${what}.`, describeWait(scene) || fallback);
+  const role = entry.brokerId === formerControllerId ? ', the active controller,' : '';
+  return caption('lost', `${who}${role} ${what}.`, describeWait(scene) || fallback);
 }
 
 /** Describes what the cluster is waiting for, or returns '' if it has a controller and all leaders respond. */

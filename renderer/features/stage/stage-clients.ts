@@ -89,6 +89,7 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
   const total = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0);
   const unnamed = (name: string, perSecond: number | null): StageProducer => ({
     name,
+    isAggregate: true,
     detail: 'from log growth',
     perSecond,
     backlog: null,

@@ -32,6 +32,8 @@ export type StageInput = {
 
 export type StageProducer = {
   readonly name: string;
+  /** Set if the entry represents all unidentified producers. Its name is then a label such as "Other producers". */
+  readonly isAggregate?: true;
   /** A short description, such as `acks=all`. */
   readonly detail: string;
   readonly perSecond: number | null;

@@ -89,9 +89,9 @@ export function describeStage(stage: StageState): readonly string[] {
   const sentence = (subject: string, facts: readonly (string | false)[]): string =>
     `${subject}: ${facts.filter((fact) => fact !== false && fact !== '').join(', ')}.`;
   return [
-    ...producers.map(({ name, detail, perSecond, backlog, stalledMs, lost }) => {
+    ...producers.map(({ name, isAggregate, detail, perSecond, backlog, stalledMs, lost }) => {
       const targets = links.filter(({ kind, peer }) => kind === 'produce' && peer === name);
-      return sentence(`Producer ${name}`, [
+      return sentence(isAggregate ? name : `Producer ${name}`, [
         detail,
         `${formatRate(perSecond)} records per second`,
         targets.length > 0 && `sends to broker ${formatList(targets.map(({ brokerId }) => brokerId))}`,

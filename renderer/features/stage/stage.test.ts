@@ -139,3 +139,7 @@ test('an external cluster has no log end offsets, and an epoch only for the lead
   expect(text).toContain('orders-0: Follower.');
   expect(text).not.toContain('log end');
 });
+
+test('the text labels unidentified producers without the prefix of a named producer', () => {
+  expect(describeStage(stageOf({}))[0]).toMatch(/^Producers: /);
+});
