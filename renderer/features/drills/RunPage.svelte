@@ -21,6 +21,7 @@
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -229,6 +230,8 @@
       {#if probeId === undefined}<NextDrill {run} {library} />{/if}
     </div>
   </div>
+{:else if loaded.refusal === null}
+  <EmptyState title="Loading the verdict…" />
 {/if}
 
 <style>

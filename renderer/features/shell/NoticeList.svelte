@@ -63,6 +63,8 @@
     z-index: 40;
     left: calc(var(--rail-width) + 12px);
     bottom: 38px;
+    /* A screen can set this anchor on a row that notices must not cover. */
+    bottom: calc(anchor(--below-notices top, 30px) + 8px);
     display: grid;
     gap: 8px;
     justify-items: start;

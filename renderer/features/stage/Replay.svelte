@@ -174,6 +174,5 @@
   }
   output {
     min-width: 52px;
-    font-variant-numeric: tabular-nums;
   }
 </style>

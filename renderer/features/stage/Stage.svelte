@@ -149,12 +149,15 @@
     flex-direction: column;
     min-width: 0;
     background: var(--surface-1);
-    font-variant-numeric: tabular-nums;
   }
   .fills,
   .fills .view {
     flex: 1;
     min-height: 0;
+  }
+  /* Notices appear above the legend. A stage that scrolls with its page sets no anchor, because they would follow it. */
+  .fills > :global(.legend) {
+    anchor-name: --below-notices;
   }
   .stage-caption {
     --tone: var(--line-strong);
@@ -171,7 +174,6 @@
     font-size: var(--size-headline);
     line-height: 20px;
     font-weight: 550;
-    font-variant-numeric: normal;
   }
   .ok {
     --tone: var(--ok);
@@ -242,7 +244,6 @@
     position: absolute;
     inset: 2px auto 2px 2px;
     overflow: hidden;
-    font-variant-numeric: normal;
     writing-mode: vertical-rl;
     rotate: 180deg;
     text-align: center;
