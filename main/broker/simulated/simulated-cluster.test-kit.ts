@@ -10,6 +10,7 @@ import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport } from '../contract.ts';
+import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { SimulatedCopier, type CopierOptions } from './simulated-copier.test-kit.ts';
 import { SimulatedShareMember } from './simulated-share-member.test-kit.ts';
 import { SimulatedWriter } from './simulated-writer.test-kit.ts';
@@ -83,6 +84,8 @@ export class SimulatedCluster {
 
   /** Starts the brokers concurrently, because a quorum may need several of them. */
   async start(...ids: readonly number[]): Promise<void> {
+    // Loading a codec takes real time, during which virtual timeouts would expire, so load it beforehand.
+    await prepareCompression();
     await this.world.settle(Promise.all(ids.map((id) => this.#start(id))), 30_000);
   }
 
