@@ -121,6 +121,9 @@ test('restores the window’s bounds and maximized state, and quits on SIGTERM w
   const isMaximized = () =>
     app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().map((window) => window.isMaximized()));
   await expect.poll(isMaximized).toEqual([true]);
+  // The next start reopens the last route, which the page stores after a short delay.
+  const preferences = () => readFileSync(join(userData, 'clusters', 'preferences.json'), 'utf8');
+  await expect.poll(preferences).toContain('#/cluster');
   await quit();
   expect(remembered()).toEqual(place);
 
