@@ -119,7 +119,7 @@ test('a failed broker removal restores the user’s cordoned.log.dirs', async ()
   await admin.disconnect();
 });
 
-test('a broker is cordoned while it is removed, but a later broker with the same id is not @extended', async () => {
+test('a broker is cordoned while it is removed, but a later broker with the same id is not', async () => {
   expect((await brokerCommand('add', '--empty')).stdout).toContain('broker 6 was added');
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
