@@ -25,7 +25,7 @@ export async function rangeOfLast(
     const tail = await locate(client, { topic, partitions, isolation }, from);
     requireInRange({ topic, partitions, from }, tail);
     const until = endsOf(tail);
-    const found = await scan(client, query, { positions: tail.positions, until }, onScanned);
+    const { found, hasFailures } = await scan(client, query, { positions: tail.positions, until }, onScanned);
     const newest = mergeByTime([...found.values()].flat()).slice(-count);
     const firsts = offsetsByPartition(newest.toReversed());
     const starts = offsetsByPartition(tail.positions);
@@ -37,21 +37,28 @@ export async function rangeOfLast(
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firsts.get(partition);
     });
+    // Too few matches mean that the whole topic was scanned. Reading all of it again yields the same records, and
+    // reports those that the filter could not check. Otherwise a filter that always fails would look like no match.
+    if (isComplete && hasFailures && newest.length < count) return { positions: tail.positions, until };
     if (isComplete) {
       return { positions: until.map((end) => ({ ...end, offset: firsts.get(end.partition) ?? end.offset })), until };
     }
   }
 }
 
-/** Returns the last `count` matching records of each partition in the range, in offset order. */
+/**
+ * Returns the last `count` matching records of each partition in the range, in offset order, and whether filtering or
+ * decoding failed for any record.
+ */
 async function scan(
   client: Bridge,
   { topic, isolation, expression, count }: Query,
   range: ReadRange,
   onScanned: (count: number) => void,
-): Promise<ReadonlyMap<number, readonly Found[]>> {
+): Promise<{ readonly found: ReadonlyMap<number, readonly Found[]>; readonly hasFailures: boolean }> {
   const found = new Map(range.positions.map(({ partition }): [number, Found[]] => [partition, []]));
   const fixed = { topic, isolation, expression, until: [...range.until], scanMax, limit: messagesLimitMax };
+  let hasFailures = false;
   for (let { positions } = range, scanned = 0; ;) {
     const read = await client.request('messages.read', {
       ...fixed,
@@ -69,7 +76,8 @@ async function scan(
       found.get(partition)?.push({ partition, offset, timestamp: Number(timestamp) });
     }
     for (const own of found.values()) own.splice(0, own.length - count);
-    if (read.atEnd) return found;
+    hasFailures ||= read.failed > 0 || read.undecoded.length > 0;
+    if (read.atEnd) return { found, hasFailures };
     positions = read.positions;
     onScanned((scanned += read.scanned));
   }

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import type { EndpointHandlers } from '../../../main/contract/host.ts';
+import { connectInProcess } from '../in-process.ts';
+import { rangeOfLast } from './last-records.ts';
+
+test.each([
+  ['nothing, if the filter rejects every record', { failed: 0, undecoded: [] }, 3],
+  ['the whole topic, if the filter fails on a record', { failed: 1, undecoded: [] }, 0],
+  ['the whole topic, if a record is not decoded', { failed: 0, undecoded: [{ reason: 'no schema', count: 1 }] }, 0],
+])('the range of a search without matches covers %s', async (_, failures, offset) => {
+  const handlers = {
+    'messages.positions': () => ({
+      positions: [{ partition: 0, offset: 0 }],
+      bounds: [{ partition: 0, logStartOffset: 0, endOffset: 3 }],
+      unanswered: [],
+    }),
+    'messages.read': () => ({ ...failures, messages: [], problems: [], scanned: 3, atEnd: true }),
+  } as unknown as EndpointHandlers;
+  const client = connectInProcess({ handlers, subscribe: () => () => undefined });
+  const scope = { topic: 'orders', partitions: null, isolation: 'read_committed' } as const;
+  expect(await rangeOfLast(client, { ...scope, expression: 'value.amount > 1', count: 5 }, () => undefined)).toEqual({
+    positions: [{ partition: 0, offset }],
+    until: [{ partition: 0, offset: 3 }],
+  });
+});
