@@ -107,7 +107,7 @@ function addressOf(text: string, { noun, code }: ServiceName): URL {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol)) {
     const advice = 'write http://host:port or https://host:port';
-    throw new ClusterError(`BAD_${code}_ADDRESS`, `"${text}" is not the address of a ${noun}`, advice);
+    throw new ClusterError(`BAD_${code}_ADDRESS`, `"${withoutLogin(text)}" is not the address of a ${noun}`, advice);
   }
   // Reject credentials in URLs, because URLs are displayed and exported.
   if (url.username !== '' || url.password !== '') {
@@ -115,4 +115,9 @@ function addressOf(text: string, { noun, code }: ServiceName): URL {
     throw new ClusterError(`BAD_${code}_ADDRESS`, message, 'write user and password into their own fields');
   }
   return url;
+}
+
+/** Hides the login in an invalid address. A password with a slash makes a URL invalid, and must not be displayed. */
+export function withoutLogin(text: string): string {
+  return text.replace(/^(\w+:\/\/)?.*@/s, '$1…@');
 }

@@ -4,7 +4,12 @@
 import type { ConnectionStage, ConnectionStep } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { RegistryClient, RemoteRegistryError } from './registry-client.ts';
-import { resolveRegistryEndpoint, type RegistryAccess, type RegistryEndpoint } from './registry-endpoint.ts';
+import {
+  resolveRegistryEndpoint,
+  withoutLogin,
+  type RegistryAccess,
+  type RegistryEndpoint,
+} from './registry-endpoint.ts';
 import {
   explainAccessDenied,
   explainUnreachable,
@@ -24,7 +29,9 @@ export async function testRegistryConnection(access: RegistryAccess, onStep: Ste
     onStep({ stage, target, outcome: advice === null ? 'ok' : 'failed', tookMs, message, advice, fixes: [] });
   };
   const place = attempt(() => resolveRegistryEndpoint(access));
-  if (place instanceof ClusterError) return report('registry', settings.url, place.message, place.advice ?? '');
+  if (place instanceof ClusterError) {
+    return report('registry', withoutLogin(settings.url), place.message, place.advice ?? '');
+  }
   if (settings.login === 'oauth' && place.authorization !== null) {
     const target = settings.token?.url ?? '';
     const refused = await place.authorization().then(() => null, clusterError);
