@@ -1,6 +1,7 @@
 // Decides which of a project's topics need their seed, and writes the seeds: before the cluster is reported as ready,
 // or at a given rate afterwards.
 
+import type { EndpointHandlers } from '../../contract/host.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { plural } from '../../rehearsal/timeline/format.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -8,10 +9,12 @@ import { crc32c } from '../../wire/records/crc32c.ts';
 import type { Project, ProjectTopic, ReportDraft } from './project.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
 import { openSeed, seedError, type SeedSchemas } from './seed-records.ts';
+import { seedRetentionWarning } from './seed-retention.ts';
 import { openSeedTarget, type SeedConnection } from './seed-target.ts';
 import { writeSeed, type SeedOutcome, type SeedWrite } from './write-seed.ts';
 
 export type SeedingContext = SeedConnection & {
+  readonly handlers: Pick<EndpointHandlers, 'topic.configs'>;
   readonly project: Project;
   readonly store: SeedProgressStore;
   readonly report: ReportDraft;
@@ -71,6 +74,9 @@ export async function seedTopic(
     if (outcome.kind === 'abandoned') return skip(incomplete(outcome.reason));
     const verb = outcome.wasResumed ? 'finished seeding' : 'seeded';
     report.changes.push(`${verb} ${name} with ${plural(outcome.total, 'record')}`);
+    const warning =
+      seed.kind === 'file' ? await seedRetentionWarning(context.handlers, name, records, clock.wallMs()) : null;
+    if (warning !== null) report.warnings.push(locate(warning));
     return null;
   }
   report.changes.push(`generating ${plural(rate, 'record')} per second into ${name}`);

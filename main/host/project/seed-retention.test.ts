@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import { seedRetentionWarning } from './seed-retention.ts';
+
+function warningFor(retentionMs: string, timestamps: readonly (number | null)[]) {
+  const configs = [
+    { name: 'cleanup.policy', value: 'delete' },
+    { name: 'retention.ms', value: retentionMs },
+  ];
+  const handlers = { 'topic.configs': () => ({ configs }) } as unknown as EndpointHandlers;
+  const record = { key: null, value: null, partition: null, headers: [], origin: '' };
+  const records = timestamps.map((timestamp) => ({ ...record, timestamp }));
+  return seedRetentionWarning(handlers, 'orders', () => records, 9000);
+}
+
+test('warns only if a record of the seed is older than the retention', async () => {
+  expect(await warningFor('1000', [8500, null, 2000])).toContain('the seed of orders has timestamps older than');
+  expect(await warningFor('1000', [8500, null, -1])).toBeNull();
+  expect(await warningFor('1000', [null])).toBeNull();
+  expect(await warningFor('-1', [2000])).toBeNull();
+});

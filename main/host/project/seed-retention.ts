@@ -1,0 +1,28 @@
+// Warns about a seed whose timestamps are already past the topic's retention. The brokers delete such records within
+// minutes, and a seed is never written a second time.
+
+import type { EndpointHandlers } from '../../contract/host.ts';
+import { exceededRetentionMs } from '../../contract/retention-configs.ts';
+import { formatPeriod } from '../../rehearsal/timeline/format.ts';
+import type { SeedRecords } from './seed-records.ts';
+
+/** Returns null if the topic keeps the oldest record. */
+export async function seedRetentionWarning(
+  handlers: Pick<EndpointHandlers, 'topic.configs'>,
+  topic: string,
+  records: SeedRecords,
+  nowMs: number,
+): Promise<string | null> {
+  let oldest = Infinity;
+  for await (const { timestamp } of records()) {
+    if (timestamp !== null && Number(timestamp) >= 0) oldest = Math.min(oldest, Number(timestamp));
+  }
+  if (oldest === Infinity) return null;
+  const { configs } = await handlers['topic.configs']({ topic });
+  const retentionMs = exceededRetentionMs(configs, oldest, nowMs);
+  if (retentionMs === null) return null;
+  return (
+    `the seed of ${topic} has timestamps older than the topic's retention (${formatPeriod(retentionMs)}), so ` +
+    'the next retention check may delete those records; to keep them, add configs: { retention.ms: -1 }'
+  );
+}
