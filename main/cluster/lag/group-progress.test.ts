@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { GroupStatus, GroupView } from '../../contract/views.ts';
 import { GroupProgress } from './group-progress.ts';
 
-type Offsets = readonly [committed: number, end: number];
+type Offsets = readonly [committed: number, end: number, start?: number];
 type Options = { readonly hasMembers?: boolean; readonly hasUnreadRecord?: boolean | null };
 
 /** Observes a group once per second, and returns its statuses. */
@@ -17,9 +17,11 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
       generation: 1,
       coordinator: 1,
       members: hasMembers ? [{ memberId: 'a', clientId: 'a', host: '', partitionCount: 1 }] : [],
-      partitions: offsetsAt(second).map(([committedOffset, logEndOffset], partition) => {
+      partitions: offsetsAt(second).map(([committedOffset, logEndOffset, start = 0], partition) => {
         const lag = logEndOffset - committedOffset;
-        return { topic: 'orders', partition, committedOffset, logEndOffset, lag, memberId: hasMembers ? 'a' : null };
+        const deleted = start > committedOffset ? { deletedUnread: start - committedOffset } : {};
+        const memberId = hasMembers ? 'a' : null;
+        return { topic: 'orders', partition, committedOffset, logEndOffset, lag, memberId, ...deleted };
       }),
       totalLag: null,
     };
@@ -60,6 +62,12 @@ test('a group that commits every two minutes is not stalled once its interval is
 test('lag that consists of transaction markers is caught up, and unchecked lag is not a stall', () => {
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: false }).at(-1)).toBe('caught-up');
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
+});
+
+test('a group with members whose unread records were all deleted is not caught up until it commits again', () => {
+  const statuses = observe(90, (second) => [[second < 90 ? 100 : 1000, 1000, 1000]], { hasUnreadRecord: false });
+  expect(new Set(statuses.slice(0, 90))).toEqual(new Set([null]));
+  expect(statuses[90]).toBe('caught-up');
 });
 
 test('a group without members is stopped unless it keeps committing', () => {

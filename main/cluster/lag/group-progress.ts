@@ -76,7 +76,9 @@ export class GroupProgress {
     this.#trackPoints(partitions, hasCommitted || this.#lagging.length === 0, nowMs);
     const status = this.#status(nowMs, hasUnreadRecord);
     const isComplete = this.#pointsKey !== '' && !partitions.some(isLagMissing) && !group.uncommittedPartitions;
-    return status === 'caught-up' && !isComplete ? null : status;
+    // Once its unread records are deleted, a stuck member is indistinguishable from one that has nothing left to read.
+    const hasMissedRecords = partitions.some(({ deletedUnread = 0 }) => deletedUnread > 0);
+    return status === 'caught-up' && (!isComplete || hasMissedRecords) ? null : status;
   }
 
   #status(nowMs: number, hasUnreadRecord: HasUnreadRecord): GroupStatus | null {
