@@ -27,6 +27,7 @@ export class HostedWorkspace {
   #isClosed = false;
   /** Identifies the `open` call in progress. `stop` clears it, which cancels the start. */
   #opening: symbol | null = null;
+  #lastStart: Promise<unknown> = Promise.resolve();
 
   constructor(options: HostedWorkspaceOptions) {
     this.#options = options;
@@ -38,6 +39,11 @@ export class HostedWorkspace {
 
   get cluster(): HostedCluster | null {
     return this.#cluster;
+  }
+
+  /** Settles when the cluster's latest start has succeeded or failed. */
+  get lastStart(): Promise<unknown> {
+    return this.#lastStart;
   }
 
   get view(): Pick<WorkspaceView, 'state' | 'problem' | 'run' | 'drilling' | 'figures'> {
@@ -99,7 +105,9 @@ export class HostedWorkspace {
     // The workspace may have been stopped or restarted in the meantime.
     const isStarting = () => this.#cluster === cluster && this.#state === 'starting';
     try {
-      const ready = await cluster.start();
+      const starting = cluster.start();
+      this.#lastStart = starting;
+      const ready = await starting;
       if (isStarting()) this.#become('running');
       return ready;
     } catch (error) {

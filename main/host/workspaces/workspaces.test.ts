@@ -1,12 +1,13 @@
 // Tests the workspace endpoints on a simulated disk, in particular that secrets do not reach pages or exports.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { InputOf } from '../../contract/contract.ts';
 import { preferenceLimits } from '../../contract/endpoints/preferences.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { ExternalWorkspace } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Processes } from '../../runtime/processes.ts';
+import { DiskError } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { HostedCluster } from './hosted-cluster.ts';
 import { serializeWorkspaceFile } from './workspace-file.ts';
@@ -32,7 +33,7 @@ const secured: ExternalWorkspace = {
 };
 
 /** If `opening` returns null, the cluster opens immediately. */
-function open(opening: () => Promise<HostedCluster> | null = () => null, isEphemeral = false) {
+function open(opening: (id: string) => Promise<HostedCluster> | null = () => null, isEphemeral = false) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
   const processes = { pid: 1, isAlive: () => false, lockHolder: () => null } as unknown as Processes;
@@ -50,12 +51,12 @@ function open(opening: () => Promise<HostedCluster> | null = () => null, isEphem
       root,
       isRootEphemeral: isEphemeral,
       home: { dataDir: `${root}/home`, ephemeral: isEphemeral, cluster, reopen: () => Promise.resolve(cluster) },
-      open: () => opening() ?? Promise.resolve(cluster),
+      open: ({ id }) => opening(id) ?? Promise.resolve(cluster),
       checkConfigs: () => [],
     });
   const app = launch();
   const store = new WorkspaceStore({ root, runtime, processes, home: null });
-  return { app, launch, handlers: app.handlers, store, world, runtime };
+  return { app, launch, handlers: app.handlers, store, world, runtime, cluster };
 }
 
 test('secret configs are hidden in lists and exports, and survive an update that sends the placeholder', async () => {
@@ -329,6 +330,52 @@ test('the next launch resumes the clusters that were running at exit, but not th
   };
   expect(await resumedBy({ onlyExternal: true })).toEqual(['theirs']);
   expect(await resumedBy({ onlyExternal: false })).toEqual(['kept', 'theirs']);
+});
+
+test('a resumed connection to one of the app’s own clusters connects once that cluster has started', async () => {
+  let isListening = true;
+  const { app, launch, handlers, cluster } = open((id) =>
+    id === 'mine' && !isListening ? Promise.reject(new ClusterError('CLUSTER_UNREACHABLE', 'no broker answers')) : null,
+  );
+  const settings: ExternalWorkspace = { ...secured, protocol: 'PLAINTEXT' };
+  await handlers['workspaces.start'](await handlers['workspaces.create']({ name: 'mine', settings }));
+  await app.close();
+
+  isListening = false;
+  const next = launch();
+  const stateOfConnection = () => next.list().workspaces.find(({ id }) => id === 'mine')?.state;
+  vi.spyOn(cluster, 'start').mockImplementationOnce(async () => {
+    await vi.waitUntil(() => stateOfConnection() === 'failed', { timeout: 20_000 });
+    isListening = true;
+    return { readyMs: 1 };
+  });
+  await Promise.all([next.resume(), next.startHome()]);
+  expect(stateOfConnection()).toMatch(/starting|running/);
+});
+
+test('a cluster whose stop had to kill a broker is not resumed at the next launch', async () => {
+  const { launch, handlers, cluster } = open();
+  const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
+  await handlers['workspaces.start']({ id });
+  vi.spyOn(cluster, 'stop').mockRejectedValueOnce(new ClusterError('BROKER_STOP_FORCED', 'broker 1 was killed'));
+  await expect(handlers['workspaces.stop']({ id })).rejects.toMatchObject({ code: 'BROKER_STOP_FORCED' });
+  const next = launch();
+  await next.resume();
+  expect(next.list().workspaces.find((each) => each.id === id)?.state).toBe('stopped');
+});
+
+test('unreadable preferences do not fail the resume or a start', async () => {
+  const { app, handlers, runtime } = open();
+  const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
+  const denied = '/highwater/preferences.json';
+  runtime.disk.writeFileAtomic(denied, Buffer.from('{"entries":[]}'));
+  const readFile = runtime.disk.readFile.bind(runtime.disk);
+  vi.spyOn(runtime.disk, 'readFile').mockImplementation((path) => {
+    if (path === denied) throw new DiskError('denied', path, 'permission denied');
+    return readFile(path);
+  });
+  await expect(app.resume()).resolves.toBeUndefined();
+  await expect(handlers['workspaces.start']({ id })).resolves.toBeNull();
 });
 
 test('damaged preferences do not keep a cluster from starting', async () => {

@@ -18,7 +18,7 @@ import { parseRegistryUrls } from '../../registry/client/registry-endpoint.ts';
 import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { openStoreFile } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
-import type { Runtime, Timer } from '../../runtime/runtime.ts';
+import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { resolveConnectionSecrets } from './connection-secrets.ts';
 import type { HostedCluster } from './hosted-cluster.ts';
@@ -109,7 +109,14 @@ export class Workspaces implements AppApi {
       if (id === this.homeId || runBy !== null || (onlyExternal && settings.kind !== 'external')) return false;
       return this.appPreference(runningEntry(id)) !== null;
     });
-    await Promise.allSettled(resumed.map(async ({ id }) => api.handlers['workspaces.start']({ id })));
+    const start = async ({ id }: StoredWorkspace) => api.handlers['workspaces.start']({ id });
+    const results = await Promise.allSettled(resumed.map(start));
+    const unreachable = resumed.filter((_, index) => isUnreachable(results[index]));
+    if (unreachable.length === 0) return;
+    // A connection may point to one of the app's own clusters, so try it again once those have started. A connection
+    // that the user has started or stopped in the meantime is left alone.
+    await Promise.allSettled([...this.#hosted.values()].map(({ lastStart }) => lastStart));
+    await Promise.allSettled(unreachable.filter(({ id }) => this.#hosted.get(id)?.state === 'failed').map(start));
   }
 
   /** Returns the stored text of an app-wide preference, or null if it is not set or the file is damaged. */
@@ -205,8 +212,10 @@ export class Workspaces implements AppApi {
       },
       'workspaces.stop': async ({ id }) => {
         store.get(id);
-        await this.#workspace(id).stop();
-        this.#rememberRunning(id, false);
+        // A stop that had to kill a broker rejects, but the cluster has stopped all the same.
+        await this.#workspace(id)
+          .stop()
+          .finally(() => this.#rememberRunning(id, false));
         return null;
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
@@ -440,15 +449,20 @@ function withValues(settings: WorkspaceSettings, before: WorkspaceSettings | nul
   return { ...settings, configs };
 }
 
+function isUnreachable(result: PromiseSettledResult<unknown> | undefined): boolean {
+  const error: unknown = result?.status === 'rejected' ? result.reason : null;
+  return error instanceof ClusterError && error.code === 'CLUSTER_UNREACHABLE';
+}
+
 /**
- * Returns null if the preferences are damaged or full. The page reports that problem itself, and it must not keep a
- * cluster from starting or stopping.
+ * Returns null if the preferences are damaged, full or inaccessible. The page reports that problem itself, and it must
+ * not keep a cluster from starting or stopping.
  */
 function unlessRefused<Result>(access: () => Result): Result | null {
   try {
     return access();
   } catch (error) {
-    if (error instanceof ClusterError) return null;
+    if (error instanceof ClusterError || error instanceof DiskError) return null;
     throw error;
   }
 }
