@@ -201,7 +201,7 @@ export const commands = {
       count: valueOption('N', 'stops after N messages'),
       keys: valueOption('N', 'number of different keys (default 1000)'),
       'key-field': valueOption('NAME', 'takes the key from this field of the value (default: key-1, key-2 and so on)'),
-      'key-subject': valueOption('NAME', 'takes the key schema from this subject (default: TOPIC-key, if it exists)'),
+      'key-subject': valueOption('NAME', 'takes the key schema from this subject (default: plain text keys)'),
       skew: valueOption(
         'even|some|one',
         'all keys are equally frequent (the default), or 5 keys, or one, get 80 % of the messages',

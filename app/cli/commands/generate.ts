@@ -129,22 +129,18 @@ async function registryPart(
   return { kind: 'schema', schema: { id, kind, text }, message };
 }
 
-/** Returns how to generate keys from their schema, or null for plain keys. */
+/** Returns how to generate keys from the schema of `--key-subject`, or null for plain keys. */
 async function keyPart(
   parsed: ParsedArguments,
   topic: string,
   opened: CliClusterConnection,
   io: CommandConsole,
 ): Promise<Plan['key'] | null> {
-  // Values from a file do not depend on the registry, so an unreachable registry is only worth a warning.
-  const isOptional = ('schema' in parsed.values || 'template' in parsed.values) && !('key-subject' in parsed.values);
-  const key = await registryPart(parsed, topic, 'key', opened).catch((error: unknown) => {
-    if (!isOptional) throw error;
-    io.note(`highwater: keys are plain text, because the topic’s key schema is unknown: ${errorMessage(error)}`);
-    return null;
-  });
-  if (key === null || !('key-field' in parsed.values)) return key;
-  io.note(`highwater: --key-field writes plain text keys, although ${topic}-key has a schema`);
+  if ('key-subject' in parsed.values) return registryPart(parsed, topic, 'key', opened);
+  // Plain keys do not depend on the registry, so an unreachable registry only costs this hint.
+  const unused = await registryPart(parsed, topic, 'key', opened).catch(() => null);
+  if (unused !== null)
+    io.note(`highwater: keys are plain text; --key-subject ${topic}-key encodes them by their schema`);
   return null;
 }
 
