@@ -5,8 +5,9 @@ import type { ActiveFault } from '../../../main/contract/views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { buildFaultFromOptions, parseFaultKind } from '../fault-options.ts';
 import { requestRunningCluster, fetchRunningClusterView } from '../running.ts';
+import { selectLocalDataDir } from '../target/select-target.ts';
 import { commands } from '../command-table.ts';
-import { resolveDataDir, stringOption } from '../options.ts';
+import { stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { formatTable } from '../output/table.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
@@ -38,14 +39,14 @@ async function add(parsed: ParsedArguments, rest: readonly string[], asJson: boo
   const kind = parseFaultKind(name, parsed);
   if (kind === 'power-loss') return losePower(parsed, asJson);
   const fault = buildFaultFromOptions(kind, brokerOf(parsed), parsed);
-  const active = await requestRunningCluster(resolveDataDir(parsed), 'fault.add', { fault });
+  const active = await requestRunningCluster(selectLocalDataDir(parsed), 'fault.add', { fault });
   console.log(asJson ? JSON.stringify(active) : `${active.id}  ${describeFault(fault)}`);
   return 0;
 }
 
 async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<number> {
   const given = stringOption(parsed, 'broker');
-  const directory = resolveDataDir(parsed);
+  const directory = selectLocalDataDir(parsed);
   const torn = parsed.values['torn'] === true;
   const ids =
     given === 'all'
@@ -65,7 +66,7 @@ async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<numb
 
 async function list(parsed: ParsedArguments, rest: readonly string[], asJson: boolean): Promise<number> {
   if (rest.length > 0) throw new UsageError(`fault list takes options only, not "${rest.join(' ')}"`);
-  const { faults } = await fetchRunningClusterView(resolveDataDir(parsed));
+  const { faults } = await fetchRunningClusterView(selectLocalDataDir(parsed));
   console.log(asJson ? JSON.stringify(faults) : faults.length === 0 ? 'no fault is active' : formatFaultTable(faults));
   return 0;
 }
@@ -82,7 +83,7 @@ async function heal(
 ): Promise<number> {
   const all = parsed.values['all'] === true || (ids.length === 1 && ids[0] === 'all');
   if (!all && ids.length === 0) throw new UsageError('which fault? Give its id, or --all');
-  const directory = resolveDataDir(parsed);
+  const directory = selectLocalDataDir(parsed);
   const done = `${verb}ed`;
   let count = ids.length;
   if (all) ({ cleared: count } = await requestRunningCluster(directory, 'fault.clearAll', {}));
@@ -95,7 +96,7 @@ async function heal(
 async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give the id of one');
-  await requestRunningCluster(resolveDataDir(parsed), 'fault.drop', { faultId });
+  await requestRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;
 }

@@ -10,7 +10,7 @@ import { run as topic } from '../commands/topic.ts';
 import { runCaptured } from '../console.test-kit.ts';
 import { parseArguments } from '../parse-options.ts';
 import { plaintextConnection } from './login-options.ts';
-import { connectionOf, selectTarget } from './select-target.ts';
+import { connectionOf, selectLocalDataDir, selectTarget } from './select-target.ts';
 
 let home: string;
 
@@ -50,6 +50,15 @@ test('selects a saved connection with its login by name, by directory and by $HI
   expect(select()).toMatchObject(saved);
   expect(select('--data', home)).toMatchObject({ kind: 'local', dataDir: home });
   expect(() => select('--cluster', 'Stagin EU')).toThrow('did you mean "Staging EU"?');
+});
+
+test('commands that control brokers never fall back to the default cluster while $HIGHWATER_CLUSTER is set', () => {
+  save('staging-eu', 'Staging EU', {});
+  vi.stubEnv('HIGHWATER_CLUSTER', 'staging-eu');
+  expect(() => selectLocalDataDir(parseArguments([], commands.quorum))).toThrow(
+    'names the external cluster Staging EU',
+  );
+  expect(selectLocalDataDir(parseArguments(['--data', home], commands.quorum))).toBe(home);
 });
 
 test.runIf(process.platform === 'linux')('finds the desktop app’s connections, and never guesses between two', () => {

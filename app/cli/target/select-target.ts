@@ -85,6 +85,15 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): Target {
   return saved === null ? { kind: 'local', name: dataDir, selector, dataDir } : targetOf(saved, selector);
 }
 
+/** Returns the data directory for a command that controls brokers. It selects the same cluster as `status` does. */
+export function selectLocalDataDir(parsed: ParsedArguments): string {
+  const name = 'data' in parsed.values ? undefined : fromEnvironment('HIGHWATER_CLUSTER');
+  if (name === undefined) return resolveDataDir(parsed);
+  const target = savedTarget(name);
+  if (target.kind === 'local') return target.dataDir;
+  throw new UsageError(`$HIGHWATER_CLUSTER names the external cluster ${target.name}; select a local one with --data`);
+}
+
 /** Selects a cluster or connection that is saved in the app. Throws ClusterError. */
 export function savedTarget(name: string): Target {
   return targetOf(findSavedCluster(name), `--cluster ${/^[\w.-]+$/.test(name) ? name : JSON.stringify(name)}`);
