@@ -16,6 +16,7 @@ import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { RecordPacker } from '../../main/serde/records/packed-records.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { cliPath, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { serveJson } from '../support/loopback-http.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { connectMessageHandlers, readPartition } from '../support/messages.ts';
 import { commandsOn, type RunCommand } from '../support/terminal-commands.ts';
@@ -213,13 +214,17 @@ test('schemas are checked, registered and used by produce, consume and generate'
   const foreign = await run('produce orders', { stdin: '{"key":null,"value":{"base64":"AAAAAGMC"}}' });
   expect(foreign.stderr).toContain('schema 99, which this registry does not have');
 
-  await output('generate orders --count 1');
+  await output('generate orders --count 1 --key-subject orders-key');
   const keys = (await readPartition(direct.messages, 'orders')).map(({ key }) =>
     Buffer.from(key ?? []).toString('hex', 0, 5),
   );
   expect(keys).toEqual(['0000000002', '0000000002', '0000000002']);
+  expect((await run('generate orders --count 1')).stderr).toContain('keys are plain text');
   const withoutRegistry = await commandsOn('--bootstrap', cluster.ready.bootstrap)('consume orders');
   expect(withoutRegistry.stderr).toContain('records not decoded');
+  const refusing = await serveJson(() => ({ status: 401 }));
+  const withRefusingRegistry = commandsOn('--bootstrap', cluster.ready.bootstrap, '--registry', refusing);
+  expect(await withRefusingRegistry('consume orders --filter value=="none"')).toMatchObject({ code: 1, stdout: '' });
 });
 
 test('produce rejects bytes that the registry reads differently from "decoded", unless it re-encodes', async () => {

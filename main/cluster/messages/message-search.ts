@@ -99,6 +99,7 @@ export class MessageSearch {
       count: records.length,
       failed: search.failed,
       failedReason: search.failedReason,
+      failedLookups: formatted.failedLookups + search.failedLookups,
       undecoded: addUndecoded(search.undecoded, formatted.undecoded),
     };
   }
@@ -171,6 +172,13 @@ class Search implements RecordSelector {
     // for display.
     if (outcome.verdict !== 'yes') this.#countUndecoded(outcome.failure);
     return outcome.verdict === 'yes';
+  }
+
+  /** The number of undecoded records so far, if a schema lookup has failed. The filter may have missed them. */
+  get failedLookups(): number {
+    const lookups = Object.values(this.#table).flatMap(({ known, others }) => [...known.values(), others]);
+    if (!lookups.some((lookup) => lookup?.status === 'failed')) return 0;
+    return this.undecoded.reduce((sum, { count }) => sum + count, 0);
   }
 
   collected(view: RawMessageView, record: StoredRecord): void {
