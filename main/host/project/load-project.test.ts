@@ -71,7 +71,7 @@ test.each([
   ['racks: [a, 2]', 'configs: [num.partitions=3]', 'line 2: cluster.configs: must be a map'],
   ['retention.ms: ', '- retention.ms=', 'line 7: topics.orders.configs: must be a map'],
   ['topics:', 'services:', /line 3: .* compose file; .* init --from/],
-  ['alice: Zürich', 'alice: 0123', /line 10: users.alice: must be a string/],
+  ['alice: Zürich', 'alice: 0123', /line 10: users.alice: must be a string(?!.*123)/],
 ])('replacing %s with %s is an error that names the line', (before, after, message) => {
   expect(() => load(project.replace(before, after))).toThrow(message);
 });

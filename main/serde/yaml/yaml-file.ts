@@ -84,6 +84,8 @@ function explain(issue: v.BaseIssue<unknown>, path: YamlPath, { schema, subject 
   if (issue.received === 'undefined') return ' is missing';
   if (path.length === 0) return ` must have the settings of ${subject}: ${settingsAt(schema, []).join(', ')}`;
   const wanted = issue.message.startsWith('Invalid') ? `must be ${wordsOf(issue.expected)}` : issue.message;
+  // A rejected value is not repeated where it may be a password.
+  if (path.length > 1 && /^users\.|password|secret/i.test(path.join('.'))) return `: ${wanted}`;
   return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : wordsOf(issue.received)}`;
 }
 
