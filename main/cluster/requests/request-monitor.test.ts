@@ -160,6 +160,23 @@ test('a rejected batch that is resent to the new leader is linked as a retry', (
   expect(again).toMatchObject({ brokerId: 2, retryOf: first?.id, errors: [] });
 });
 
+test('a retry is linked even if its broker reports before the broker that rejected the batch', () => {
+  const { clock, monitor, requests } = monitored();
+  const send = (brokerId: number, receivedMs: number, outcome: RequestOutcome): void =>
+    monitor.report(brokerId, {
+      type: 'requests',
+      connections: [connection('a')],
+      requests: [{ ...request(1, produceApi as Api, 9, produce(40), outcome), receivedMs }],
+    });
+  clock.pass(100);
+  send(2, 60, answered());
+  send(1, 10, answered(6));
+  clock.pass(200);
+  const [again, first] = requests();
+  expect(first).toMatchObject({ brokerId: 1, retryOf: null });
+  expect(again).toMatchObject({ brokerId: 2, retryOf: first?.id });
+});
+
 test('requests in flight on a dead broker are marked lost and linked to their retries', () => {
   const { clock, monitor, requests, clients } = monitored();
   const api = metadataApi as Api;

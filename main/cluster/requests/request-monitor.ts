@@ -37,6 +37,8 @@ const leaseMs = 3 * pushIntervalMs * pushesPerRenewal;
 /** Limit on the total size of all stored frames, in Base64 characters. */
 const keptMax = 32 * 1024 * 1024;
 const recentMax = 2000;
+/** The number of newest requests that are searched for a retry when a failure is reported. */
+const retrySearchMax = 500;
 
 type Stored = {
   view: RequestView;
@@ -177,9 +179,23 @@ export class RequestMonitor {
   #ended(stored: Stored, view: RequestView): void {
     stored.view = view;
     this.#changed.set(view.id, view);
-    if (view.state === 'lost' || view.state === 'refused' || view.errors.length > 0) {
-      this.#retries.failed(view.id, view.client, stored.asked, view.wallMs);
+    if (view.state !== 'lost' && view.state !== 'refused' && view.errors.length === 0) return;
+    const retry = this.#findReportedRetry(stored);
+    if (retry === null) return this.#retries.failed(view.id, view.client, stored.asked, view.wallMs);
+    retry.view = { ...retry.view, retryOf: view.id };
+    this.#changed.set(retry.view.id, retry.view);
+  }
+
+  /** Brokers report independently, so a resent batch can be known before the failure of its first attempt is. */
+  #findReportedRetry({ view: failed, apiKey, asked }: Stored): Stored | null {
+    if (apiKey !== ApiKey.Produce) return null;
+    for (let id = Math.max(1, this.#lastId - retrySearchMax); id <= this.#lastId; id++) {
+      const other = this.#stored.get(id);
+      if (other?.view.client !== failed.client || other.view.brokerId === failed.brokerId) continue;
+      const isLater = other.view.wallMs > failed.wallMs;
+      if (isLater && other.view.retryOf === null && other.asked.some((each) => asked.includes(each))) return other;
     }
+    return null;
   }
 
   #forgetOld(): void {
