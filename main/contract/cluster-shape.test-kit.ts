@@ -1,0 +1,118 @@
+// Builds cluster shapes for tests. Without arguments, every builder returns a healthy and well-configured part.
+
+import { coordinatorPartition } from '../wire/protocol/partitioning.ts';
+import type { ClusterShape, Settings, ShapeBroker, ShapeGroup, ShapePartition, ShapeTopic } from './cluster-shape.ts';
+
+const offsetsPartitions = 3;
+const rotations = [
+  [1, 2, 3],
+  [2, 3, 1],
+  [3, 1, 2],
+];
+
+export function brokerShape(id: number, rack: string | null, overrides: Partial<ShapeBroker> = {}): ShapeBroker {
+  return {
+    id,
+    rack,
+    isRackKnown: true,
+    isFenced: false,
+    settings: {
+      'auto.create.topics.enable': 'false',
+      'default.replication.factor': '3',
+      'min.insync.replicas': '2',
+      'offsets.retention.minutes': '10080',
+      'transaction.max.timeout.ms': '900000',
+    },
+    logDirs: [{ path: '/data', error: null, totalBytes: 100e9, usableBytes: 90e9, replicaBytes: 10e9 }],
+    ...overrides,
+  };
+}
+
+/** A partition is given as its replicas, which are then all in sync, or as its replicas with other fields. */
+type PartitionInput = readonly number[] | (Partial<ShapePartition> & Pick<ShapePartition, 'replicas'>);
+
+/** `settings` are the topic's explicit settings. The inherited `min.insync.replicas` is 2. */
+export function topicShape(
+  name: string,
+  partitions: readonly PartitionInput[] = rotations,
+  settings: Settings = {},
+): ShapeTopic {
+  const effectiveSettings: Settings = {
+    'cleanup.policy': 'delete',
+    'message.timestamp.type': 'CreateTime',
+    'min.insync.replicas': '2',
+    'retention.bytes': '-1',
+    'retention.ms': '604800000',
+    'unclean.leader.election.enable': 'false',
+    ...settings,
+  };
+  return {
+    name,
+    isInternal: name.startsWith('__'),
+    explicitSettings: settings,
+    effectiveSettings,
+    minInSyncReplicas: Number(effectiveSettings['min.insync.replicas']),
+    allowsUncleanElection: effectiveSettings['unclean.leader.election.enable'] === 'true',
+    partitions: partitions.map((input, partition) => {
+      const given = 'replicas' in input ? input : { replicas: input };
+      const { inSyncReplicas = given.replicas }: Partial<ShapePartition> = given;
+      return {
+        partition,
+        leader: inSyncReplicas[0] ?? -1,
+        inSyncReplicas,
+        eligibleLeaderReplicas: [],
+        lastKnownEligibleReplicas: [],
+        move: null,
+        logStartOffset: 0,
+        highWatermark: 100,
+        sizeBytes: 10_000,
+        ...given,
+      };
+    }),
+  };
+}
+
+/** Builds a group with one member that has read all of `topics`. `__consumer_offsets` has three partitions. */
+export function groupShape(
+  groupId: string,
+  topics: readonly ShapeTopic[],
+  overrides: Partial<ShapeGroup> = {},
+): ShapeGroup {
+  const names = topics.map(({ name }) => name).sort();
+  const partitionOfGroup = coordinatorPartition(groupId, offsetsPartitions);
+  return {
+    groupId,
+    type: 'classic',
+    protocolType: 'consumer',
+    state: 'Stable',
+    coordinator: partitionOfGroup + 1,
+    coordinatorPartition: partitionOfGroup,
+    memberCount: 1,
+    topics: names,
+    subscribedTopics: names,
+    assignment: topics.map(({ name, partitions }) => ({ topic: name, partitions: [...partitions.keys()] })),
+    offsets: topics.flatMap(({ name, partitions }) =>
+      partitions.map(({ partition, highWatermark }) => ({ topic: name, partition, offset: highWatermark ?? 0 })),
+    ),
+    ...overrides,
+  };
+}
+
+/**
+ * Builds a cluster with brokers 1, 2 and 3 in racks a, b and c, all of them voters. A healthy `__consumer_offsets` is
+ * added unless `topics` has one.
+ */
+export function clusterShape({ topics = [], ...overrides }: Partial<ClusterShape> = {}): ClusterShape {
+  const offsets = topicShape('__consumer_offsets', rotations, { 'cleanup.policy': 'compact' });
+  return {
+    clusterId: 'test-cluster',
+    readWallMs: 1_800_000_000_000,
+    brokers: [brokerShape(1, 'a'), brokerShape(2, 'b'), brokerShape(3, 'c')],
+    quorum: { leaderId: 1, voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: true })) },
+    isElrEnabled: true,
+    topics: topics.some(({ name }) => name === offsets.name) ? topics : [offsets, ...topics],
+    groups: [],
+    gaps: [],
+    ...overrides,
+  };
+}

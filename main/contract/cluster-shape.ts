@@ -1,0 +1,150 @@
+// A cluster as a client can read it at one moment: brokers, quorum, topics and groups. A shape is plain JSON. It is the
+// input of the health check, the outage prediction, cloning and comparing.
+//
+// Null always means "not known", never "none", unless a field documents otherwise. `gaps` gives the reasons.
+
+export type ClusterShape = {
+  readonly clusterId: string | null;
+  readonly readWallMs: number;
+  /** Sorted by id. Includes brokers that are down, if they are still registered or hold a replica. */
+  readonly brokers: readonly ShapeBroker[];
+  /** Null if the quorum could not be described, or if the cluster uses ZooKeeper. */
+  readonly quorum: ShapeQuorum | null;
+  /** Whether the cluster tracks eligible leader replicas (KIP-966). */
+  readonly isElrEnabled: boolean | null;
+  /** Sorted by name, including the internal topics. */
+  readonly topics: readonly ShapeTopic[];
+  /** Sorted by id. */
+  readonly groups: readonly ShapeGroup[];
+  readonly gaps: readonly ShapeGap[];
+};
+
+export type Settings = Readonly<Record<string, string>>;
+
+export type ShapeBroker = {
+  readonly id: number;
+  /** Null if the broker has no rack, or if `isRackKnown` is false. */
+  readonly rack: string | null;
+  /** False for a broker that is down on a cluster that does not list fenced brokers. */
+  readonly isRackKnown: boolean;
+  /** True if the broker is down or fenced, and therefore missing from Metadata. */
+  readonly isFenced: boolean;
+  /** The effective values of the settings in `shapeBrokerSettings`. */
+  readonly settings: Settings | null;
+  readonly logDirs: readonly ShapeLogDir[] | null;
+};
+
+/** The broker settings that a shape holds. None of them is a secret, an address or a path. */
+export const shapeBrokerSettings = [
+  'auto.create.topics.enable',
+  'default.replication.factor',
+  'min.insync.replicas',
+  'num.partitions',
+  'offsets.retention.minutes',
+  'offsets.topic.num.partitions',
+  'offsets.topic.replication.factor',
+  'producer.id.expiration.ms',
+  'transaction.max.timeout.ms',
+  'transaction.state.log.min.isr',
+  'transaction.state.log.num.partitions',
+  'transaction.state.log.replication.factor',
+  'unclean.leader.election.enable',
+] as const;
+
+export type ShapeLogDir = {
+  readonly path: string;
+  /** Kafka's error name, or null if the directory is healthy. */
+  readonly error: string | null;
+  readonly totalBytes: number | null;
+  readonly usableBytes: number | null;
+  /** The total size of the replicas in the directory. */
+  readonly replicaBytes: number;
+};
+
+export type ShapeQuorum = {
+  readonly leaderId: number;
+  /** A voter whose id is not among the brokers is a dedicated controller, whose rack no client can read. */
+  readonly voters: readonly { readonly id: number; readonly isCaughtUp: boolean }[];
+};
+
+export type ShapeTopic = {
+  readonly name: string;
+  /** True for Kafka's own topics, such as `__consumer_offsets`. False for `_schemas`. */
+  readonly isInternal: boolean;
+  /** The settings that are set on the topic itself. */
+  readonly explicitSettings: Settings | null;
+  /** The value in force of every setting, whether it comes from the topic, the broker or Kafka's default. */
+  readonly effectiveSettings: Settings | null;
+  /** The effective `min.insync.replicas`. It may exceed the replication factor, which then caps it. */
+  readonly minInSyncReplicas: number | null;
+  /** The effective `unclean.leader.election.enable`. */
+  readonly allowsUncleanElection: boolean | null;
+  /** Indexed by partition number. */
+  readonly partitions: readonly ShapePartition[];
+};
+
+export type ShapePartition = {
+  readonly partition: number;
+  /** −1 if the partition is offline. */
+  readonly leader: number;
+  /** In assignment order. During a move, this includes the replicas that are being added and removed. */
+  readonly replicas: readonly number[];
+  readonly inSyncReplicas: readonly number[];
+  /** Null if the cluster does not offer DescribeTopicPartitions, or if that request failed. */
+  readonly eligibleLeaderReplicas: readonly number[] | null;
+  readonly lastKnownEligibleReplicas: readonly number[] | null;
+  /** The reassignment in progress, or null if there is none. */
+  readonly move: { readonly adding: readonly number[]; readonly removing: readonly number[] } | null;
+  readonly logStartOffset: number | null;
+  readonly highWatermark: number | null;
+  /** The size of the largest replica. */
+  readonly sizeBytes: number | null;
+};
+
+export type ShapeGroup = {
+  readonly groupId: string;
+  readonly type: 'classic' | 'consumer' | 'share' | 'streams';
+  /** For example `consumer` or `connect`. Empty for a group that only stores offsets and has never had a member. */
+  readonly protocolType: string;
+  readonly state: string;
+  /** The broker that coordinates the group. */
+  readonly coordinator: number;
+  /** The group's partition of `__consumer_offsets`. */
+  readonly coordinatorPartition: number | null;
+  readonly memberCount: number | null;
+  /** Every topic that the members subscribe to or are assigned, or for which the group has offsets. Sorted. */
+  readonly topics: readonly string[];
+  /** The topics that the current members subscribe to or are assigned. Sorted. */
+  readonly subscribedTopics: readonly string[];
+  /** The partitions that are assigned to any member. */
+  readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
+  /** The committed offsets. For a share group, these are the start offsets. */
+  readonly offsets: readonly ShapeOffset[] | null;
+};
+
+export type ShapeOffset = { readonly topic: string; readonly partition: number; readonly offset: number };
+
+/** The parts of a cluster that are read separately, and that can therefore be missing separately. */
+export type ShapePart =
+  /** Topics that are missing from the shape altogether. */
+  | 'topics'
+  | 'topic-settings'
+  | 'broker-settings'
+  | 'racks'
+  | 'quorum'
+  | 'eligible-leaders'
+  | 'moves'
+  | 'log-dirs'
+  | 'offsets'
+  /** Groups that are missing from the shape altogether. */
+  | 'groups'
+  | 'group-members'
+  | 'group-offsets';
+
+/** Something that could not be read. There is one gap for each combination of part and reason. */
+export type ShapeGap<Part extends string = ShapePart> = {
+  readonly part: Part;
+  readonly reason: string;
+  /** The topics, groups or brokers (`broker 2`) concerned. Empty if the gap concerns the whole cluster. */
+  readonly subjects: readonly string[];
+};
