@@ -18,9 +18,9 @@ const layers = {
   'main/broker': `log metadata raft access replication controller coordinators share-delivery listeners quotas registration
     metrics reporting requests topic-creation client-metrics handlers simulated`,
   'main/broker/coordinators': 'runtime share transaction group',
-  'main/serde': 'json yaml client-config records schemas decoders generator import',
+  'main/serde': 'json yaml client-config records schemas decoders generator masking import',
   'main/cluster':
-    'client inspection security view admin groups messages lag quorum requests faults topics external supervisor',
+    'client inspection security view admin groups messages copy lag quorum requests faults topics external supervisor',
   'main/registry': 'formats client server',
   'main/registry/server': 'state log operations http',
   'main/rehearsal': 'delivery-checks timeline incidents clients presets program drills labs probe',

@@ -1,0 +1,88 @@
+// The rules that select the fields to mask, and the syntax of their paths. See docs/CLONE.md, "Masking". Pure.
+
+export type MaskRules = {
+  /** `only` masks the fields that the paths select. `allExcept` masks every other field of keys, values and headers. */
+  readonly mode: 'only' | 'allExcept';
+  /** Paths such as `value.customer.email`, `key`, `headers.token`, `**.phone` or `orders:value.card`. */
+  readonly paths: readonly string[];
+};
+
+/** The secret determines the masks. It must never be written to a file or a log. */
+export type Masking = { readonly rules: MaskRules; readonly secret: string };
+
+export const maskSecretLengthMin = 12;
+
+/** `one` is the wildcard `*`, which matches one name. `any` is `**`, which matches any number of names. */
+export type PathSegment = { readonly kind: 'name'; readonly name: string } | { readonly kind: 'one' | 'any' };
+
+export type MaskPath = {
+  readonly text: string;
+  /** Null if the path applies to every topic. */
+  readonly topics: RegExp | null;
+  /** The first segment is always `key`, `value` or `headers`. */
+  readonly segments: readonly PathSegment[];
+};
+
+const topicPrefix = /^([\w.*-]+):(?=(?:key|value|headers?)(?:$|[.[]))/;
+const segmentPattern = /\[\*?\]|\.?\[("(?:[^"\\]|\\.)*")\]|(?:^|\.)([^.[\]]+)/y;
+const roots: ReadonlyMap<string, string> = new Map([
+  ['key', 'key'],
+  ['value', 'value'],
+  ['$', 'value'],
+  ['header', 'headers'],
+  ['headers', 'headers'],
+]);
+
+/** Returns the parsed path, or the reason why it is invalid. A path without a root refers to the value. */
+export function parseMaskPath(text: string): MaskPath | string {
+  const [prefix = '', topic] = topicPrefix.exec(text) ?? [];
+  const path = text.slice(prefix.length);
+  const segments: PathSegment[] = [];
+  for (let at = 0; at < path.length; at = segmentPattern.lastIndex) {
+    segmentPattern.lastIndex = at;
+    const match = segmentPattern.exec(path);
+    const segment = match === null ? undefined : segmentOf(match);
+    if (segment === undefined) {
+      const advice = /^\[\d/.test(path.slice(at))
+        ? 'A path selects every item of an array, as in value.items[].price'
+        : 'Write it like value.customer.email, key or headers["trace id"]';
+      return `the mask path ${text} is invalid at character ${prefix.length + at + 1}. ${advice}`;
+    }
+    if (segment !== null) segments.push(segment);
+  }
+  const [first] = segments;
+  if (first === undefined) return 'a mask path is empty. Write it like value.customer.email, key or headers.token';
+  const root = first.kind === 'name' ? roots.get(first.name) : undefined;
+  return {
+    text,
+    topics: topic === undefined ? null : new RegExp(`^${topic.replaceAll('.', '\\.').replace(/\*+/g, '.*')}$`),
+    segments: [{ kind: 'name', name: root ?? 'value' }, ...segments.slice(root === undefined ? 0 : 1)],
+  };
+}
+
+/** Returns null for `[]`, which is optional because arrays have no segment, and undefined for a malformed name. */
+function segmentOf([, quoted, name]: RegExpExecArray): PathSegment | null | undefined {
+  if (name === '*') return { kind: 'one' };
+  if (name === '**') return { kind: 'any' };
+  if (name !== undefined) return { kind: 'name', name };
+  if (quoted === undefined) return null;
+  try {
+    return { kind: 'name', name: String(JSON.parse(quoted)) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the reason why the rules are invalid, or null. */
+export function maskRulesProblem({ mode, paths }: MaskRules): string | null {
+  if (mode === 'only' && paths.length === 0) return 'name at least one field to mask';
+  return paths.map(parseMaskPath).find((path) => typeof path === 'string') ?? null;
+}
+
+/** Formats the names of a field as a path that `parseMaskPath` accepts. */
+export function formatMaskPath(names: readonly string[]): string {
+  return names
+    .map((name) => (/^[\p{L}\p{N}_$@-]+$/u.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`))
+    .join('')
+    .slice(1);
+}
