@@ -69,6 +69,8 @@ export type ShapeQuorum = {
 
 export type ShapeTopic = {
   readonly name: string;
+  /** Absent if the cluster does not report topic ids. */
+  readonly topicId?: string;
   /** True for Kafka's own topics, such as `__consumer_offsets`. False for `_schemas`. */
   readonly isInternal: boolean;
   /** The settings that are set on the topic itself. */

@@ -1,0 +1,32 @@
+// Converts a cluster's shape into the input of the outage prediction.
+
+import type { ClusterShape, ShapeGroup } from '../cluster-shape.ts';
+import type { OutageCluster, OutageGroup } from './outage-cluster.ts';
+
+export function toOutageCluster(shape: ClusterShape): OutageCluster {
+  const partitionsByTopic = new Map(
+    shape.topics.map(({ name, partitions }) => [name, partitions.map(({ partition }) => ({ topic: name, partition }))]),
+  );
+  // A group with members reads every partition of its subscription, and no longer depends on the other topics for which
+  // it has offsets. A group without members may still be in use by consumers that assign their own partitions.
+  const partitionsOf = ({ subscribedTopics, offsets }: ShapeGroup): OutageGroup['partitions'] =>
+    subscribedTopics.length > 0 ? subscribedTopics.flatMap((topic) => partitionsByTopic.get(topic) ?? []) : offsets;
+  return {
+    brokers: shape.brokers.map(({ id, rack, isRackKnown, isFenced }) => ({ id, rack, isRackKnown, isUp: !isFenced })),
+    voters: shape.quorum?.voters ?? null,
+    topics: shape.topics.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((partition) => ({
+        ...partition,
+        eligibleLeaderReplicas: partition.eligibleLeaderReplicas ?? (shape.isElrEnabled === false ? [] : null),
+        addingReplicas: partition.move?.adding ?? [],
+      })),
+    })),
+    groups: shape.groups.map((group) => ({
+      groupId: group.groupId,
+      isShareGroup: group.type === 'share',
+      partitions: partitionsOf(group),
+    })),
+    incomplete: (['topics', 'groups'] as const).filter((list) => shape.gaps.some(({ part }) => part === list)),
+  };
+}

@@ -1,0 +1,61 @@
+// The facts about a cluster that an outage prediction needs. Null always means that a fact could not be read, and the
+// prediction then reports every result that depends on it as unknown.
+
+export type OutageBroker = {
+  readonly id: number;
+  readonly rack: string | null;
+  /** False if the broker may have a rack although `rack` is null. */
+  readonly isRackKnown?: boolean;
+  /** False if the broker is already down or fenced. */
+  readonly isUp: boolean;
+};
+
+/** A voter of the metadata quorum. It runs in the same process as the broker with the same id, if there is one. */
+export type OutageVoter = {
+  readonly id: number;
+  /** Only voters that have caught up with the quorum's leader count towards the majority. */
+  readonly isCaughtUp: boolean | null;
+};
+
+export type OutagePartition = {
+  readonly partition: number;
+  /** −1 if the partition is offline. */
+  readonly leader: number;
+  /** In assignment order, including the replicas that a reassignment is adding. */
+  readonly replicas: readonly number[];
+  readonly inSyncReplicas: readonly number[];
+  /** The eligible leader replicas (ELR, KIP-966). The list is empty if the feature is off. */
+  readonly eligibleLeaderReplicas: readonly number[] | null;
+  /** The replicas that a reassignment is adding. */
+  readonly addingReplicas?: readonly number[];
+  /** The replicas that cannot be elected, for example because their log directory has failed. */
+  readonly offlineReplicas?: readonly number[];
+};
+
+export type OutageTopic = {
+  readonly name: string;
+  /** Needed only to find the partitions of `__share_group_state` that a share group uses. */
+  readonly topicId?: string | null;
+  /** The topic's `min.insync.replicas`, whether it is set on the topic or inherited from the cluster. */
+  readonly minInSyncReplicas: number | null;
+  /** The topic's `unclean.leader.election.enable`. */
+  readonly allowsUncleanElection: boolean | null;
+  readonly partitions: readonly OutagePartition[];
+};
+
+export type OutageGroup = {
+  readonly groupId: string;
+  readonly isShareGroup?: boolean;
+  /** The partitions that are assigned to the group's members or for which it has committed offsets. */
+  readonly partitions: readonly { readonly topic: string; readonly partition: number }[] | null;
+};
+
+export type OutageCluster = {
+  readonly brokers: readonly OutageBroker[];
+  readonly voters: readonly OutageVoter[] | null;
+  /** All topics, including the internal ones. */
+  readonly topics: readonly OutageTopic[];
+  readonly groups: readonly OutageGroup[];
+  /** The lists that are incomplete, because some or all of their entries could not be read. */
+  readonly incomplete?: readonly ('topics' | 'groups')[];
+};

@@ -1,0 +1,75 @@
+// Predicts the outage of each broker and each rack in turn, and so determines which of them are safe to restart now.
+
+import type { OutageCluster } from './outage-cluster.ts';
+import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
+import { acceptsWrites } from './partition-outcome.ts';
+import { hidesOffsetsTopic, predictEffects, resolveOutage, type OutageEffects } from './predict-outage.ts';
+
+/** The counts include only what the outage would add to the problems that the cluster already has. */
+export type OutageTableRow = {
+  readonly target: OutageTarget;
+  /** `down` means that all of the target's brokers are already down. */
+  readonly verdict: 'safe' | 'unsafe' | 'unknown' | 'down';
+  readonly quorumLost: boolean | null;
+  readonly offline: number;
+  readonly writesRefused: number;
+  readonly uncleanElections: number;
+  /** Null if no group is known to stop, but some groups could not be read or predicted. */
+  readonly groupsStopped: number | null;
+  /**
+   * The number of partitions that are already offline or below their minimum and have a replica on the target. They may
+   * need that replica to recover, so the target is not safe to stop.
+   */
+  readonly recoveriesDelayed: number;
+  /** The number of partitions with a replica on the target whose outcome is unknown. */
+  readonly unknownPartitions: number;
+};
+
+export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
+  const failing = new Set<object>();
+  const before = predictEffects(cluster, resolveOutage(cluster, []).conditions, (partition, outcome) => {
+    if (acceptsWrites(outcome) === false) failing.add(partition);
+  });
+  const countAdded = (
+    after: OutageEffects,
+    list: 'offline' | 'writesRefused' | 'uncleanElections' | 'groupsStopped',
+  ) => {
+    const known = new Set(before[list]);
+    return after[list].filter((name) => !known.has(name)).length;
+  };
+  const areTopicsHidden = hidesOffsetsTopic(cluster) || cluster.incomplete?.includes('topics') === true;
+  const areGroupsHidden = hidesOffsetsTopic(cluster) || cluster.incomplete?.includes('groups') === true;
+  return listOutageTargets(cluster.brokers).map((target) => {
+    const { stoppedBrokers, quorum, conditions } = resolveOutage(cluster, [target]);
+    let recoveriesDelayed = 0;
+    let unknownPartitions = 0;
+    const after = predictEffects(cluster, conditions, (partition, outcome) => {
+      if (acceptsWrites(outcome) === true) return;
+      // A partition does not yet depend on a replica that a reassignment is still copying.
+      const dependsOn = (id: number): boolean =>
+        partition.inSyncReplicas.includes(id) ||
+        (partition.replicas.includes(id) && !partition.addingReplicas?.includes(id));
+      if (!stoppedBrokers.some(dependsOn)) return;
+      if (failing.has(partition)) recoveriesDelayed += 1;
+      else if (acceptsWrites(outcome) === null) unknownPartitions += 1;
+    });
+    const offline = countAdded(after, 'offline');
+    const writesRefused = countAdded(after, 'writesRefused');
+    const uncleanElections = countAdded(after, 'uncleanElections');
+    const groupsStopped = countAdded(after, 'groupsStopped');
+    const isDown = cluster.brokers.every(({ id, isUp }) => !isUp || !stoppedBrokers.includes(id));
+    const isUnsafe = quorum.isLost === true || offline + writesRefused + uncleanElections + recoveriesDelayed > 0;
+    const isUnknown = quorum.isLost === null || unknownPartitions > 0 || areTopicsHidden;
+    return {
+      target,
+      verdict: isDown && quorum.isLost !== true ? 'down' : isUnsafe ? 'unsafe' : isUnknown ? 'unknown' : 'safe',
+      quorumLost: quorum.isLost,
+      offline,
+      writesRefused,
+      uncleanElections,
+      groupsStopped: groupsStopped === 0 && (areGroupsHidden || after.unknown.groups.length > 0) ? null : groupsStopped,
+      recoveriesDelayed,
+      unknownPartitions,
+    };
+  });
+}

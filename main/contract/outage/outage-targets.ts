@@ -1,0 +1,37 @@
+// The brokers and racks that an outage takes down, and their text form (`broker:2`, `rack:a`), which the command line
+// and the page's address share.
+
+import type { OutageBroker } from './outage-cluster.ts';
+
+export type OutageTarget =
+  { readonly kind: 'broker'; readonly id: number } | { readonly kind: 'rack'; readonly name: string };
+
+export function formatOutageTarget(target: OutageTarget): string {
+  return target.kind === 'broker' ? `broker:${target.id}` : `rack:${target.name}`;
+}
+
+/** Returns null unless the text has the form `broker:ID` or `rack:NAME`. */
+export function parseOutageTarget(text: string): OutageTarget | null {
+  if (/^broker:\d{1,10}$/.test(text)) return { kind: 'broker', id: Number(text.slice('broker:'.length)) };
+  return /^rack:./s.test(text) ? { kind: 'rack', name: text.slice('rack:'.length) } : null;
+}
+
+/**
+ * Returns the ids of the target's brokers. An empty list means that the cluster has no such broker or rack, which the
+ * caller must report, because the prediction for a misspelled target would look harmless.
+ */
+export function brokersOfTarget(brokers: readonly OutageBroker[], target: OutageTarget): number[] {
+  return brokers
+    .filter(({ id, rack }) => (target.kind === 'broker' ? id === target.id : rack === target.name))
+    .map(({ id }) => id);
+}
+
+/** Returns every broker by id, followed by every rack by name. */
+export function listOutageTargets(brokers: readonly OutageBroker[]): OutageTarget[] {
+  const ids = brokers.map(({ id }) => id).sort((a, b) => a - b);
+  const racks = [...new Set(brokers.flatMap(({ rack }) => rack ?? []))].sort();
+  return [
+    ...ids.map((id): OutageTarget => ({ kind: 'broker', id })),
+    ...racks.map((name): OutageTarget => ({ kind: 'rack', name })),
+  ];
+}

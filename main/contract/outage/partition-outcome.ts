@@ -1,0 +1,110 @@
+// Predicts the leader and the state of one partition after an outage, by the rules of Apache Kafka 4.3.1.
+
+import type { OutagePartition, OutageTopic } from './outage-cluster.ts';
+
+export type OutageConditions = {
+  /** The brokers that are down or fenced during the outage, including those that were down before it. */
+  readonly lostBrokers: ReadonlySet<number>;
+  /** Without a controller the metadata is frozen: no leader is elected and no replica leaves an ISR. */
+  readonly hasController: boolean;
+  /** Whether a follower can fetch from a leader. If this is absent, all links work. */
+  readonly canReplicate?: (follower: number, leader: number) => boolean;
+};
+
+/** A fact that could not be read and that decides a partition's outcome. */
+export type MissingFact = 'min.insync.replicas' | 'unclean.leader.election.enable' | 'eligible leader replicas';
+
+export type PartitionOutcome =
+  | { readonly state: 'offline' }
+  | { readonly state: 'unknown'; readonly missing: MissingFact }
+  | (Leadership & { readonly state: 'available' })
+  /** The leader rejects acks=all with NOT_ENOUGH_REPLICAS, and consumers do not see records written with acks=1. */
+  | (Leadership & { readonly state: 'below-minimum' })
+  /** A lost replica cannot be removed from the ISR without a controller, so acks=all times out. */
+  | (Leadership & { readonly state: 'timing-out' })
+  /** The partition has a leader, but whether it accepts acks=all depends on a minimum that could not be read. */
+  | (Leadership & { readonly state: 'unknown-minimum' });
+
+type Leadership = {
+  readonly leader: number;
+  /** The in-sync replicas that still replicate, including the leader. */
+  readonly inSyncReplicas: readonly number[];
+  /** True if the leader was not in sync, so that acknowledged records may be lost. */
+  readonly isUnclean: boolean;
+};
+
+type TopicSettings = Pick<OutageTopic, 'minInSyncReplicas' | 'allowsUncleanElection'>;
+
+export function predictPartition(
+  topic: TopicSettings,
+  partition: OutagePartition,
+  conditions: OutageConditions,
+): PartitionOutcome {
+  const { lostBrokers, hasController, canReplicate } = conditions;
+  // Stopping brokers never gives a leader to a partition that has none.
+  if (partition.leader < 0) return { state: 'offline' };
+  const survivors = partition.inSyncReplicas.filter((id) => !lostBrokers.has(id));
+  let leader = partition.leader;
+  if (lostBrokers.has(leader)) {
+    if (!hasController) return { state: 'offline' };
+    const successor = partition.replicas.find((id) => survivors.includes(id));
+    if (successor === undefined) return electOutsideIsr(topic, partition, lostBrokers);
+    leader = successor;
+  }
+  const inSyncReplicas =
+    canReplicate === undefined ? survivors : survivors.filter((id) => id === leader || canReplicate(id, leader));
+  if (hasController) return withLeader(topic, partition, { leader, inSyncReplicas, isUnclean: false });
+  // The leader still counts the replicas of the frozen ISR, so it accepts a write and then waits for all of them.
+  const frozen = withLeader(topic, partition, { leader, inSyncReplicas: partition.inSyncReplicas, isUnclean: false });
+  if (inSyncReplicas.length === partition.inSyncReplicas.length) return frozen;
+  return {
+    state: frozen.state === 'below-minimum' ? frozen.state : 'timing-out',
+    leader,
+    inSyncReplicas,
+    isUnclean: false,
+  };
+}
+
+/**
+ * Elects a leader for a partition that has lost its whole ISR: an eligible leader replica if one is alive, and
+ * otherwise any live replica if the topic allows unclean elections. The new leader is the only in-sync replica until
+ * the others have caught up with it.
+ */
+function electOutsideIsr(
+  topic: TopicSettings,
+  partition: OutagePartition,
+  lostBrokers: ReadonlySet<number>,
+): PartitionOutcome {
+  const live = partition.replicas.filter((id) => !lostBrokers.has(id) && !partition.offlineReplicas?.includes(id));
+  const [firstLive] = live;
+  if (firstLive === undefined) return { state: 'offline' };
+  // The controller empties the ELR whenever the ISR has the minimum size, so an unread ELR matters only below it.
+  const eligible =
+    partition.eligibleLeaderReplicas ?? (hasMinimum(topic, partition, partition.inSyncReplicas) === true ? [] : null);
+  if (eligible === null) return { state: 'unknown', missing: 'eligible leader replicas' };
+  const clean = live.find((id) => eligible.includes(id));
+  if (clean !== undefined) {
+    return withLeader(topic, partition, { leader: clean, inSyncReplicas: [clean], isUnclean: false });
+  }
+  if (topic.allowsUncleanElection === null) return { state: 'unknown', missing: 'unclean.leader.election.enable' };
+  if (!topic.allowsUncleanElection) return { state: 'offline' };
+  return withLeader(topic, partition, { leader: firstLive, inSyncReplicas: [firstLive], isUnclean: true });
+}
+
+function withLeader(topic: TopicSettings, partition: OutagePartition, leadership: Leadership): PartitionOutcome {
+  const { leader, inSyncReplicas, isUnclean } = leadership;
+  const isEnough = hasMinimum(topic, partition, inSyncReplicas);
+  const state = isEnough === null ? 'unknown-minimum' : isEnough ? 'available' : 'below-minimum';
+  return { state, leader, inSyncReplicas, isUnclean };
+}
+
+/** Kafka caps `min.insync.replicas` at the number of replicas, so a complete ISR satisfies every minimum. */
+function hasMinimum(topic: TopicSettings, partition: OutagePartition, inSync: readonly number[]): boolean | null {
+  if (inSync.length >= partition.replicas.length) return true;
+  return topic.minInSyncReplicas === null ? null : inSync.length >= topic.minInSyncReplicas;
+}
+
+/** Whether the partition accepts writes with acks=all, or null if that is unknown. */
+export function acceptsWrites({ state }: PartitionOutcome): boolean | null {
+  return state === 'unknown' || state === 'unknown-minimum' ? null : state === 'available';
+}

@@ -1,0 +1,214 @@
+import { describe, expect, it } from 'vitest';
+import { coordinatorPartition, shareCoordinatorKey } from '../../wire/protocol/partitioning.ts';
+import { clusterShape, groupShape, topicShape } from '../cluster-shape.test-kit.ts';
+import { toOutageCluster } from './from-shape.ts';
+import type { OutageCluster, OutagePartition, OutageTopic } from './outage-cluster.ts';
+import { predictEachOutage } from './outage-table.ts';
+import { formatOutageTarget, parseOutageTarget, type OutageTarget } from './outage-targets.ts';
+import { predictOutage } from './predict-outage.ts';
+
+type PartitionFields = Partial<OutagePartition> & Pick<OutagePartition, 'replicas'>;
+
+function topic(name: string, minimum: number | null, ...partitions: PartitionFields[]): OutageTopic {
+  return {
+    name,
+    topicId: `${name}-id`,
+    minInSyncReplicas: minimum,
+    allowsUncleanElection: false,
+    partitions: partitions.map((fields, partition) => {
+      const inSyncReplicas = fields.inSyncReplicas ?? fields.replicas;
+      return { partition, leader: inSyncReplicas[0] ?? -1, inSyncReplicas, eligibleLeaderReplicas: [], ...fields };
+    }),
+  };
+}
+
+/** Builds a cluster of brokers 1 to 4 in the racks a, b, c and a. Brokers 1 to 3 are the voters. */
+function cluster(topics: OutageTopic[], changes: Partial<OutageCluster> = {}): OutageCluster {
+  return {
+    brokers: ['a', 'b', 'c', 'a'].map((rack, index) => ({ id: index + 1, rack, isUp: true })),
+    voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: true })),
+    topics,
+    groups: [],
+    ...changes,
+  };
+}
+
+const brokers = (...ids: number[]): OutageTarget[] => ids.map((id) => ({ kind: 'broker', id }));
+const rackA: OutageTarget[] = [{ kind: 'rack', name: 'a' }];
+const everywhere = { replicas: [1, 2, 3] };
+
+describe('partitions', () => {
+  it('uses each topic’s own minimum, capped at the number of replicas', () => {
+    const topics = [
+      topic('safe', 2, everywhere),
+      topic('strict', 3, everywhere),
+      topic('single', 2, { replicas: [1] }, { replicas: [2] }),
+      topic('pair', 3, { replicas: [1, 2] }, { replicas: [2, 3] }),
+    ];
+    expect(predictOutage(cluster(topics), brokers(1))).toMatchObject({
+      quorumLost: false,
+      offline: ['single-0'],
+      writesRefused: ['strict-0', 'pair-0'],
+      leaderChanges: 3,
+      already: { offline: [], writesRefused: [] },
+    });
+  });
+
+  it('stops every broker of a rack', () => {
+    const prediction = predictOutage(cluster([topic('t', 2, { replicas: [1, 4] }, { replicas: [1, 4, 2] })]), rackA);
+    expect(prediction).toMatchObject({ stoppedBrokers: [1, 4], offline: ['t-0'], writesRefused: ['t-1'] });
+  });
+
+  it('elects an eligible leader replica when the whole ISR is lost', () => {
+    const lagging = { ...everywhere, inSyncReplicas: [1] };
+    const topics = [topic('t', 2, { ...lagging, eligibleLeaderReplicas: [3] }, lagging)];
+    expect(predictOutage(cluster(topics), brokers(1))).toMatchObject({
+      offline: ['t-1'],
+      writesRefused: ['t-0'],
+      uncleanElections: [],
+      already: { writesRefused: ['t-0', 't-1'] },
+    });
+  });
+
+  it('reports an unclean election, but never elects a replica whose log directory has failed', () => {
+    const lagging = { replicas: [1, 2], inSyncReplicas: [1] };
+    const topics = [{ ...topic('t', 1, lagging, { ...lagging, offlineReplicas: [2] }), allowsUncleanElection: true }];
+    expect(predictOutage(cluster(topics), brokers(1))).toMatchObject({ offline: ['t-1'], uncleanElections: ['t-0'] });
+  });
+
+  it('reports an outcome as unknown only if it depends on a fact that could not be read', () => {
+    const unread = { ...everywhere, inSyncReplicas: [1], eligibleLeaderReplicas: null };
+    const topics = [
+      topic('minimum', null, everywhere, { replicas: [1] }, { replicas: [2, 3] }),
+      topic('elr', 2, unread),
+      topic('no-elr', 1, unread),
+      { ...topic('unclean', 1, unread), allowsUncleanElection: null },
+    ];
+    const { offline, writesRefused, unknown } = predictOutage(cluster(topics), brokers(1));
+    expect({ offline, writesRefused }).toEqual({ offline: ['minimum-1', 'no-elr-0'], writesRefused: [] });
+    expect(unknown.partitions).toEqual(['minimum-0', 'elr-0', 'unclean-0']);
+    expect(unknown.reasons).toHaveLength(3);
+  });
+});
+
+describe('the quorum', () => {
+  it('freezes leaders and ISRs when it loses its majority', () => {
+    const topics = [topic('t', 1, everywhere, { replicas: [3, 1] }, { replicas: [3, 4] })];
+    expect(predictOutage(cluster(topics), brokers(1, 2))).toMatchObject({
+      quorumLost: true,
+      offline: ['t-0'],
+      writesRefused: ['t-1'],
+      leaderChanges: 0,
+    });
+  });
+
+  it('counts only voters that have caught up', () => {
+    const withThird = (isCaughtUp: boolean | null) =>
+      cluster([], { voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: id === 3 ? isCaughtUp : true })) });
+    expect(predictOutage(withThird(false), brokers(1)).quorumLost).toBe(true);
+    expect(predictOutage(withThird(null), brokers(1)).quorumLost).toBeNull();
+    expect(predictOutage(withThird(false), brokers(3)).quorumLost).toBe(false);
+  });
+
+  it('is unknown for a rack if the controllers are not brokers, and always if the voters could not be read', () => {
+    const dedicated = cluster([], { voters: [101, 102, 103].map((id) => ({ id, isCaughtUp: true })) });
+    expect(predictOutage(dedicated, brokers(1, 2)).quorumLost).toBe(false);
+    expect(predictOutage(dedicated, rackA)).toMatchObject({
+      quorumLost: null,
+      unknown: { reasons: [expect.stringContaining('racks of controllers')] },
+    });
+    expect(predictOutage(cluster([], { voters: null }), brokers(1)).quorumLost).toBeNull();
+  });
+});
+
+describe('groups and transactions', () => {
+  const reader = (groupId: string, name: string) => ({ groupId, partitions: [{ topic: name, partition: 0 }] });
+  const data = [topic('single', 1, { replicas: [1] }), topic('strict', 3, everywhere), topic('safe', 2, everywhere)];
+
+  it('stops a group through its coordinator partition or an offline partition that it reads', () => {
+    // The groups b, d and f belong to partition 0, and the group a belongs to partition 1.
+    const offsets = topic('__consumer_offsets', 2, everywhere, { replicas: [2, 1] });
+    const groups = [reader('a', 'safe'), reader('b', 'single'), reader('d', 'strict'), reader('f', 'safe')];
+    expect(predictOutage(cluster([...data, offsets], { groups }), brokers(1))).toMatchObject({
+      groupsStopped: ['a', 'b'],
+      groupCauses: [
+        { cause: 'coordinator', partitions: ['__consumer_offsets-1'] },
+        { cause: 'offline-partitions', partitions: ['single-0'] },
+      ],
+      groupsStarved: ['d'],
+    });
+  });
+
+  it('stops a share group whose state partition accepts no writes', () => {
+    const index = coordinatorPartition(shareCoordinatorKey('queue', 'safe-id', 0), 2);
+    const state = topic('__share_group_state', 1, ...[0, 1].map((each) => ({ replicas: [each === index ? 1 : 2] })));
+    const groups = [{ ...reader('queue', 'safe'), isShareGroup: true }];
+    const shared = cluster([...data, state, topic('__consumer_offsets', 2, everywhere)], { groups });
+    expect(predictOutage(shared, brokers(1)).groupCauses).toMatchObject([{ cause: 'share-state' }]);
+    expect(predictOutage(shared, brokers(2)).groupsStopped).toEqual([]);
+  });
+
+  it('reports groups as unknown if they or their coordinators could not be read', () => {
+    const hidden = cluster([topic('safe', 2, everywhere)], { groups: [reader('a', 'safe')] });
+    expect(predictOutage(hidden, brokers(1)).unknown.groups).toEqual(['a']);
+    expect(predictEachOutage(hidden)[0]).toMatchObject({ verdict: 'unknown', groupsStopped: null });
+    expect(predictOutage(cluster([], { incomplete: ['groups'] }), brokers(1)).unknown.reasons).toHaveLength(1);
+  });
+
+  it('ignores the old offsets of a topic that the members no longer subscribe to', () => {
+    const [old, current] = [topicShape('old', [[1]]), topicShape('current')];
+    const groups = [
+      groupShape('idle', [old], { memberCount: 0, subscribedTopics: [], assignment: [] }),
+      groupShape('moved-on', [old, current], { subscribedTopics: ['current'] }),
+      groupShape('unread', [], { memberCount: null, offsets: null }),
+    ];
+    expect(predictOutage(toOutageCluster(clusterShape({ topics: [current, old], groups })), brokers(1))).toMatchObject({
+      groupsStopped: ['idle'],
+      unknown: { groups: ['unread'] },
+    });
+  });
+
+  it('counts the transaction coordinators that stop', () => {
+    const state = topic('__transaction_state', 2, everywhere, { replicas: [1, 2] });
+    expect(predictOutage(cluster([state]), brokers(1)).transactionCoordinators).toEqual({ stopped: 1, total: 2 });
+  });
+});
+
+describe('the table of brokers and racks', () => {
+  const verdicts = (of: OutageCluster) =>
+    Object.fromEntries(predictEachOutage(of).map(({ target, verdict }) => [formatOutageTarget(target), verdict]));
+
+  it('marks a broker as unsafe if it is in an ISR of exactly the minimum size', () => {
+    expect(verdicts(cluster([topic('t', 2, { ...everywhere, inSyncReplicas: [1, 2] })]))).toEqual({
+      'broker:1': 'unsafe',
+      'broker:2': 'unsafe',
+      'broker:3': 'safe',
+      'broker:4': 'safe',
+      'rack:a': 'unsafe',
+      'rack:b': 'unsafe',
+      'rack:c': 'safe',
+    });
+  });
+
+  it('marks a broker as unsafe if a partition below its minimum has a replica there, unless it is being added', () => {
+    const rows = predictEachOutage(
+      cluster([topic('t', 2, { replicas: [1, 2, 4], inSyncReplicas: [1], addingReplicas: [4] })]),
+    );
+    expect(rows[1]).toMatchObject({ verdict: 'unsafe', recoveriesDelayed: 1, writesRefused: 0 });
+    expect(rows.slice(2, 4).map(({ verdict }) => verdict)).toEqual(['safe', 'safe']);
+  });
+
+  it('never marks a broker as safe if a setting or the quorum could not be read', () => {
+    expect(verdicts(cluster([topic('t', null, everywhere)]))).toMatchObject({
+      'broker:1': 'unknown',
+      'broker:4': 'safe',
+    });
+    expect(verdicts(cluster([], { voters: null }))).toMatchObject({ 'broker:4': 'unknown' });
+    expect(verdicts(cluster([], { incomplete: ['topics'] }))).toMatchObject({ 'broker:4': 'unknown' });
+  });
+});
+
+it('parses the text form of a target and rejects anything else', () => {
+  expect(['broker:2', 'rack:eu:1'].map(parseOutageTarget)).toEqual([...brokers(2), { kind: 'rack', name: 'eu:1' }]);
+  expect(['2', 'broker:', 'broker:-1', 'broker:two', 'rack:'].map(parseOutageTarget)).toEqual(Array(5).fill(null));
+});

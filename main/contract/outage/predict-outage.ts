@@ -1,0 +1,205 @@
+// Predicts what stops when brokers or racks go down. The Health screen, `highwater check --without` and the previews of
+// local faults all use this calculation, and tests/simulation/outage-prediction.test.ts compares it with real brokers.
+
+import { offsetsTopic, predictGroup, type StoppedGroup, type TopicOutcome } from './group-outcome.ts';
+import type { OutageCluster, OutagePartition } from './outage-cluster.ts';
+import { brokersOfTarget, type OutageTarget } from './outage-targets.ts';
+import {
+  acceptsWrites,
+  predictPartition,
+  type MissingFact,
+  type OutageConditions,
+  type PartitionOutcome,
+} from './partition-outcome.ts';
+
+/** The state of the cluster during an outage. Partitions are named `topic-partition`. */
+export type OutageEffects = {
+  /** Partitions without a live leader. They can be neither read nor written. */
+  readonly offline: readonly string[];
+  /** Partitions that have a leader, but on which writes with acks=all fail. No partition is also in `offline`. */
+  readonly writesRefused: readonly string[];
+  /** Partitions that elect a replica that was not in sync, which discards acknowledged records. */
+  readonly uncleanElections: readonly string[];
+  /** The ids of the groups that cannot commit, or that read an offline partition. */
+  readonly groupsStopped: readonly string[];
+  /** The reason for each entry of `groupsStopped`, in the same order. */
+  readonly groupCauses: readonly StoppedGroup[];
+  /** The ids of the groups that keep running, but see no new records in a partition of `writesRefused`. */
+  readonly groupsStarved: readonly string[];
+  /**
+   * The number of partitions of `__transaction_state` that accept no writes. Producers whose transactional id belongs
+   * to one of them cannot begin or end a transaction. `total` is 0 if the topic does not exist or is not visible.
+   */
+  readonly transactionCoordinators: { readonly stopped: number; readonly total: number };
+  /** The number of partitions that get another leader. */
+  readonly leaderChanges: number;
+  /** The number of partitions that keep a leader but lose an in-sync replica. */
+  readonly isrShrinks: number;
+  /** The partitions and groups whose outcome depends on facts that could not be read, with a sentence for each fact. */
+  readonly unknown: {
+    readonly partitions: readonly string[];
+    readonly groups: readonly string[];
+    readonly reasons: readonly string[];
+  };
+};
+
+export type OutagePrediction = OutageEffects & {
+  /** The ids of the brokers that the targets name. */
+  readonly stoppedBrokers: readonly number[];
+  /** Whether the quorum loses its majority. If this is unknown (null), the other fields assume that it does not. */
+  readonly quorumLost: boolean | null;
+  /** The part of the result that is true even without the outage. */
+  readonly already: Pick<OutageEffects, 'offline' | 'writesRefused' | 'groupsStopped'>;
+};
+
+export function predictOutage(cluster: OutageCluster, targets: readonly OutageTarget[]): OutagePrediction {
+  const { stoppedBrokers, quorum, conditions } = resolveOutage(cluster, targets);
+  const effects = predictEffects(cluster, conditions);
+  const before = targets.length === 0 ? effects : predictEffects(cluster, resolveOutage(cluster, []).conditions);
+  return {
+    stoppedBrokers,
+    quorumLost: quorum.isLost,
+    ...effects,
+    unknown: {
+      ...effects.unknown,
+      reasons: [...(quorum.isLost === null ? [quorum.reason] : []), ...effects.unknown.reasons],
+    },
+    already: { offline: before.offline, writesRefused: before.writesRefused, groupsStopped: before.groupsStopped },
+  };
+}
+
+type QuorumOutcome = { readonly isLost: boolean } | { readonly isLost: null; readonly reason: string };
+
+/** Determines which brokers an outage stops and whether a controller remains. */
+export function resolveOutage(
+  cluster: OutageCluster,
+  targets: readonly OutageTarget[],
+): {
+  readonly stoppedBrokers: readonly number[];
+  readonly quorum: QuorumOutcome;
+  readonly conditions: OutageConditions;
+} {
+  // A broker target may also name a voter that is not a broker.
+  const stopped = new Set(
+    targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : brokersOfTarget(cluster.brokers, target))),
+  );
+  const losesRack = targets.some(({ kind }) => kind === 'rack');
+  const quorum = predictQuorum(cluster, stopped, losesRack);
+  const lostBrokers = new Set([...stopped, ...cluster.brokers.filter(({ isUp }) => !isUp).map(({ id }) => id)]);
+  return {
+    stoppedBrokers: [...stopped].sort((a, b) => a - b),
+    quorum,
+    conditions: { lostBrokers, hasController: quorum.isLost !== true },
+  };
+}
+
+function predictQuorum(
+  { brokers, voters }: OutageCluster,
+  stopped: ReadonlySet<number>,
+  losesRack: boolean,
+): QuorumOutcome {
+  if (voters === null || voters.length === 0) {
+    return {
+      isLost: null,
+      reason: 'The voters of the quorum could not be read. The result assumes that a controller remains.',
+    };
+  }
+  const isMajority = (count: number): boolean => count > voters.length / 2;
+  const possible = voters.filter(({ id, isCaughtUp }) => !stopped.has(id) && isCaughtUp !== false);
+  if (!isMajority(possible.length)) return { isLost: true };
+  const caughtUp = possible.filter(({ isCaughtUp }) => isCaughtUp === true);
+  // DescribeQuorum reports no racks, so a controller that is not also a broker may be in any rack.
+  const placed = new Set(brokers.filter(({ isRackKnown }) => isRackKnown !== false).map(({ id }) => id));
+  const certain = losesRack ? caughtUp.filter(({ id }) => placed.has(id)) : caughtUp;
+  if (isMajority(certain.length)) return { isLost: false };
+  const cause = isMajority(caughtUp.length)
+    ? 'Kafka does not report the racks of controllers that are not brokers.'
+    : 'It is unknown whether enough voters have caught up.';
+  return { isLost: null, reason: `${cause} The result assumes that a controller remains.` };
+}
+
+/**
+ * Predicts the effects on partitions, groups and transactions when the lost brokers and the state of the quorum are
+ * given. `onPartition` receives the outcome of every partition.
+ */
+export function predictEffects(
+  cluster: OutageCluster,
+  conditions: OutageConditions,
+  onPartition?: (partition: OutagePartition, outcome: PartitionOutcome) => void,
+): OutageEffects {
+  const offline: string[] = [];
+  const writesRefused: string[] = [];
+  const uncleanElections: string[] = [];
+  const unknownPartitions: string[] = [];
+  const missingFacts = new Set<MissingFact>();
+  const topics = new Map<string, TopicOutcome>();
+  let leaderChanges = 0;
+  let isrShrinks = 0;
+  for (const topic of cluster.topics) {
+    const impaired = new Map<number, PartitionOutcome>();
+    topics.set(topic.name, { topic, impaired });
+    for (const partition of topic.partitions) {
+      const outcome = predictPartition(topic, partition, conditions);
+      onPartition?.(partition, outcome);
+      if ('leader' in outcome) {
+        if (outcome.leader !== partition.leader) leaderChanges += 1;
+        if (outcome.inSyncReplicas.length < partition.inSyncReplicas.length) isrShrinks += 1;
+        if (outcome.isUnclean) uncleanElections.push(`${topic.name}-${partition.partition}`);
+      }
+      if (outcome.state === 'available') continue;
+      impaired.set(partition.partition, outcome);
+      const isUnknown = acceptsWrites(outcome) === null;
+      if (isUnknown) missingFacts.add(outcome.state === 'unknown' ? outcome.missing : 'min.insync.replicas');
+      const list = isUnknown ? unknownPartitions : outcome.state === 'offline' ? offline : writesRefused;
+      list.push(`${topic.name}-${partition.partition}`);
+    }
+  }
+  const groups = predictGroups(cluster, topics);
+  const transactionState = topics.get('__transaction_state');
+  return {
+    offline,
+    writesRefused,
+    uncleanElections,
+    groupsStopped: groups.stopped.map(({ groupId }) => groupId),
+    groupCauses: groups.stopped,
+    groupsStarved: groups.starved,
+    transactionCoordinators: {
+      stopped: [...(transactionState?.impaired.values() ?? [])].filter((each) => acceptsWrites(each) === false).length,
+      total: transactionState?.topic.partitions.length ?? 0,
+    },
+    leaderChanges,
+    isrShrinks,
+    unknown: {
+      partitions: unknownPartitions,
+      groups: groups.unknown,
+      reasons: [
+        ...[...missingFacts].map((fact) => `The ${fact} of some partitions could not be read.`),
+        ...groups.reasons,
+      ],
+    },
+  };
+}
+
+function predictGroups(cluster: OutageCluster, topics: ReadonlyMap<string, TopicOutcome>) {
+  const stopped: StoppedGroup[] = [];
+  const starved: string[] = [];
+  const unknown: string[] = [];
+  for (const group of cluster.groups) {
+    const outcome = predictGroup(group, topics);
+    if (outcome === 'starved') starved.push(group.groupId);
+    else if (outcome === 'unknown') unknown.push(group.groupId);
+    else if (outcome !== 'running') stopped.push(outcome);
+  }
+  const reasons: string[] = [];
+  if (cluster.incomplete?.includes('topics')) reasons.push('Some topics could not be read and are not included.');
+  if (cluster.incomplete?.includes('groups')) reasons.push('Some groups could not be read and are not included.');
+  if (hidesOffsetsTopic(cluster))
+    reasons.push(`${offsetsTopic} is not visible, so the groups’ coordinators are unknown.`);
+  else if (unknown.length > 0) reasons.push('Some groups depend on partitions that could not be read or predicted.');
+  return { stopped, starved, unknown, reasons };
+}
+
+/** Whether groups exist although the topic that stores them is not listed, which means that the user may not see it. */
+export function hidesOffsetsTopic({ groups, topics }: OutageCluster): boolean {
+  return groups.length > 0 && !topics.some(({ name }) => name === offsetsTopic);
+}
