@@ -28,6 +28,8 @@ export type LaunchOptions = {
   readonly brokers?: number;
   /** The ids of a new cluster's brokers, one per broker. Defaults to 1, 2, 3 and so on. */
   readonly brokerIds?: readonly number[];
+  /** The brokers of a new cluster that are not quorum voters. By default, every broker is a voter. */
+  readonly observerIds?: readonly number[];
   /** Racks, assigned to the brokers in turn. Defaults to the stored racks. */
   readonly racks?: readonly (string | null)[];
   /** The first client port, or 0 to pick free ports. Defaults to the stored ports, or 19092 for a new cluster. */
@@ -132,7 +134,8 @@ async function decideTopology(
   const secured = decideAccess(runtime.random, stored, options.secured);
   const ids = options.brokerIds ?? Array.from({ length: count }, (_, index) => index + 1);
   const surroundings = { network: runtime.network, free };
-  const places = withRacks(await assignBrokerPorts(surroundings, ids, options.port, stored), options.racks);
+  const assigned = await assignBrokerPorts(surroundings, ids, options.port, stored, options.observerIds);
+  const places = withRacks(assigned, options.racks);
   const { advertise } = options;
   const picksFree = options.port === 0;
   const ofThisMachine = secured === undefined ? places : await assignSecuredPorts(surroundings, places, picksFree);

@@ -23,15 +23,18 @@ export type PortSources = { readonly network: Network; readonly free: FreePortAl
 
 /**
  * Assigns ports to all brokers. `port` is the first broker's port: 0 picks free ports, and undefined keeps the stored
- * ones. `newIds` applies only if there is no stored cluster. Throws ClusterError if a port is in use.
+ * ones. `newIds` and `observerIds` apply only if there is no stored cluster. Throws ClusterError if a port is in use.
  */
 export async function assignBrokerPorts(
   { network, free }: PortSources,
   newIds: readonly number[],
   port: number | undefined,
   stored: Topology | null,
+  observerIds: readonly number[] = [],
 ): Promise<TopologyBroker[]> {
-  const known = stored?.brokers ?? newIds.map((id) => ({ id, rack: null }));
+  const known =
+    stored?.brokers ??
+    newIds.map((id) => ({ id, rack: null, ...(observerIds.includes(id) ? { isObserver: true } : {}) }));
   if (port === 0) {
     const ports = await free.take(known.length * 3);
     return known.map((each, index) => ({
@@ -95,12 +98,21 @@ function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rac
 
 /**
  * Returns the distance between a broker's port and the first port. The initial brokers have consecutive ports, whatever
- * their ids. Added brokers follow by id, so that removing one does not move the others.
+ * their ids. Added brokers follow by id, so that removing one does not move the others. A clone's observers can have
+ * ids below or far above those of its voters, and all of its brokers then get their ports by position.
  */
 function portOffsetOf(id: number, brokers: readonly Pick<TopologyBroker, 'id' | 'isObserver'>[]): number {
   const initialIds = brokers.filter((each) => each.isObserver !== true).map((each) => each.id);
+  const lastInitialId = Math.max(0, ...initialIds);
+  const offsetById = (observerId: number) => initialIds.length - 1 + observerId - lastInitialId;
+  const isIrregular = (each: (typeof brokers)[number]) =>
+    each.isObserver === true && (each.id < lastInitialId || offsetById(each.id) >= securedPortOffset);
+  if (brokers.some(isIrregular)) {
+    const position = brokers.findIndex((each) => each.id === id);
+    return position >= 0 ? position : brokers.length;
+  }
   const index = initialIds.indexOf(id);
-  return index >= 0 ? index : initialIds.length - 1 + id - Math.max(0, ...initialIds);
+  return index >= 0 ? index : offsetById(id);
 }
 
 function portsFrom(port: number): Pick<TopologyBroker, 'port' | 'controllerPort' | 'metricsPort'> {

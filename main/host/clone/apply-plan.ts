@@ -1,0 +1,95 @@
+// Builds the cluster of a plan in two steps: `cloneLaunchOptions` gives the options to start an engine with, and
+// `createCloneTopics` and `createCloneGroups` fill the running cluster. Both can be repeated after an interruption.
+
+import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { requireOk } from '../../cluster/cluster-error.ts';
+import { GroupCoordinatorClient, requireGroupOk } from '../../cluster/groups/group-coordinator.ts';
+import type { LaunchOptions } from '../../cluster/supervisor/launch.ts';
+import { createStartupTopics, waitUntilAvailable } from '../../cluster/topics/first-topics.ts';
+import { alterReassignments } from '../../cluster/topics/reassignments.ts';
+import type { CloneGroup, ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
+
+export type CloneTarget = {
+  readonly runtime: Runtime;
+  readonly bootstrap: readonly NodeEndpoint[];
+  /** A client of the clone, which the caller closes. */
+  readonly client: ClusterClient;
+  /** Called after each batch with the number of finished items. It may throw to cancel the work. */
+  readonly onProgress?: (done: number, total: number) => void;
+};
+
+/** Topics are created in batches of about this many partitions, so that each batch is ready within its time limit. */
+const batchPartitions = 200;
+const groupsAtOnce = 16;
+const metadataTimeoutMs = 10_000;
+
+export function cloneLaunchOptions({ brokers, settings }: ClonePlan) {
+  return {
+    brokers: brokers.length,
+    brokerIds: brokers.map(({ id }) => id),
+    observerIds: brokers.filter(({ isVoter }) => !isVoter).map(({ id }) => id),
+    racks: brokers.map(({ rack }) => rack),
+    configs: settings,
+  } satisfies Partial<LaunchOptions>;
+}
+
+/** Call this before any client joins a group, because the brokers would otherwise place the internal topics. */
+export async function createCloneTopics(target: CloneTarget, topics: readonly CloneTopic[]): Promise<void> {
+  let batch: CloneTopic[] = [];
+  let partitions = 0;
+  for (const [index, topic] of topics.entries()) {
+    batch.push({ ...topic, replicaAssignment: withEqualReplicaCounts(topic) });
+    partitions += topic.replicaAssignment.length;
+    if (partitions < batchPartitions && index < topics.length - 1) continue;
+    await createStartupTopics(target.runtime, target.bootstrap, { topics: batch });
+    target.onProgress?.(index + 1, topics.length);
+    batch = [];
+    partitions = 0;
+  }
+  await addRemainingReplicas(target, topics);
+}
+
+/** Kafka creates a topic only if all its partitions have the same number of replicas. This keeps the smallest number. */
+export function withEqualReplicaCounts({ replicaAssignment }: CloneTopic): number[][] {
+  const fewest = replicaAssignment.reduce((least, replicas) => Math.min(least, replicas.length), Infinity);
+  return replicaAssignment.map((replicas) => replicas.slice(0, fewest));
+}
+
+async function addRemainingReplicas({ client, runtime }: CloneTarget, topics: readonly CloneTopic[]): Promise<void> {
+  const moves = topics.flatMap((topic) => {
+    const created = withEqualReplicaCounts(topic)[0]?.length ?? 0;
+    return topic.replicaAssignment.flatMap((replicas, partition) =>
+      replicas.length > created ? [{ topic: topic.name, partition, replicas }] : [],
+    );
+  });
+  if (moves.length === 0) return;
+  for (const { errorCode, errorMessage } of await alterReassignments(client, moves)) {
+    requireOk(errorCode, errorMessage);
+  }
+  await waitUntilAvailable(runtime.clock, async () => {
+    const metadata = await client.metadata(metadataTimeoutMs);
+    const pending = moves.find(({ topic, partition, replicas }) => {
+      const partitions = metadata.topics.find(({ name }) => name === topic)?.partitions;
+      return partitions?.find((each) => each.partitionIndex === partition)?.isrNodes.length !== replicas.length;
+    });
+    return pending === undefined ? null : `the replicas of ${pending.topic}-${pending.partition} are not in sync`;
+  });
+}
+
+/** Creates groups by committing the given offsets, which must be offsets of the clone. Throws ClusterError. */
+export async function createCloneGroups(target: CloneTarget, groups: readonly CloneGroup[]): Promise<void> {
+  const coordinator = new GroupCoordinatorClient(target.client, target.runtime.clock);
+  await target.client.refresh(null);
+  const commit = async ({ groupId, offsets }: CloneGroup): Promise<void> => {
+    const committed = offsets.map(({ topic, partition, offset }) => {
+      return { topic, partition, committedOffset: offset, committedLeaderEpoch: -1, metadata: '' };
+    });
+    for (const errorCode of await coordinator.commit(groupId, committed)) requireGroupOk(errorCode);
+  };
+  for (let from = 0; from < groups.length; from += groupsAtOnce) {
+    await Promise.all(groups.slice(from, from + groupsAtOnce).map(commit));
+    target.onProgress?.(Math.min(groups.length, from + groupsAtOnce), groups.length);
+  }
+}

@@ -1,0 +1,113 @@
+// Decides a clone's brokers and voters. If the source has too many brokers, replicas move to the brokers that are kept,
+// within their rack wherever possible, so that the loss of a rack has the same effect as in the source. Pure.
+
+import type { CloneBroker } from '../../contract/clone-views.ts';
+import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts';
+import { groupBy } from '../../core/group-by.ts';
+import type { CloneNotes } from './clone-notes.ts';
+
+export type BrokerChoices = {
+  readonly brokersMax: number;
+  readonly keptBrokerIds: readonly number[];
+  readonly addsControllers: boolean;
+};
+
+export type PlannedBrokers = {
+  readonly brokers: readonly CloneBroker[];
+  readonly isReduced: boolean;
+  /** Maps the replicas of one of the topic's partitions to brokers of the clone. */
+  readonly place: (topic: string, replicas: readonly number[]) => readonly number[];
+};
+
+const defaultVoterCount = 3;
+
+export function planBrokers(
+  shape: ClusterShape,
+  placements: readonly (readonly number[])[],
+  choices: BrokerChoices,
+  notes: CloneNotes,
+): PlannedBrokers {
+  const kept = chooseBrokers(shape, placements, choices);
+  const dropped = shape.brokers.filter((broker) => !kept.includes(broker));
+  const reason = 'Brokers that do not fit on one machine (their replicas move to the others)';
+  notes.addFor('left-out', reason, dropped.map(brokerName));
+  const rackless = kept.filter(({ isRackKnown }) => !isRackKnown);
+  notes.addFor('changed', 'Brokers whose rack is unknown have no rack', rackless.map(brokerName));
+  return {
+    brokers: withVoters(shape, kept, choices.addsControllers, notes),
+    isReduced: dropped.length > 0,
+    place: createPlacer(shape.brokers, kept, choices.keptBrokerIds, notes),
+  };
+}
+
+const brokerName = ({ id }: { readonly id: number }): string => `broker ${id}`;
+
+/** Orders brokers so that the first of each rack come first, then the second of each rack, and so on. */
+function acrossRacks(brokers: readonly ShapeBroker[]): ShapeBroker[] {
+  const racks = [...groupBy(brokers, ({ rack }) => rack).values()];
+  const ranked = racks.flatMap((members) => members.map((broker, rank) => ({ broker, rank })));
+  return ranked.toSorted((a, b) => a.rank - b.rank).map(({ broker }) => broker);
+}
+
+function chooseBrokers(
+  { brokers, quorum }: ClusterShape,
+  placements: readonly (readonly number[])[],
+  { brokersMax, keptBrokerIds }: BrokerChoices,
+): readonly ShapeBroker[] {
+  if (brokers.length <= brokersMax) return brokers;
+  const required = new Set([...keptBrokerIds, ...(quorum?.voters.map(({ id }) => id) ?? [])]);
+  const first = brokers.filter(({ id }) => required.has(id));
+  const others = acrossRacks(brokers.filter(({ id }) => !required.has(id)));
+  const widest = placements.reduce((most, replicas) => Math.max(most, replicas.length), 0);
+  const chosen = new Set([...first, ...others].slice(0, Math.max(brokersMax, first.length + widest)));
+  return brokers.filter((broker) => chosen.has(broker));
+}
+
+function createPlacer(
+  all: readonly ShapeBroker[],
+  kept: readonly ShapeBroker[],
+  unchangedIds: readonly number[],
+  notes: CloneNotes,
+): PlannedBrokers['place'] {
+  const rackOf = new Map(all.map(({ id, rack }) => [id, rack]));
+  const keptIds = new Set(kept.map(({ id }) => id));
+  // A broker that the caller wants to examine must not receive the replicas of other brokers.
+  const receivers = kept.filter(({ id }) => !unchangedIds.includes(id));
+  return (topic, replicas) => {
+    const used = new Set(replicas.filter((id) => keptIds.has(id)));
+    return replicas.map((id) => {
+      if (keptIds.has(id)) return id;
+      const free = receivers.filter((broker) => !used.has(broker.id));
+      const sameRack = free.filter(({ rack }) => rack === rackOf.get(id));
+      const usedRacks = new Set([...replicas, ...used].map((each) => rackOf.get(each)));
+      const otherRacks = free.filter(({ rack }) => !usedRacks.has(rack));
+      const candidates = [sameRack, otherRacks].find((each) => each.length > 0) ?? free;
+      if (sameRack.length === 0) notes.add('changed', 'Topics with replicas that moved to another rack', [topic]);
+      const target = candidates[id % candidates.length]?.id ?? id;
+      used.add(target);
+      return target;
+    });
+  };
+}
+
+function withVoters(
+  { quorum }: ClusterShape,
+  kept: readonly ShapeBroker[],
+  addsControllers: boolean,
+  notes: CloneNotes,
+): CloneBroker[] {
+  const voters = quorum?.voters ?? [];
+  const controllers = voters.filter(({ id }) => !kept.some((broker) => broker.id === id));
+  const brokersWith = (chosen: readonly { readonly id: number }[]): CloneBroker[] =>
+    kept.map(({ id, rack }) => ({ id, rack, isVoter: chosen.some((voter) => voter.id === id) }));
+  if (voters.length > 0 && (controllers.length === 0 || addsControllers)) {
+    const text = 'Dedicated controllers are brokers without replicas or racks';
+    notes.addFor('changed', text, controllers.map(brokerName));
+    const added = controllers.map(({ id }) => ({ id, rack: null, isVoter: true }));
+    return [...brokersWith(voters), ...added].toSorted((a, b) => a.id - b.id);
+  }
+  const chosen = acrossRacks(kept).slice(0, voters.length || defaultVoterCount);
+  const cause = quorum === null ? "The source's quorum is unknown" : 'The source has dedicated controllers';
+  notes.add('changed', `${cause}, so these brokers are the voters`, chosen.map(brokerName));
+  return brokersWith(chosen);
+}

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import type { ClonePlan } from '../../contract/clone-views.ts';
+import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import type { Settings, ShapeTopic } from '../../contract/cluster-shape.ts';
+import { planClone } from './plan-clone.ts';
+
+const topicOf = (plan: ClonePlan, name: string) => plan.topics.find((topic) => topic.name === name);
+const noted = (plan: ClonePlan, text: RegExp) => plan.notes.find((note) => text.test(note.text))?.subjects;
+const inheriting = (topic: ShapeTopic, settings: Settings): ShapeTopic => ({
+  ...topic,
+  effectiveSettings: { ...topic.effectiveSettings, ...settings },
+});
+
+test('a small cluster is cloned unchanged, with its internal topics and groups', () => {
+  const orders = topicShape('orders', [[3, 1]], { 'retention.ms': '1000' });
+  const plan = planClone(clusterShape({ topics: [orders], groups: [groupShape('billing', [orders])] }));
+  expect(plan.brokers).toEqual(['a', 'b', 'c'].map((rack, index) => ({ id: index + 1, rack, isVoter: true })));
+  expect(plan.topics.map(({ name }) => name)).toEqual(['__consumer_offsets', 'orders']);
+  expect(topicOf(plan, 'orders')).toMatchObject({ replicaAssignment: [[3, 1]], configs: { 'retention.ms': '1000' } });
+  expect(plan.groups).toEqual([{ groupId: 'billing', offsets: [{ topic: 'orders', partition: 0, offset: 100 }] }]);
+  expect(plan).toMatchObject({ isReduced: false, notes: [] });
+});
+
+test('topics inherit what they inherit in the source, even if the brokers cannot be described', () => {
+  const defaults = { 'min.insync.replicas': '1', 'retention.ms': '5000' };
+  const topics = ['__consumer_offsets', 'a', 'b'].map((name) => inheriting(topicShape(name), defaults));
+  const odd = inheriting(topicShape('odd'), { ...defaults, 'min.insync.replicas': '3' });
+  const brokers = [1, 2, 3].map((id) => brokerShape(id, null, { settings: null }));
+  const plan = planClone(clusterShape({ brokers, topics: [...topics, odd] }));
+  expect(plan.settings).toEqual({ 'min.insync.replicas': '1', 'log.retention.ms': '5000' });
+  expect(topicOf(plan, 'a')?.configs).toEqual({});
+  expect(topicOf(plan, 'odd')?.configs).toEqual({ 'min.insync.replicas': '3' });
+});
+
+test.each([
+  ['confluent.tier.enable', 'true'],
+  ['compression.type', 'brotli'],
+  ['remote.storage.enable', 'true'],
+  ['leader.replication.throttled.replicas', '0:1'],
+  ['preallocate', 'true'],
+])('reports %s=%s instead of cloning it', (name, value) => {
+  const plan = planClone(clusterShape({ topics: [topicShape('orders', undefined, { [name]: value })] }));
+  expect(topicOf(plan, 'orders')?.configs).toEqual({});
+  expect(plan.notes).toEqual([{ kind: 'left-out', text: expect.stringContaining(name), subjects: ['orders'] }]);
+});
+
+test('a partition that is being moved gets its target replicas', () => {
+  const moving = topicShape('orders', [{ replicas: [3, 2, 1], move: { adding: [3], removing: [1] } }]);
+  expect(topicOf(planClone(clusterShape({ topics: [moving] })), 'orders')?.replicaAssignment).toEqual([[3, 2]]);
+});
+
+test('reports the topics and groups that a selection leaves out, and what could not be read', () => {
+  const [orders, other] = [topicShape('orders'), topicShape('other')];
+  const groups = [groupShape('reader', [other]), groupShape('denied', [orders], { offsets: null })];
+  const gaps = [{ part: 'topic-settings', reason: 'not authorized', subjects: ['orders'] }] as const;
+  const shape = clusterShape({ topics: [orders, other], groups, gaps });
+  const plan = planClone(shape, { includesTopic: (name) => name === 'orders' });
+  expect(plan.groups).toEqual([]);
+  expect(noted(plan, /not selected/)).toEqual(['other']);
+  expect(noted(plan, /without offsets/)).toEqual(['reader']);
+  expect(noted(plan, /offsets could not be read/)).toEqual(['denied']);
+  expect(noted(plan, /not authorized/)).toEqual(['orders']);
+});
+
+test('dedicated controllers are replaced by brokers of different racks, or added on request', () => {
+  const brokers = ['a', 'a', 'b', 'b', 'c'].map((rack, index) => brokerShape(index + 1, rack));
+  const quorum = { leaderId: 100, voters: [100, 101, 102].map((id) => ({ id, isCaughtUp: true })) };
+  const voters = (plan: ClonePlan) => plan.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id);
+  expect(voters(planClone(clusterShape({ brokers, quorum })))).toEqual([1, 3, 5]);
+  expect(voters(planClone(clusterShape({ brokers, quorum }), { addsControllers: true }))).toEqual([100, 101, 102]);
+});
+
+test('a cluster with too many replicas keeps one topic for each risk', () => {
+  const healthy = Array.from({ length: 20 }, (_, index) => topicShape(`healthy-${index}`));
+  const single = [topicShape('on-1', [[1]]), topicShape('also-on-1', [[1]]), topicShape('on-2', [[2]])];
+  const wide = topicShape('wide', [[1], [3], ...Array.from({ length: 100 }, () => [1])]);
+  const strict = topicShape('strict', undefined, { 'min.insync.replicas': '3' });
+  const plan = planClone(clusterShape({ topics: [...healthy, ...single, wide, strict] }), { replicasMax: 30 });
+  const counts = plan.topics.slice(1).map(({ name, replicaAssignment }) => `${name}:${replicaAssignment.length}`);
+  expect(counts).toEqual(['healthy-0:3', 'on-1:1', 'on-2:1', 'wide:2', 'strict:3']);
+  expect(plan.isReduced).toBe(true);
+  expect(noted(plan, /too large/)).toHaveLength(20);
+  expect(noted(plan, /^Partitions/)).toEqual(['wide (2 of 102 kept)']);
+});
+
+test('a cluster with too many brokers keeps the racks of every partition', () => {
+  const rackOf = (id: number) => `rack-${id % 3}`;
+  const brokers = Array.from({ length: 60 }, (_, index) => brokerShape(index + 1, rackOf(index + 1)));
+  const placements = Array.from({ length: 50 }, (_, index) => [index + 1, index + 4, index + 5]);
+  const plan = planClone(clusterShape({ brokers, topics: [topicShape('t', placements)] }), { keptBrokerIds: [40] });
+  const ids = plan.brokers.map(({ id }) => id);
+  const cloned = topicOf(plan, 't')?.replicaAssignment ?? [];
+  expect(ids).toHaveLength(12);
+  expect(cloned.map((replicas) => replicas.map(rackOf))).toEqual(placements.map((replicas) => replicas.map(rackOf)));
+  expect(cloned.every((replicas) => new Set(replicas.filter((id) => ids.includes(id))).size === 3)).toBe(true);
+  expect(cloned.map((replicas) => replicas.includes(40))).toEqual(placements.map((replicas) => replicas.includes(40)));
+});

@@ -1,0 +1,121 @@
+// Turns a cluster's shape into the plan of a local cluster. Pure.
+
+import type { CloneGroup, ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
+import type { ClusterShape, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import { countsAsInternal, schemasTopic } from '../../core/internal-topics.ts';
+import { CloneNotes } from './clone-notes.ts';
+import { planBrokers } from './plan-brokers.ts';
+import { planDefaults, planTopicSettings } from './plan-settings.ts';
+import { countReplicas, reduceTopics, type PlacedTopic } from './reduce-topics.ts';
+
+export type ClonePlanOptions = {
+  /** Selects the topics to clone. The internal topics are always cloned. */
+  readonly includesTopic?: (name: string) => boolean;
+  /** Above this many brokers, some are left out. */
+  readonly brokersMax?: number | undefined;
+  /** Above this many replicas, not counting those of internal topics, only representative topics are kept. */
+  readonly replicasMax?: number | undefined;
+  /** Brokers that are never left out, and that keep exactly their own replicas. */
+  readonly keptBrokerIds?: readonly number[];
+  /**
+   * Adds the source's dedicated controllers as brokers without replicas, so that stopping a broker does not affect the
+   * quorum. By default, some of the source's brokers become the voters instead.
+   */
+  readonly addsControllers?: boolean;
+};
+
+const defaultLimits = { brokersMax: 12, replicasMax: 3000 };
+
+export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): ClonePlan {
+  const { brokersMax = defaultLimits.brokersMax, replicasMax = defaultLimits.replicasMax } = options;
+  const { includesTopic = () => true, keptBrokerIds = [], addsControllers = false } = options;
+  const notes = new CloneNotes();
+  const selected = selectTopics(shape, includesTopic, notes);
+  const placements = selected.flatMap(({ partitions }) => partitions.map(targetReplicas));
+  const fleet = planBrokers(shape, placements, { brokersMax, keptBrokerIds, addsControllers }, notes);
+  const placed = selected.map((source): PlacedTopic => ({
+    source,
+    replicaAssignment: source.partitions.map((partition) => fleet.place(source.name, targetReplicas(partition))),
+  }));
+  const internal = placed.filter(({ source }) => countsAsInternal(source.name));
+  const wanted = placed.filter(({ source }) => !countsAsInternal(source.name));
+  const racks = new Map(fleet.brokers.map(({ id, rack }) => [id, rack]));
+  const fitting = countReplicas(wanted) > replicasMax ? reduceTopics(wanted, racks, replicasMax, notes) : wanted;
+  const kept = [...internal, ...fitting];
+  const defaults = planDefaults(shape, fleet.brokers.length, notes);
+  const topics = kept.map(({ source, replicaAssignment }): CloneTopic => ({
+    name: source.name,
+    replicaAssignment,
+    configs: planTopicSettings(source, defaults, notes),
+  }));
+  const groups = planGroups(shape, topics, notes);
+  noteSourceState(shape, kept, notes);
+  return {
+    brokers: fleet.brokers,
+    settings: defaults.brokerSettings,
+    topics,
+    groups,
+    isReduced: fleet.isReduced || countReplicas(fitting) < countReplicas(wanted),
+    notes: notes.list(),
+  };
+}
+
+/** Returns the replicas that a partition has once its move, if any, is complete. */
+function targetReplicas({ replicas, move }: ShapePartition): readonly number[] {
+  return replicas.filter((id) => move?.removing.includes(id) !== true);
+}
+
+function selectTopics(shape: ClusterShape, includesTopic: (name: string) => boolean, notes: CloneNotes): ShapeTopic[] {
+  const brokerIds = new Set(shape.brokers.map(({ id }) => id));
+  const isPlaced = (replicas: readonly number[]) => replicas.length > 0 && replicas.every((id) => brokerIds.has(id));
+  const exclusionReason = ({ name, partitions }: ShapeTopic): string | null => {
+    if (!countsAsInternal(name) && !includesTopic(name)) return 'Topics that were not selected';
+    if (name === schemasTopic && partitions.length > 1) return 'A schema registry cannot use more than one partition';
+    const isKnown = partitions.length > 0 && partitions.map(targetReplicas).every(isPlaced);
+    return isKnown ? null : 'Topics whose replicas are unknown';
+  };
+  return shape.topics.filter((topic) => {
+    const reason = exclusionReason(topic);
+    if (reason !== null) notes.add('left-out', reason, [topic.name]);
+    return reason === null;
+  });
+}
+
+/** A group without members exists only through its committed offsets, so only a group that has some can be cloned. */
+function planGroups({ groups }: ClusterShape, topics: readonly CloneTopic[], notes: CloneNotes): CloneGroup[] {
+  const partitionCounts = new Map(topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));
+  return groups.flatMap(({ groupId, type, offsets: all }) => {
+    const offsets = (all ?? []).filter(({ topic, partition }) => partition < (partitionCounts.get(topic) ?? 0));
+    if (type === 'share') notes.add('left-out', 'Share groups, which start when their consumers join', [groupId]);
+    else if (all === null) notes.add('left-out', 'Groups whose offsets could not be read', [groupId]);
+    else if (offsets.length === 0) notes.add('left-out', 'Groups without offsets in the cloned topics', [groupId]);
+    else return [{ groupId, offsets }];
+    return [];
+  });
+}
+
+const clonedParts: Readonly<Record<string, string>> = {
+  topics: 'Topics',
+  'topic-settings': "Topic settings (the clone uses its brokers' defaults)",
+  'broker-settings': 'Broker settings',
+  racks: 'Racks',
+  quorum: 'The quorum',
+  moves: 'Replica moves in progress',
+  groups: 'Groups',
+  'group-offsets': 'Group offsets',
+};
+
+function noteSourceState({ brokers, gaps }: ClusterShape, kept: readonly PlacedTopic[], notes: CloneNotes): void {
+  const topicsWith = (matches: (partition: ShapePartition) => boolean) =>
+    kept.filter(({ source }) => source.partitions.some(matches)).map(({ source }) => source.name);
+  const down = brokers.filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
+  notes.addFor('changed', 'Brokers that are down in the source run in the clone', down);
+  const moving = topicsWith(({ move }) => move !== null);
+  notes.addFor('changed', 'Topics that are being moved have their target placement', moving);
+  const lagging = topicsWith((each) => each.move === null && each.inSyncReplicas.length < each.replicas.length);
+  notes.addFor('changed', 'Replicas that are out of sync in the source are in sync in the clone', lagging);
+  for (const { part, reason, subjects } of gaps) {
+    const label = clonedParts[part];
+    if (label !== undefined) notes.add('not-read', `${label}: ${reason}`, subjects);
+  }
+}

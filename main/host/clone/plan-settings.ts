@@ -1,0 +1,93 @@
+// Decides the settings of a clone's brokers and topics. Every setting that does not carry over becomes a note. Pure.
+
+import { configValueError } from '../../broker/metadata/configs/config-definition.ts';
+import { brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
+import type { ClusterShape, Settings, ShapeTopic } from '../../contract/cluster-shape.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { checkBrokerConfigs } from '../check-broker-configs.ts';
+import type { CloneNotes } from './clone-notes.ts';
+
+const minimumSetting = 'min.insync.replicas';
+
+/** Topic settings that Kafka knows, but that would harm a clone. Each has the reason for the report. */
+const harmfulSettings: readonly (readonly [names: RegExp, reason: string])[] = [
+  [/\.replication\.throttled\.replicas$/, 'it belongs to a replica move in the source'],
+  [/^(remote\.|local\.retention\.)/, 'a local cluster has no tiered storage'],
+  [/^preallocate$/, 'it would fill the disk with empty segments'],
+];
+
+/** Returns why a topic setting is not cloned, or null if it is. */
+function exclusionReason(name: string, value: string): string | null {
+  const definition = topicConfigs.get(name);
+  if (definition === undefined) return 'Apache Kafka 4.3 has no such setting';
+  if (configValueError(definition, value) !== null) return `Apache Kafka 4.3 rejects the value "${value}"`;
+  return harmfulSettings.find(([names]) => names.test(name))?.[1] ?? null;
+}
+
+function mostCommon(values: readonly string[]): string | undefined {
+  return [...groupBy(values, (value) => value)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
+}
+
+function inheritedSettings({ explicitSettings, effectiveSettings }: ShapeTopic): [string, string][] {
+  return Object.entries(effectiveSettings ?? {}).filter(([name]) => !Object.hasOwn(explicitSettings ?? {}, name));
+}
+
+export type PlannedDefaults = {
+  readonly brokerSettings: Settings;
+  /** The values that topics inherit in the clone, by the name of the topic setting. */
+  readonly topicDefaults: ReadonlyMap<string, string>;
+};
+
+/**
+ * Chooses broker settings under which topics inherit the same values as in the source. The defaults are read from the
+ * topics, because a user who may describe topics often may not describe brokers.
+ */
+export function planDefaults(shape: ClusterShape, brokerCount: number, notes: CloneNotes): PlannedDefaults {
+  const brokerSettings = commonBrokerSettings(shape, brokerCount, notes);
+  const topicDefaults = new Map<string, string>();
+  for (const [name, entries] of groupBy(shape.topics.flatMap(inheritedSettings), ([setting]) => setting)) {
+    const definition = topicConfigs.get(name);
+    const value = mostCommon(entries.map(([, each]) => each)) ?? '';
+    const fallback = definition === undefined ? null : brokerFallbackSettingName(definition);
+    if (fallback === null || exclusionReason(name, value) !== null) continue;
+    if (checkBrokerConfigs({ [fallback]: value }).length > 0) continue;
+    topicDefaults.set(name, value);
+    // A local cluster's default minimum differs from Kafka's, so it is set even if the source has Kafka's default.
+    const isNeeded = value !== definition?.default || name === minimumSetting || fallback in brokerSettings;
+    if (isNeeded) brokerSettings[fallback] = value;
+  }
+  return { brokerSettings, topicDefaults };
+}
+
+function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, notes: CloneNotes) {
+  const settings: Record<string, string> = {};
+  const all = brokers.flatMap((broker) => Object.entries(broker.settings ?? {}));
+  for (const [name, entries] of groupBy(all, ([setting]) => setting)) {
+    const values = entries.map(([, value]) => value);
+    const value = mostCommon(values) ?? '';
+    if (checkBrokerConfigs({ [name]: value }).length > 0) {
+      notes.add('left-out', `Broker setting ${name}: Apache Kafka 4.3 rejects the value "${value}"`);
+      continue;
+    }
+    if (new Set(values).size > 1) notes.add('changed', `The source's brokers differ in ${name}; all get ${value}`);
+    const isTooHigh = name.endsWith('replication.factor') && Number(value) > brokerCount;
+    if (isTooHigh) notes.add('changed', `Broker setting ${name} is ${brokerCount}, the broker count, not ${value}`);
+    settings[name] = isTooHigh ? String(brokerCount) : value;
+  }
+  return settings;
+}
+
+/** Returns the settings to create a topic with: its explicit ones, and inherited ones that the clone would not give. */
+export function planTopicSettings(topic: ShapeTopic, { topicDefaults }: PlannedDefaults, notes: CloneNotes): Settings {
+  const configs: Record<string, string> = {};
+  const inherited = inheritedSettings(topic).filter(([name, value]) => {
+    const definition = topicConfigs.get(name);
+    return definition !== undefined && value !== (topicDefaults.get(name) ?? definition.default);
+  });
+  for (const [name, value] of [...inherited, ...Object.entries(topic.explicitSettings ?? {})]) {
+    const reason = exclusionReason(name, value);
+    if (reason === null) configs[name] = value;
+    else notes.add('left-out', `Topic setting ${name}: ${reason}`, [topic.name]);
+  }
+  return configs;
+}

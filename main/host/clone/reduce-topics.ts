@@ -1,0 +1,68 @@
+// Reduces a cluster's topics to one representative for each distinct risk. Pure.
+//
+// A risk combines the settings that decide how a partition fails with what the loss of one broker or rack does to it.
+// The result therefore has the same kinds of failure as the source, for every broker and every rack.
+
+import type { CloneTopic } from '../../contract/clone-views.ts';
+import type { ShapeTopic } from '../../contract/cluster-shape.ts';
+import { groupBy } from '../../core/group-by.ts';
+import type { CloneNotes } from './clone-notes.ts';
+
+export type PlacedTopic = { readonly source: ShapeTopic; readonly replicaAssignment: CloneTopic['replicaAssignment'] };
+
+type Racks = ReadonlyMap<number, string | null>;
+
+export function countReplicas(topics: readonly Pick<CloneTopic, 'replicaAssignment'>[]): number {
+  return topics.reduce((sum, { replicaAssignment }) => sum + replicaAssignment.flat().length, 0);
+}
+
+function risksOf(topic: ShapeTopic, replicas: readonly number[], racks: Racks): string[] {
+  const minimum = Math.min(topic.minInSyncReplicas ?? 1, replicas.length);
+  const policy = topic.effectiveSettings?.['cleanup.policy'];
+  const kind = [replicas.length, topic.minInSyncReplicas, topic.allowsUncleanElection, policy].join(' ');
+  const byRack = [...groupBy(replicas, (id) => racks.get(id) ?? null)].filter(([rack]) => rack !== null);
+  const losses = [
+    ...replicas.map((id) => ({ lost: `broker ${id}`, left: replicas.length - 1 })),
+    ...byRack.map(([rack, members]) => ({ lost: `rack ${rack}`, left: replicas.length - members.length })),
+  ];
+  const harms = losses.filter(({ left }) => left < minimum);
+  return [kind, ...harms.map(({ lost, left }) => `${kind}, ${lost}, ${left === 0 ? 'offline' : 'no writes'}`)];
+}
+
+/**
+ * Keeps the representatives, even if they exceed `replicasMax`. A topic loses only its last partitions, so that the
+ * others keep their numbers, and it loses none while there is room.
+ */
+export function reduceTopics(
+  topics: readonly PlacedTopic[],
+  racks: Racks,
+  replicasMax: number,
+  notes: CloneNotes,
+): readonly PlacedTopic[] {
+  const represented = new Set<string>();
+  const shortened = new Map<PlacedTopic, PlacedTopic>();
+  for (const topic of topics.toSorted((a, b) => a.replicaAssignment.length - b.replicaAssignment.length)) {
+    let needed = 0;
+    for (const [partition, replicas] of topic.replicaAssignment.entries()) {
+      const before = represented.size;
+      for (const risk of risksOf(topic.source, replicas, racks)) represented.add(risk);
+      if (represented.size > before) needed = partition + 1;
+    }
+    if (needed > 0) shortened.set(topic, { ...topic, replicaAssignment: topic.replicaAssignment.slice(0, needed) });
+  }
+  let room = replicasMax - countReplicas([...shortened.values()]);
+  for (const [whole, part] of shortened) {
+    const missing = countReplicas([whole]) - countReplicas([part]);
+    if (missing === 0 || missing <= room) {
+      room -= missing;
+      shortened.set(whole, whole);
+    } else {
+      const counts = `${part.replicaAssignment.length} of ${whole.replicaAssignment.length} kept`;
+      notes.add('left-out', 'Partitions whose risks other partitions represent', [`${whole.source.name} (${counts})`]);
+    }
+  }
+  const leftOut = topics.filter((topic) => !shortened.has(topic)).map(({ source }) => source.name);
+  const text = 'Topics whose risks other topics represent, because the cluster is too large for one machine';
+  notes.addFor('left-out', text, leftOut);
+  return topics.flatMap((topic) => shortened.get(topic) ?? []);
+}
