@@ -12,6 +12,7 @@ import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
 import { brokerInputs, type BrokerOutputs } from './endpoints/brokers.ts';
 import { clusterInputs, type ClusterOutputs } from './endpoints/cluster.ts';
 import { connectInputs, type ConnectOutputs } from './endpoints/connect.ts';
+import { copyInputs, type CopyOutputs } from './endpoints/copy.ts';
 import { drillInputs, type DrillOutputs } from './endpoints/drills.ts';
 import { faultInputs, type FaultOutputs } from './endpoints/faults.ts';
 import { groupInputs, type GroupOutputs } from './endpoints/groups.ts';
@@ -46,6 +47,7 @@ export const endpointInputSchemas = {
   ...brokerInputs,
   ...clusterInputs,
   ...connectInputs,
+  ...copyInputs,
   ...drillInputs,
   ...groupInputs,
   ...incidentInputs,
@@ -71,6 +73,7 @@ export type EndpointOutputs = AccessOutputs &
   BrokerOutputs &
   ClusterOutputs &
   ConnectOutputs &
+  CopyOutputs &
   DrillOutputs &
   GroupOutputs &
   IncidentOutputs &

@@ -11,6 +11,7 @@ import { ClusterAdmin } from '../cluster/admin/cluster-admin.ts';
 import { BrokerInspection } from '../cluster/admin/broker-inspection.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
+import { copyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -122,6 +123,7 @@ export class ClusterEndpointServices {
       ...this.#admin.handlers(),
       ...this.#topics.handlers(),
       ...this.#messages.handlers(),
+      ...copyHandlers(this.#messages),
       ...this.#logs.handlers(),
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),

@@ -16,6 +16,7 @@ import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
+import { copyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
 import { Messages } from '../cluster/messages/messages.ts';
@@ -214,11 +215,13 @@ export class ExternalCluster implements HostedCluster {
   #ownHandlers(): Partial<EndpointHandlers> {
     const { view } = this.#watch;
     const client = this.#client;
+    const messages = new Messages(this.#readingClient, this.#runtime, () => this.#schemas);
     const { 'broker.logTail': _, ...inspection } = new BrokerInspection(client, this.#runtime, () => '').handlers();
     return {
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
-      ...new Messages(this.#readingClient, this.#runtime, () => this.#schemas).handlers(),
+      ...messages.handlers(),
+      ...copyHandlers(messages),
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),

@@ -11,10 +11,10 @@ import { withCluster } from '../open-cluster.ts';
 import { partitionsOption, positiveIntegerOption, rejectCombination, stringOption } from '../options.ts';
 import { escapeControlCharacters } from '../output/terminal.ts';
 import { parseArguments } from '../parse-options.ts';
-import { rangeOfLast } from '../records/last-records.ts';
+import { rangeOfLast } from '../../../main/cluster/messages/last-records.ts';
 import { positionOption, type LogPosition } from '../records/log-position.ts';
 import { readLines, type Lines, type LinesQuery } from '../records/read-lines.ts';
-import { offsetsByPartition, rangeBetween, type ReadRange } from '../records/read-range.ts';
+import { offsetsByPartition, rangeBetween, type ReadRange } from '../../../main/cluster/messages/read-range.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 

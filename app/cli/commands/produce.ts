@@ -18,7 +18,7 @@ import { withCluster } from '../open-cluster.ts';
 import { choiceOption, integerOption, rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { withInputRows, type InputRows } from '../records/input-rows.ts';
-import { requireInRange } from '../records/read-range.ts';
+import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
 import { RecordWriter, type WriteResult } from '../records/record-writer.ts';
 import { retentionWarning } from '../records/retention-check.ts';
 import { TopicSchemas, type DecodedJson } from '../records/topic-schemas.ts';

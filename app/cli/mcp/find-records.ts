@@ -14,7 +14,7 @@ import { displayHeaderName } from '../../../main/core/header-name.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { parseTime } from '../records/log-position.ts';
-import { requireInRange } from '../records/read-range.ts';
+import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
 
 export type FoundRecords = {
   readonly messages: readonly MessageView[];

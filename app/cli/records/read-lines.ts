@@ -5,7 +5,7 @@ import { setImmediate as nextIteration, setTimeout as pause } from 'node:timers/
 import { ClusterError, isAuthorizationError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge, OutputOf } from '../../../main/contract/contract.ts';
 import type { LineFormat, Position } from '../../../main/contract/endpoints/messages.ts';
-import { offsetsByPartition, type ReadRange, type ReadScope } from './read-range.ts';
+import { offsetsByPartition, type ReadRange, type ReadScope } from '../../../main/cluster/messages/read-range.ts';
 
 export type LinesQuery = ReadScope & {
   readonly expression: string;

@@ -14,7 +14,7 @@ import { mergeByTime } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileMatch } from './match.ts';
-import type { MessageReader, RecordSelector } from './message-reader.ts';
+import type { MessageReader, ReadInput, RecordSelector } from './message-reader.ts';
 import { messageView } from './message-view.ts';
 import { controlRecordParts, RecordDecoder, type SchemaTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-judge.ts';
@@ -104,6 +104,28 @@ export class MessageSearch {
     };
   }
 
+  /**
+   * Returns the committed records that match, undecoded. `unfiltered` counts those that were left out because the
+   * expression threw or could not decode them. Throws FilterError if the expression is invalid.
+   */
+  async committedRecords(
+    input: Pick<ReadInput, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
+  ) {
+    const query = { ...input, text: '', previewBytes: wholeRecordBytes };
+    compileMatch(query);
+    const search = new Search(query, this.#matcher, this.#schemas);
+    // The scan is limited like the records, so that a filter that rarely matches cannot exceed the caller's rate limit.
+    const limits = { isolation: 'read_committed', scanMax: input.limit, waitMs: 0, control: false } as const;
+    const result = await this.#reader.readRecords({ ...query, ...limits }, search);
+    return { ...result, unfiltered: search.unfiltered, failedLookups: search.failedLookups };
+  }
+
+  /** Looks up the schemas that the records refer to, and returns the decoder that has them. */
+  decoderFor(topic: string, records: readonly StoredRecord[]): Promise<RecordDecoder> {
+    const query = { topic, text: '', expression: '', previewBytes: wholeRecordBytes };
+    return new Search(query, this.#matcher, this.#schemas).decoderFor(records);
+  }
+
   /** Returns one untruncated record, or null if it no longer exists. */
   async one({ topic, partition, offset, decoders }: InputOf<'messages.one'>): Promise<MessageView | null> {
     const found = await this.#reader.lookup(topic, [{ partition, offset }]).find({ partition, offset });
@@ -123,6 +145,8 @@ class Search implements RecordSelector {
   /** The number of records on which the expression threw. */
   failed = 0;
   failedReason: string | undefined;
+  /** The number of records that did not match because the expression threw or because they were not decoded. */
+  unfiltered = 0;
   undecoded: readonly UndecodedCount[] = [];
   readonly #query: Query;
   readonly #matcher: RecordMatcher;
@@ -171,6 +195,7 @@ class Search implements RecordSelector {
     // Count decoding failures only for non-matching records here. Matching records are counted when they are decoded
     // for display.
     if (outcome.verdict !== 'yes') this.#countUndecoded(outcome.failure);
+    if (outcome.verdict !== 'yes' && (outcome.verdict !== 'no' || outcome.failure !== null)) this.unfiltered += 1;
     return outcome.verdict === 'yes';
   }
 

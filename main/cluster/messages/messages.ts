@@ -28,27 +28,27 @@ const earliestTimestamp = -2;
 const latestTimestamp = -1;
 
 export class Messages {
+  readonly reader: MessageReader;
+  readonly search: MessageSearch;
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #producer: MessageProducer;
   #generated: Promise<GeneratedMessages> | null = null;
-  readonly #reader: MessageReader;
-  readonly #search: MessageSearch;
 
   constructor(client: ClusterClient, runtime: Runtime, registry: SchemaSource = () => null) {
     this.#client = client;
     this.#clock = runtime.clock;
     this.#producer = new MessageProducer(client, runtime);
-    this.#reader = new MessageReader(client, runtime.clock);
-    this.#search = new MessageSearch(this.#reader, runtime.clock, registry);
+    this.reader = new MessageReader(client, runtime.clock);
+    this.search = new MessageSearch(this.reader, runtime.clock, registry);
   }
 
   handlers(): Pick<EndpointHandlers, keyof MessageOutputs> {
     return {
       'messages.positions': (input) => this.#positions(input),
-      'messages.read': (input) => this.#search.read(input).catch(refuseFilter),
-      'messages.lines': (input) => this.#search.lines(input).catch(refuseFilter),
-      'messages.latest': (input) => readLatestValues(input, this.#reader, this.#search).catch(refuseFilter),
+      'messages.read': (input) => this.search.read(input).catch(refuseFilter),
+      'messages.lines': (input) => this.search.lines(input).catch(refuseFilter),
+      'messages.latest': (input) => readLatestValues(input, this.reader, this.search).catch(refuseFilter),
       'messages.one': (input) => this.#one(input),
       'messages.checkExpression': ({ expression }) => ({ problem: problemOf(expression) }),
       'messages.produce': async (input) =>
@@ -65,7 +65,7 @@ export class Messages {
       'messages.generate': async (input) =>
         (await this.#generator()).write(input, await fetchPartitionNumbers(this.#client, input.topic)),
       'messages.copy': async (input) =>
-        copyMessages(input, this.#reader, this.#producer, await fetchPartitionNumbers(this.#client, input.target)),
+        copyMessages(input, this.reader, this.#producer, await fetchPartitionNumbers(this.#client, input.target)),
     };
   }
 
@@ -135,7 +135,7 @@ export class Messages {
 
   async #one(input: InputOf<'messages.one'>): Promise<MessageOutputs['messages.one']> {
     const { topic, partition, offset } = input;
-    const message = await this.#search.one(input);
+    const message = await this.search.one(input);
     if (message !== null) return message;
     throw new ClusterError(
       'NO_RECORD',
@@ -172,7 +172,7 @@ function problemOf(expression: string): string | null {
   }
 }
 
-function refuseFilter(error: unknown): never {
+export function refuseFilter(error: unknown): never {
   if (!(error instanceof FilterError)) throw error;
   throw new ClusterError('INVALID_FILTER', `${error.message} (at character ${error.at + 1})`, null, error);
 }

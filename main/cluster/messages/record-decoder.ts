@@ -115,7 +115,7 @@ export class RecordDecoder {
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
     const hasFailed = (part: RecordPart): boolean => {
       const reference = this.#reference(part, record);
-      return reference !== null && this.#lookup(part, reference)?.status === 'failed';
+      return reference !== null && this.lookup(part, reference)?.status === 'failed';
     };
     return { key, value, failure, hasFailedLookup: failure !== null && recordParts.some(hasFailed) };
   }
@@ -159,7 +159,7 @@ export class RecordDecoder {
 
   #decodeBytes(part: RecordPart, record: StoredRecord, bytes: Buffer): Decoded {
     const reference = this.#reference(part, record);
-    const lookup = reference === null ? null : this.#lookup(part, reference);
+    const lookup = reference === null ? null : this.lookup(part, reference);
     try {
       if (lookup === null) return this.#decoders[part].decode(bytes);
       return decodeFramed({ topic: this.#topic, part, bytes, header: findSchemaHeader(part, record.headers) }, lookup);
@@ -184,14 +184,15 @@ export class RecordDecoder {
     return schemaReferenceOf(bytes, findSchemaHeader(part, record.headers));
   }
 
-  #lookup(part: RecordPart, reference: SchemaReference): SchemaLookup | null {
+  /** Returns null if the schema has not been looked up. */
+  lookup(part: RecordPart, reference: SchemaReference): SchemaLookup | null {
     const { known, others } = this.#schemas[part];
     return known.get(reference) ?? others;
   }
 
   #missing(part: RecordPart, record: StoredRecord): SchemaReference | null {
     const reference = this.#reference(part, record);
-    return reference !== null && this.#lookup(part, reference) === null ? reference : null;
+    return reference !== null && this.lookup(part, reference) === null ? reference : null;
   }
 }
 

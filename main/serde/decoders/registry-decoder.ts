@@ -64,6 +64,13 @@ export function decodeFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): De
   return windowed ?? asHex(bytes, `schema ${schema.id} (${schema.subject}) can’t read it: ${decoded.problem}`);
 }
 
+/** Whether a key only resembles Confluent's framing, and is really an 8-byte integer. */
+export function isLongKey(framed: FramedKeyOrValue, lookup: SchemaLookup): boolean {
+  const { part, bytes, header } = framed;
+  if (part !== 'key' || bytes.length !== longBytes || header !== null) return false;
+  return decodeFramed(framed, lookup).kind === 'int64';
+}
+
 /** `bytes` must include the framing. */
 export function decodeWithSchema(schema: RegisteredSchema & { readonly id: number }, bytes: Uint8Array): Decoded {
   const decoded = schema.kind === 'JSON' ? decode(bytes.subarray(framingBytes), 'json') : compile(schema).decode(bytes);

@@ -34,7 +34,7 @@ const roots: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Returns the parsed path, or the reason why it is invalid. A path without a root refers to the value. */
-export function parseMaskPath(text: string): MaskPath | string {
+function parseMaskPath(text: string): MaskPath | string {
   const [prefix = '', topic] = topicPrefix.exec(text) ?? [];
   const path = text.slice(prefix.length);
   const segments: PathSegment[] = [];
@@ -77,6 +77,13 @@ function segmentOf([, quoted, name]: RegExpExecArray): PathSegment | null | unde
 export function maskRulesProblem({ mode, paths }: MaskRules): string | null {
   if (mode === 'only' && paths.length === 0) return 'name at least one field to mask';
   return paths.map(parseMaskPath).find((path) => typeof path === 'string') ?? null;
+}
+
+/** Returns the valid paths that apply to a topic. */
+export function maskPathsOfTopic({ paths }: MaskRules, topic: string): readonly MaskPath[] {
+  return paths
+    .map(parseMaskPath)
+    .flatMap((path) => (typeof path === 'string' || path.topics?.test(topic) === false ? [] : [path]));
 }
 
 /** Formats the names of a field as a path that `parseMaskPath` accepts. */

@@ -19,7 +19,7 @@ export function createJsonSchemaValidator(text: string): (value: Json) => void {
   };
 }
 
-function draftOf(schema: Schema | boolean): SchemaDraft {
+export function draftOf(schema: Schema | boolean): SchemaDraft {
   const name = typeof schema === 'object' ? String(schema.$schema ?? '') : '';
   if (name.includes('draft-04')) return '4';
   if (name.includes('2019-09')) return '2019-09';

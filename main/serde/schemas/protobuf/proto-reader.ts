@@ -229,7 +229,7 @@ function scalarDefault(name: ScalarName): unknown {
   return name === 'bytes' ? hexText(new Uint8Array()) : 0;
 }
 
-function wireOf(type: ValueType): number {
+export function wireOf(type: ValueType): number {
   return type.kind === 'scalar' ? scalarWireTypes[type.name] : type.kind === 'enum' ? 0 : 2;
 }
 

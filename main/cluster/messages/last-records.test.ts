@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { EndpointHandlers } from '../../../main/contract/host.ts';
-import { connectInProcess } from '../in-process.ts';
 import { rangeOfLast } from './last-records.ts';
+import type { Requester } from './read-range.ts';
 
 test.each([
   ['nothing, if the filter rejects every record', { failed: 0, undecoded: [] }, 3],
@@ -15,8 +14,10 @@ test.each([
       unanswered: [],
     }),
     'messages.read': () => ({ ...failures, messages: [], problems: [], scanned: 3, atEnd: true }),
-  } as unknown as EndpointHandlers;
-  const client = connectInProcess({ handlers, subscribe: () => () => undefined });
+  };
+  const client = {
+    request: (name: keyof typeof handlers) => Promise.resolve(handlers[name]()),
+  } as unknown as Requester;
   const scope = { topic: 'orders', partitions: null, isolation: 'read_committed' } as const;
   expect(await rangeOfLast(client, { ...scope, expression: 'value.amount > 1', count: 5 }, () => undefined)).toEqual({
     positions: [{ partition: 0, offset }],

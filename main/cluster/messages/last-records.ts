@@ -2,11 +2,18 @@
 // records, compaction and a filter all leave offsets without a record. The tail is therefore read, and widened until it
 // holds enough records.
 
-import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { Bridge } from '../../../main/contract/contract.ts';
-import { messagesLimitMax } from '../../../main/contract/endpoints/messages.ts';
-import { mergeByTime } from '../../../main/core/merge-by-time.ts';
-import { endsOf, locate, offsetsByPartition, requireInRange, type ReadRange, type ReadScope } from './read-range.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { messagesLimitMax } from '../../contract/endpoints/messages.ts';
+import { mergeByTime } from '../../core/merge-by-time.ts';
+import {
+  endsOf,
+  locate,
+  offsetsByPartition,
+  requireInRange,
+  type ReadRange,
+  type ReadScope,
+  type Requester,
+} from './read-range.ts';
 
 type Found = { readonly partition: number; readonly offset: number; readonly timestamp: number };
 type Query = ReadScope & { readonly expression: string; readonly count: number };
@@ -15,7 +22,7 @@ const widening = 4;
 const scanMax = 100_000;
 
 export async function rangeOfLast(
-  client: Bridge,
+  client: Requester,
   query: Query,
   onScanned: (count: number) => void,
 ): Promise<ReadRange> {
@@ -51,7 +58,7 @@ export async function rangeOfLast(
  * decoding failed for any record.
  */
 async function scan(
-  client: Bridge,
+  client: Requester,
   { topic, isolation, expression, count }: Query,
   range: ReadRange,
   onScanned: (count: number) => void,

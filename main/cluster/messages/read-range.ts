@@ -2,15 +2,15 @@
 // finishes.
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import type { Bridge, InputOf, OutputOf } from '../../../main/contract/contract.ts';
-import type { Position } from '../../../main/contract/endpoints/messages.ts';
-import { formatList } from '../../../main/rehearsal/timeline/format.ts';
-import type { LogPosition } from './log-position.ts';
+import { ClusterError } from '../cluster-error.ts';
+import type { Bridge, InputOf, OutputOf } from '../../contract/contract.ts';
+import type { Position } from '../../contract/endpoints/messages.ts';
 
 export type ReadScope = Omit<InputOf<'messages.positions'>, 'from'>;
 /** `until` is exclusive. */
 export type ReadRange = { readonly positions: readonly Position[]; readonly until: readonly Position[] };
+
+export type Requester = Pick<Bridge, 'request'>;
 
 type Start = InputOf<'messages.positions'>['from'];
 type Located = OutputOf<'messages.positions'>;
@@ -26,12 +26,12 @@ export const endsOf = ({ bounds }: Located): readonly Position[] =>
   bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 
 /** Returns the offsets of a position in every partition of the scope. Throws ClusterError if one is unavailable. */
-export async function locate(client: Bridge, scope: ReadScope, from: Start): Promise<Located> {
+export async function locate(client: Requester, scope: ReadScope, from: Start): Promise<Located> {
   for (let attempt = 1; ; attempt++) {
     const located = await client.request('messages.positions', { ...scope, from });
     if (located.unanswered.length === 0) return located;
     if (attempt === locateAttempts) {
-      const names = formatList(located.unanswered.map((partition) => `${scope.topic}-${partition}`));
+      const names = new Intl.ListFormat('en-GB').format(located.unanswered.map((each) => `${scope.topic}-${each}`));
       const advice = 'highwater topic describe shows the leaders; --partition reads the other partitions';
       throw new ClusterError('LEADER_NOT_AVAILABLE', `no leader reports the offsets of ${names}`, advice);
     }
@@ -60,10 +60,10 @@ export function requireInRange(
 
 /** Returns the range between two positions, and a warning if records at its start no longer exist. */
 export async function rangeBetween(
-  client: Bridge,
+  client: Requester,
   scope: ReadScope,
-  from: LogPosition,
-  until: LogPosition | undefined,
+  from: Start,
+  until: Start | undefined,
 ): Promise<ReadRange & { readonly warning: string | null }> {
   const start = await locate(client, scope, from);
   requireInRange({ ...scope, from }, start);

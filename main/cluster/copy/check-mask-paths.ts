@@ -1,0 +1,43 @@
+// Verifies that every mask path matches a field, before anything is written. A misspelled path masks nothing, and a
+// warning at the end of the copy would come after the unmasked values have reached the disk.
+
+import type { MaskRules } from '../../serde/masking/mask-rules.ts';
+import { ClusterError } from '../cluster-error.ts';
+import type { Portion } from './source-reader.ts';
+
+/**
+ * Reads the topics in turns until all paths have matched, which usually takes one portion. Throws ClusterError if a
+ * path matches nothing in any of them.
+ */
+export async function requireMatchingPaths(
+  rules: MaskRules,
+  topics: ReadonlyMap<string, AsyncGenerator<Portion>>,
+  onPortion: (topic: string) => void,
+): Promise<void> {
+  // With `allExcept`, a misspelled path masks more than intended, which is safe.
+  const unmatched = new Set(rules.mode === 'only' ? rules.paths : []);
+  const open = new Map(topics);
+  let [decoded, skipped] = [0, 0];
+  while (open.size > 0) {
+    for (const [topic, portions] of open) {
+      if (unmatched.size === 0) return;
+      const next = await portions.next();
+      if (next.done === true) {
+        open.delete(topic);
+        continue;
+      }
+      for (const path of next.value.matchedPaths) unmatched.delete(path);
+      decoded += next.value.offsets.length;
+      skipped += next.value.skipped.length;
+      onPortion(topic);
+    }
+  }
+  if (unmatched.size === 0 || decoded === 0) return;
+  const paths = [...unmatched].join(', ');
+  throw new ClusterError(
+    'MASK_MATCHES_NOTHING',
+    `no records were copied, because ${unmatched.size === 1 ? `the mask path ${paths} matches` : `the mask paths ${paths} match`} ` +
+      `no field in the ${decoded} selected records${skipped === 0 ? '' : ` (${skipped} more could not be decoded)`}`,
+    'check the spelling and the case of each name, or remove the path',
+  );
+}

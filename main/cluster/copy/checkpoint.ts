@@ -1,0 +1,93 @@
+// The state from which a copy resumes. It holds offsets and counts, but no record data, no filter and no secret.
+//
+// Before each write, the copy saves the state that the write will lead to as `pending`. A write adds at most one batch
+// to a partition, so after a crash the partition's end offset shows whether the write happened. No record is therefore
+// written twice, even if the source has been compacted in the meantime.
+
+import { createHash } from 'node:crypto';
+import * as v from 'valibot';
+import { hexOf } from '../../core/bytes.ts';
+import { ClusterError } from '../cluster-error.ts';
+import type { CopyOptions } from './copy-types.ts';
+import { keyedHashOf } from './mask-secret.ts';
+
+const settings = v.record(v.string(), v.string());
+
+const partitionState = v.object({
+  partition: v.number(),
+  /** The source offsets of the slice. `next` is the first one that has not been handled. */
+  from: v.number(),
+  next: v.number(),
+  until: v.number(),
+  targetEnd: v.number(),
+  copied: v.number(),
+  bytes: v.number(),
+  skipped: v.record(v.string(), v.number()),
+  groups: v.array(v.object({ groupId: v.string(), sourceOffset: v.number(), targetOffset: v.number() })),
+});
+
+const topicState = v.object({
+  topic: v.string(),
+  partitions: v.array(partitionState),
+  pending: v.array(partitionState),
+  matchedPaths: v.array(v.string()),
+  /** The number of records for which the filter could not be evaluated. */
+  unfiltered: v.number(),
+  /** The number of offsets that the source deleted before they were read. */
+  lostOffsets: v.number(),
+  changedSettings: settings,
+  /** The original values of the settings that are changed only while the topic is written. Null means not set. */
+  settingsToRestore: v.record(v.string(), v.nullable(v.string())),
+});
+
+const checkpoint = v.object({
+  version: v.literal(1),
+  fingerprint: v.string(),
+  topics: v.array(topicState),
+});
+
+export type PartitionState = v.InferOutput<typeof partitionState>;
+export type TopicState = v.InferOutput<typeof topicState>;
+export type Checkpoint = v.InferOutput<typeof checkpoint>;
+
+export const restartAdvice = 'delete the copy and start again';
+
+/** Identifies the options that must not change between runs. It does not reveal the secret or the filter. */
+export function fingerprintOf({ slice, masking }: CopyOptions): string {
+  const rules = masking && [masking.rules.mode, masking.rules.paths.toSorted()];
+  const text = `checkpoint ${JSON.stringify([slice.expression, slice.count, rules])}`;
+  return hexOf(masking ? keyedHashOf(masking.secret)(text) : createHash('sha256').update(text).digest());
+}
+
+/** Returns null if no copy has been started. Throws ClusterError if it was started with other options. */
+export function readCheckpoint(options: CopyOptions): Checkpoint | null {
+  const text = options.checkpoint.read();
+  if (text === null) return null;
+  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), checkpoint), text);
+  if (!parsed.success) throw new ClusterError('CANNOT_RESUME', 'the checkpoint of the copy is damaged', restartAdvice);
+  if (parsed.output.fingerprint === fingerprintOf(options)) return parsed.output;
+  throw new ClusterError(
+    'CANNOT_RESUME',
+    'the copy was started with another record count, filter, set of mask paths or masking secret',
+    `resume it with the same options and secret, or ${restartAdvice}`,
+  );
+}
+
+/** Resolves the pending write of an interrupted run, given the current end offsets in the target. */
+export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, number>): void {
+  const pending = new Map(state.pending.map((each) => [each.partition, each]));
+  state.partitions = state.partitions.map((before) => {
+    const [after, end = 0] = [pending.get(before.partition), targetEnds.get(before.partition)];
+    if (end === after?.targetEnd) return after;
+    if (end === before.targetEnd) return before;
+    // Clients may write to the target between two runs. That is only a problem if it hides the outcome of a write.
+    if (after === undefined && end > before.targetEnd) return { ...before, targetEnd: end };
+    throw new ClusterError(
+      'CANNOT_RESUME',
+      `${state.topic}-${before.partition} ends at offset ${end} in the target, but the copy left it at ` +
+        `${before.targetEnd}${after === undefined ? '' : ` or ${after.targetEnd}`}`,
+      restartAdvice,
+    );
+  });
+  state.pending = [];
+}

@@ -1,0 +1,13 @@
+// Handlers of the `copy.*` endpoints. The maskers are loaded on first use, because most clusters never need them.
+
+import type { CopyOutputs } from '../../contract/endpoints/copy.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import type { Messages } from '../messages/messages.ts';
+
+export function copyHandlers(messages: Messages): Pick<EndpointHandlers, keyof CopyOutputs> {
+  return {
+    'copy.read': async (input) => (await import('./read-portion.ts')).readRange(messages, input),
+    'copy.readSelected': async (input) => (await import('./read-portion.ts')).readSelected(messages, input),
+    'copy.previewMask': async (input) => (await import('./mask-preview.ts')).previewMask(messages, input),
+  };
+}

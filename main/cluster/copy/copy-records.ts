@@ -1,0 +1,129 @@
+// Copies a slice of each topic's committed records to another cluster. See docs/CLONE.md, "Records".
+//
+// Records keep their partition, order, timestamp and headers, but not their offsets, so group offsets are translated.
+// The source is only read: the copy joins no group, commits no offset and creates no topic there.
+
+import { groupBy } from '../../core/group-by.ts';
+import { maskRulesProblem, maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { endsOf, locate, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
+import { requireMatchingPaths } from './check-mask-paths.ts';
+import { fingerprintOf, readCheckpoint, recoverTopic, type Checkpoint, type TopicState } from './checkpoint.ts';
+import { resultOf, totalsOf } from './copy-result.ts';
+import type { CopyOptions, CopyProgress, CopyResult, GroupOffset } from './copy-types.ts';
+import { SourceReader } from './source-reader.ts';
+import { TopicWriter } from './topic-writer.ts';
+
+/**
+ * Starts a copy, or resumes the one in `options.checkpoint`. A resumed copy keeps the topics, slices and group offsets
+ * of its first run. Throws ClusterError, after which the copy can be resumed too.
+ */
+export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
+  await requireValidOptions(options);
+  const resumed = readCheckpoint(options);
+  const checkpoint: Checkpoint = resumed ?? { version: 1, fingerprint: fingerprintOf(options), topics: [] };
+  const rules = options.masking?.rules ?? null;
+  const reader = new SourceReader(options);
+  const save = (): void => options.checkpoint.write(JSON.stringify(checkpoint));
+  const report = (phase: CopyProgress['phase'], topic: string): void =>
+    options.onProgress?.({ phase, topic, ...totalsOf(checkpoint.topics) });
+  try {
+    if (resumed === null) {
+      checkpoint.topics = await locateTopics(options, reader, (topic) => report('locating', topic));
+      const portions = new Map(checkpoint.topics.map((each) => [each.topic, reader.read(each.topic, restOf(each))]));
+      if (rules !== null) await requireMatchingPaths(rules, portions, (topic) => report('checking', topic));
+      save();
+    } else for (const state of checkpoint.topics) recoverTopic(state, await targetEndsOf(options, state.topic));
+    for (const state of checkpoint.topics) {
+      await copyTopic(new TopicWriter(options, state, save), reader.read(state.topic, restOf(state)), {
+        save,
+        onPortion: () => report('copying', state.topic),
+      });
+    }
+    save();
+    return resultOf(checkpoint, rules, true);
+  } catch (error) {
+    if (options.signal?.aborted === true && error === options.signal.reason) return resultOf(checkpoint, rules, false);
+    throw error;
+  }
+}
+
+async function requireValidOptions({ masking, slice, source }: CopyOptions): Promise<void> {
+  const maskProblem = masking && maskRulesProblem(masking.rules);
+  if (maskProblem !== null) throw new ClusterError('INVALID_MASK', maskProblem);
+  if (masking !== null && masking.secret.length < maskSecretLengthMin) {
+    throw new ClusterError('INVALID_MASK', `the masking secret needs at least ${maskSecretLengthMin} characters`);
+  }
+  const { problem } = await source('messages.checkExpression', { expression: slice.expression });
+  if (problem !== null) throw new ClusterError('INVALID_FILTER', problem);
+}
+
+async function copyTopic(
+  writer: TopicWriter,
+  portions: ReturnType<SourceReader['read']>,
+  { save, onPortion }: { readonly save: () => void; readonly onPortion: () => void },
+): Promise<void> {
+  try {
+    for await (const portion of portions) {
+      await writer.write(portion);
+      onPortion();
+    }
+  } catch (error) {
+    // If the target is down, restoring fails too. The checkpoint then keeps the settings for the next run.
+    await writer.restoreSettings().catch(() => undefined);
+    save();
+    throw error;
+  }
+  await writer.restoreSettings();
+}
+
+async function locateTopics(
+  options: CopyOptions,
+  reader: SourceReader,
+  onTopic: (topic: string) => void,
+): Promise<TopicState[]> {
+  const groupOffsets = groupBy(options.groupOffsets, ({ topic, partition }) => `${topic} ${partition}`);
+  const states: TopicState[] = [];
+  for (const topic of new Set(options.topics)) {
+    onTopic(topic);
+    const [range, targetEnds] = [await reader.locate(topic), await targetEndsOf(options, topic)];
+    states.push(initialState(topic, range, targetEnds, groupOffsets));
+  }
+  return states;
+}
+
+function initialState(
+  topic: string,
+  range: ReadRange,
+  targetEnds: ReadonlyMap<number, number>,
+  groupOffsets: ReadonlyMap<string, readonly GroupOffset[]>,
+): TopicState {
+  const starts = offsetsByPartition(range.positions);
+  const partitions = range.until.map(({ partition, offset: until }) => {
+    const targetEnd = targetEnds.get(partition);
+    if (targetEnd === undefined) {
+      throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `${topic} has no partition ${partition} in the target`);
+    }
+    const from = Math.min(until, starts.get(partition) ?? until);
+    const groups = (groupOffsets.get(`${topic} ${partition}`) ?? []).map(({ groupId, offset }) => ({
+      groupId,
+      sourceOffset: offset,
+      targetOffset: targetEnd,
+    }));
+    return { partition, from, next: from, until, targetEnd, copied: 0, bytes: 0, skipped: {}, groups };
+  });
+  const counts = { unfiltered: 0, lostOffsets: 0 };
+  return { topic, partitions, pending: [], matchedPaths: [], ...counts, changedSettings: {}, settingsToRestore: {} };
+}
+
+function restOf({ partitions }: TopicState): ReadRange {
+  return {
+    positions: partitions.map(({ partition, next }) => ({ partition, offset: next })),
+    until: partitions.map(({ partition, until }) => ({ partition, offset: until })),
+  };
+}
+
+async function targetEndsOf({ target }: CopyOptions, topic: string): Promise<ReadonlyMap<number, number>> {
+  const scope = { topic, partitions: null, isolation: 'read_uncommitted' } as const;
+  return offsetsByPartition(endsOf(await locate({ request: target }, scope, { kind: 'newest' })));
+}

@@ -1,0 +1,100 @@
+// Reads and masks one portion of a copy. Unmasked records exist only in this process's memory.
+
+import type { InputOf, OutputOf } from '../../contract/contract.ts';
+import type { CopiedPortion } from '../../contract/endpoints/copy.ts';
+import type { Position } from '../../contract/endpoints/messages.ts';
+import { base64Of } from '../../core/bytes.ts';
+import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
+import { maskRulesProblem, type Masking, type MaskRules } from '../../serde/masking/mask-rules.ts';
+import { RecordMasker, type RecordContents } from '../../serde/masking/record-masker.ts';
+import { RecordPacker } from '../../serde/records/packed-records.ts';
+import type { StoredRecord } from '../../wire/records/record.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { refuseFilter, type Messages } from '../messages/messages.ts';
+import type { RecordDecoder } from '../messages/record-decoder.ts';
+import { keyedHashOf } from './mask-secret.ts';
+
+export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
+type Skipped = CopiedPortion['skipped'];
+
+export async function readRange(messages: Messages, input: InputOf<'copy.read'>): Promise<OutputOf<'copy.read'>> {
+  const read = await messages.search.committedRecords(input).catch(refuseFilter);
+  if (read.failedLookups > 0) throw registryError(input.topic, 'the filter needs a schema that could not be loaded');
+  const { positions, atEnd, problems, gaps, scanned, scannedBytes } = read;
+  const portion = await pack(messages, input.topic, read.records, input.masking);
+  return { ...portion, positions, atEnd, problems, gaps, scanned, scannedBytes, unfiltered: read.unfiltered };
+}
+
+export async function readSelected(messages: Messages, input: InputOf<'copy.readSelected'>): Promise<CopiedPortion> {
+  const { records, skipped } = await findRecords(messages, input.topic, input.places);
+  const portion = await pack(messages, input.topic, records, input.masking);
+  return { ...portion, skipped: [...skipped, ...portion.skipped] };
+}
+
+export async function findRecords(
+  messages: Messages,
+  topic: string,
+  places: readonly Position[],
+): Promise<{ readonly records: readonly SourceRecord[]; readonly skipped: Skipped }> {
+  const lookup = messages.reader.lookup(topic, places);
+  const records: SourceRecord[] = [];
+  const skipped: Skipped[number][] = [];
+  for (const place of places) {
+    const found = await lookup.find(place);
+    if (found === null || found.batch.isControl) skipped.push({ ...place, reason: 'the record no longer exists' });
+    else records.push({ partition: place.partition, record: found.record });
+  }
+  return { records, skipped };
+}
+
+async function pack(
+  messages: Messages,
+  topic: string,
+  records: readonly SourceRecord[],
+  masking: Masking | null,
+): Promise<CopiedPortion> {
+  const masker = masking && createMasker(topic, masking.rules, keyedHashOf(masking.secret));
+  const decoder = await messages.search.decoderFor(topic, masker === null ? [] : records.map(({ record }) => record));
+  const packer = new RecordPacker();
+  const offsets: number[] = [];
+  const skipped: Skipped[number][] = [];
+  for (const { partition, record } of records) {
+    const masked = masker === null ? record : maskRecord(topic, masker, decoder, record);
+    if (typeof masked === 'string') {
+      skipped.push({ partition, offset: record.offset, reason: masked });
+      continue;
+    }
+    const { key, value, headers } = masked;
+    packer.add({ partition, key, value, headers, timestamp: record.exactTimestamp });
+    offsets.push(record.offset);
+  }
+  return { records: base64Of(packer.take()), offsets, skipped, matchedPaths: [...(masker?.matchedPaths ?? [])] };
+}
+
+export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): RecordMasker {
+  const problem = maskRulesProblem(rules);
+  if (problem !== null) throw new ClusterError('INVALID_MASK', problem);
+  return new RecordMasker(topic, rules, hash);
+}
+
+/** Throws ClusterError if a schema lookup has failed, because an outage of the registry must not skip records. */
+export function maskRecord(
+  topic: string,
+  masker: RecordMasker,
+  decoder: RecordDecoder,
+  record: StoredRecord,
+): RecordContents | string {
+  const failures: string[] = [];
+  const masked = masker.mask(record, (part, reference) => {
+    const lookup = decoder.lookup(part, reference) ?? { status: 'failed', reason: 'a schema was not looked up' };
+    if (lookup.status === 'failed') failures.push(lookup.reason);
+    return lookup;
+  });
+  if (failures[0] !== undefined) throw registryError(topic, failures[0]);
+  return masked;
+}
+
+function registryError(topic: string, reason: string): ClusterError {
+  const advice = 'try again when the schema registry is available';
+  return new ClusterError('NO_SCHEMA', `the records of ${topic} could not be decoded: ${reason}`, advice);
+}

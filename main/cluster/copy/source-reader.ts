@@ -1,0 +1,99 @@
+// Finds and reads the slices of a copy, within the rate limit. It sends only requests that change nothing.
+
+import type { Bridge, OutputOf } from '../../contract/contract.ts';
+import { copyReadRecordsMax } from '../../contract/endpoints/copy.ts';
+import type { Position } from '../../contract/endpoints/messages.ts';
+import { pause } from '../../runtime/pause.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { rangeOfLast } from '../messages/last-records.ts';
+import { endsOf, locate, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
+import type { CopyOptions } from './copy-types.ts';
+
+export type Portion = OutputOf<'copy.read'>;
+
+const firstLimit = 100;
+const portionBytesMax = 1_600_000;
+const portionsPerSecond = 4;
+/** A read that makes no progress, for example during a leader election, is repeated this often. */
+const stalledReadsMax = 20;
+const stalledPauseMs = 500;
+const cancelCheckMs = 100;
+
+export class SourceReader {
+  readonly #options: CopyOptions;
+  /** The time at which the bytes read so far are within the rate limit. */
+  #dueMs = 0;
+
+  constructor(options: CopyOptions) {
+    this.#options = options;
+  }
+
+  /** The end of the slice is fixed here, so that the copy of a busy topic finishes. */
+  async locate(topic: string): Promise<ReadRange> {
+    const { count, sinceMs, expression } = this.#options.slice;
+    const client = { request: this.#request };
+    const scope = { topic, partitions: null, isolation: 'read_committed' } as const;
+    const start = await locate(
+      client,
+      scope,
+      sinceMs === null ? { kind: 'oldest' } : { kind: 'time', wallMs: sinceMs },
+    );
+    const starts = offsetsByPartition(start.positions);
+    const until = endsOf(start);
+    const offsets = until.reduce((sum, { partition, offset }) => sum + offset - (starts.get(partition) ?? 0), 0);
+    if (count === null || count >= offsets) return { positions: start.positions, until };
+    if (count === 0) return { positions: until, until };
+    const last = await rangeOfLast(client, { ...scope, expression, count }, () => undefined);
+    const later = ({ partition, offset }: Position): Position => ({
+      partition,
+      offset: Math.max(offset, starts.get(partition) ?? 0),
+    });
+    return { positions: last.positions.map(later), until: last.until };
+  }
+
+  /** Yields the range in portions. Throws ClusterError if a partition stays unreadable. */
+  async *read(topic: string, range: ReadRange): AsyncGenerator<Portion> {
+    const { slice, masking, bytesPerSecond, clock } = this.#options;
+    const ends = offsetsByPartition(range.until);
+    const isOpen = ({ partition, offset }: Position): boolean => offset < (ends.get(partition) ?? 0);
+    const portionBytes = Math.min(portionBytesMax, (bytesPerSecond ?? Infinity) / portionsPerSecond);
+    const fixed = { topic, until: [...range.until], expression: slice.expression, masking };
+    let positions = range.positions.filter(isOpen);
+    for (let [limit, stalledReads] = [firstLimit, 0]; positions.length > 0;) {
+      const portion = await this.#request('copy.read', { ...fixed, positions, limit });
+      yield portion;
+      if (portion.atEnd) return;
+      const before = offsetsByPartition(positions);
+      const hasMoved = portion.positions.some(({ partition, offset }) => offset !== before.get(partition));
+      stalledReads = hasMoved ? 0 : stalledReads + 1;
+      if (stalledReads >= stalledReadsMax) throw unreadable(topic, portion);
+      if (!hasMoved) await pause(clock, stalledPauseMs);
+      positions = portion.positions.filter(isOpen);
+      if (portion.scannedBytes > 0) {
+        limit = Math.min(copyReadRecordsMax, Math.ceil((portionBytes * portion.scanned) / portion.scannedBytes));
+      }
+    }
+  }
+
+  /** Waits until the rate limit allows another request. Throws the signal's reason if the copy is cancelled. */
+  readonly #request: Bridge['request'] = async (endpoint, input) => {
+    const { source, clock, signal, bytesPerSecond } = this.#options;
+    for (;;) {
+      signal?.throwIfAborted();
+      const leftMs = this.#dueMs - clock.monotonicMs();
+      if (leftMs <= 0) break;
+      await pause(clock, Math.min(leftMs, cancelCheckMs));
+    }
+    const startedMs = clock.monotonicMs();
+    const output = await source(endpoint, input);
+    const bytes = typeof output === 'object' && output !== null && 'scannedBytes' in output ? output.scannedBytes : 0;
+    if (bytesPerSecond !== null) this.#dueMs = startedMs + (Number(bytes) * 1000) / bytesPerSecond;
+    return output;
+  };
+}
+
+function unreadable(topic: string, { problems: [problem] }: Portion): ClusterError {
+  const what = problem === undefined ? topic : `${topic}-${problem.partition}`;
+  const why = problem?.message ?? 'the source returns no records';
+  return new ClusterError('NOT_READ', `${what} could not be read: ${why}`, 'resume the copy when it is readable');
+}

@@ -1,0 +1,190 @@
+// Writes the portions of one topic to the target, and keeps the topic's checkpoint state in step with them.
+
+import type { ConfigView } from '../../contract/endpoints/topics.ts';
+import { readConfigs } from '../../contract/retention-configs.ts';
+import { SchemaTranslator } from '../../contract/schema-translator.ts';
+import { base64Of } from '../../core/bytes.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { pause } from '../../runtime/pause.ts';
+import { RecordPacker, unpackRecords, type PackedRecord } from '../../serde/records/packed-records.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { offsetsByPartition } from '../messages/read-range.ts';
+import type { PartitionState, TopicState } from './checkpoint.ts';
+import type { CopyOptions } from './copy-types.ts';
+import type { Portion } from './source-reader.ts';
+import { neededSettings, type WriteFacts } from './target-settings.ts';
+
+/** A record of the source, or the reason why it is skipped. */
+type Entry = { readonly partition: number; readonly offset: number; readonly record: PackedRecord | string };
+
+/** Resuming relies on one batch per partition and write, so this must be below the producer's batch size. */
+const writeBytesMax = 850_000;
+/** Upper bounds of the bytes that a batch adds to a record, and to a header. */
+const [recordOverheadBytes, headerOverheadBytes] = [100, 10];
+/** A changed setting is confirmed by one broker. The leaders of the partitions apply it moments later. */
+const settingsPropagationMs = 500;
+
+export class TopicWriter {
+  readonly #options: CopyOptions;
+  readonly #state: TopicState;
+  readonly #save: () => void;
+  readonly #translator: SchemaTranslator;
+  #configs: readonly ConfigView[] | null = null;
+
+  constructor(options: CopyOptions, state: TopicState, save: () => void) {
+    this.#options = options;
+    this.#state = state;
+    this.#save = save;
+    const { topic } = state;
+    this.#translator = new SchemaTranslator({
+      source: { request: options.source, topic },
+      target: { request: options.target, topic },
+      registers: true,
+    });
+  }
+
+  async write(portion: Portion): Promise<void> {
+    const state = this.#state;
+    state.matchedPaths = [...new Set([...state.matchedPaths, ...portion.matchedPaths])];
+    let [entries, bytes]: [Entry[], number] = [[], 0];
+    for (const entry of await this.#entriesOf(portion)) {
+      if (bytes > 0 && bytes + sizeOf(entry) > writeBytesMax) {
+        await this.#writeEntries(entries);
+        [entries, bytes] = [[], 0];
+      }
+      entries.push(entry);
+      bytes += sizeOf(entry);
+    }
+    await this.#writeEntries(entries);
+    // The positions also pass transaction markers, aborted records and records that the filter rejected.
+    const positions = offsetsByPartition(portion.positions);
+    for (const own of state.partitions) own.next = Math.max(own.next, positions.get(own.partition) ?? 0);
+    state.unfiltered += portion.unfiltered;
+    for (const { partition, cause, fromOffset, toOffset } of portion.gaps) {
+      const own = state.partitions.find((each) => each.partition === partition);
+      state.lostOffsets += cause === 'deleted' || own === undefined ? toOffset - fromOffset : own.until - own.next;
+    }
+  }
+
+  /** Restores the settings that were changed only for the copy. */
+  async restoreSettings(): Promise<void> {
+    const original = Object.entries(this.#state.settingsToRestore);
+    if (original.length === 0) return;
+    const set = Object.fromEntries(original.flatMap(([name, value]) => (value === null ? [] : [[name, value]])));
+    const unset = original.flatMap(([name, value]) => (value === null ? [name] : []));
+    await this.#options.target('topic.alterConfigs', { topic: this.#state.topic, set, unset, validateOnly: false });
+    this.#state.settingsToRestore = {};
+  }
+
+  /** Returns the records with the target's schema ids, and the skipped ones, in offset order. */
+  async #entriesOf({ records, offsets, skipped }: Portion): Promise<readonly Entry[]> {
+    const entries: Entry[] = skipped.map(({ partition, offset, reason }) => ({ partition, offset, record: reason }));
+    const { compacts } = readConfigs(await this.#currentConfigs());
+    for (const [index, read] of unpackRecords(Buffer.from(records, 'base64')).entries()) {
+      const isRejected = compacts && read.key === null;
+      const record = isRejected ? 'a compacted topic needs a key' : await this.#translator.translate(read);
+      entries.push({ partition: read.partition ?? 0, offset: offsets[index] ?? 0, record });
+    }
+    return entries.sort((a, b) => a.partition - b.partition || a.offset - b.offset);
+  }
+
+  async #writeEntries(entries: readonly Entry[]): Promise<void> {
+    const state = this.#state;
+    const byPartition = groupBy(entries, ({ partition }) => partition);
+    const after = state.partitions.map((before) => advance(before, byPartition.get(before.partition) ?? []));
+    const records = entries.flatMap(({ record }) => (typeof record === 'string' ? [] : [record]));
+    if (records.length > 0) {
+      await this.#adjustSettings(factsOf([...byPartition.values()], records, after));
+      state.pending = after.filter(({ partition }) => byPartition.has(partition));
+      this.#save();
+      await this.#produce(records);
+    }
+    [state.partitions, state.pending] = [after, []];
+  }
+
+  async #produce(records: readonly PackedRecord[]): Promise<void> {
+    const { topic } = this.#state;
+    const packer = new RecordPacker();
+    for (const record of records) packer.add(record);
+    const input = { topic, records: base64Of(packer.take()), firstTold: 0 };
+    const { written, told } = await this.#options.target('messages.import', input);
+    if (written === records.length) return;
+    const failure = told.map(({ result }) => result).find((result) => 'code' in result);
+    throw new ClusterError(
+      failure?.code ?? 'FAILED',
+      `${topic} could not be written: ${failure?.message ?? 'the target rejected a record'}`,
+      'resume the copy when the target accepts writes; no record is written twice',
+    );
+  }
+
+  async #currentConfigs(): Promise<readonly ConfigView[]> {
+    this.#configs ??= (await this.#options.target('topic.configs', { topic: this.#state.topic })).configs;
+    return this.#configs;
+  }
+
+  async #adjustSettings(facts: WriteFacts): Promise<void> {
+    const { target, clock } = this.#options;
+    const state = this.#state;
+    const configs = await this.#currentConfigs();
+    const { temporary, permanent } = neededSettings(configs, facts, clock.wallMs());
+    const set = { ...temporary, ...permanent };
+    if (Object.keys(set).length === 0) return;
+    for (const { name, value, source } of configs) {
+      if (name in temporary && !(name in state.settingsToRestore)) {
+        state.settingsToRestore[name] = source === 'topic' ? value : null;
+      }
+    }
+    state.changedSettings = { ...state.changedSettings, ...permanent };
+    // The original values are saved first, so that a resumed copy can still restore them after a crash.
+    this.#save();
+    await target('topic.alterConfigs', { topic: state.topic, set, unset: [], validateOnly: false });
+    await pause(clock, settingsPropagationMs);
+    this.#configs = null;
+  }
+}
+
+function sizeOf({ record }: Entry): number {
+  if (typeof record === 'string') return 0;
+  const { key, value, headers } = record;
+  return headers.reduce(
+    (sum, header) => sum + Buffer.byteLength(header.key) + (header.value?.length ?? 0) + headerOverheadBytes,
+    (key?.length ?? 0) + (value?.length ?? 0) + recordOverheadBytes,
+  );
+}
+
+const totalSizeOf = (entries: readonly Entry[]): number => entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
+
+/** Returns a partition's state after its entries have been written. */
+function advance(before: PartitionState, entries: readonly Entry[]): PartitionState {
+  const last = entries.at(-1);
+  if (last === undefined) return before;
+  const skipped = { ...before.skipped };
+  for (const { record } of entries) if (typeof record === 'string') skipped[record] = (skipped[record] ?? 0) + 1;
+  const written = entries.filter(({ record }) => typeof record !== 'string');
+  return {
+    ...before,
+    next: last.offset + 1,
+    targetEnd: before.targetEnd + written.length,
+    copied: before.copied + written.length,
+    bytes: before.bytes + totalSizeOf(written),
+    skipped,
+    groups: before.groups.map((group) => {
+      const read = written.findLastIndex(({ offset }) => offset < group.sourceOffset) + 1;
+      return read === 0 ? group : { ...group, targetOffset: before.targetEnd + read };
+    }),
+  };
+}
+
+function factsOf(
+  batches: readonly (readonly Entry[])[],
+  records: readonly PackedRecord[],
+  after: readonly PartitionState[],
+): WriteFacts {
+  const times = records.map(({ timestamp }) => Number(timestamp)).filter((time) => time >= 0);
+  return {
+    timestamps: times.length === 0 ? null : { oldest: Math.min(...times), newest: Math.max(...times) },
+    // Compression slightly enlarges random data.
+    batchBytes: Math.ceil(Math.max(...batches.map(totalSizeOf)) * 1.01),
+    partitionBytes: Math.max(...after.map(({ bytes }) => bytes)),
+  };
+}

@@ -1,0 +1,85 @@
+// Endpoints that read records for a copy to another cluster. Records are masked here, in the source's engine, and the
+// caller writes them to the target with `messages.import`.
+
+import * as v from 'valibot';
+import { maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
+import type { FieldSuggestion } from '../../serde/masking/personal-fields.ts';
+import { copiedRecordsMax, type MessageOutputs, type Position } from './messages.ts';
+
+const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+const positions = v.array(v.object({ partition: count, offset: count }));
+const places = v.pipe(positions, v.minLength(1), v.maxLength(copiedRecordsMax));
+
+export const maskRulesSchema = v.object({
+  mode: v.picklist(['only', 'allExcept']),
+  paths: v.pipe(v.array(v.pipe(v.string(), v.maxLength(1000))), v.maxLength(500), v.readonly()),
+});
+const masking = v.nullable(
+  v.object({ rules: maskRulesSchema, secret: v.pipe(v.string(), v.minLength(maskSecretLengthMin)) }),
+);
+
+export const copyReadRecordsMax = 10_000;
+
+export const copyInputs = {
+  /** Reads the next committed records of a range. The caller passes the returned positions back to continue. */
+  'copy.read': v.object({
+    topic,
+    positions,
+    until: positions,
+    expression: v.string(),
+    limit: v.pipe(count, v.minValue(1), v.maxValue(copyReadRecordsMax)),
+    masking,
+  }),
+  /** Reads the records at the given offsets. */
+  'copy.readSelected': v.object({ topic, places, masking }),
+  /**
+   * Masks a sample with a throwaway secret, and suggests fields to mask. The sample is the records at `places`, or else
+   * the topic's newest records.
+   */
+  'copy.previewMask': v.object({ topic, places: v.nullable(places), rules: v.nullable(maskRulesSchema) }),
+} as const;
+
+export type CopiedPortion = {
+  /** Base64 of the format in main/serde/records/packed-records.ts. Each partition's records are in offset order. */
+  readonly records: string;
+  /** The source offset of each record. */
+  readonly offsets: readonly number[];
+  /** The records that could not be read or masked. A reason never contains record data. */
+  readonly skipped: readonly (Position & { readonly reason: string })[];
+  /** The mask paths that matched a field. */
+  readonly matchedPaths: readonly string[];
+};
+
+/** A decoded record. Long text is truncated. */
+export type PreviewedRecord = {
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: readonly { readonly key: string; readonly value: string | null }[];
+};
+
+export type MaskPreview = {
+  /** The number of records in the sample. `records` has only a few of them. */
+  readonly sampled: number;
+  /** `after` is the reason if the record would be skipped. */
+  readonly records: readonly (Position & {
+    readonly before: PreviewedRecord;
+    readonly after: PreviewedRecord | string;
+  })[];
+  /** The number of sampled records that would be skipped. */
+  readonly skipped: number;
+  /** The paths that apply to this topic but match no field in the sample. */
+  readonly unmatchedPaths: readonly string[];
+  /** The fields that look personal and that the rules leave unmasked. */
+  readonly suggestions: readonly FieldSuggestion[];
+};
+
+export type CopyOutputs = {
+  'copy.read': CopiedPortion &
+    Pick<MessageOutputs['messages.read'], 'positions' | 'atEnd' | 'problems' | 'gaps' | 'scanned' | 'scannedBytes'> & {
+      /** The number of records that were left out because the filter could not be evaluated for them. */
+      readonly unfiltered: number;
+    };
+  'copy.readSelected': CopiedPortion;
+  'copy.previewMask': MaskPreview;
+};

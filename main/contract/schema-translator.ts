@@ -1,0 +1,182 @@
+// Rewrites the schema ids of records that are copied to another cluster. Pure: it only sends requests.
+//
+// An id is valid only in its own registry. The target may have another schema with the same id, and that schema can
+// read the same bytes without an error, as different data. A record therefore keeps its id only if both registries mean
+// the same schema by it.
+
+import { errorMessage } from '../core/error-message.ts';
+import { framingBytes } from '../serde/decoders/decoders.ts';
+import { isLongKey } from '../serde/decoders/registry-decoder.ts';
+import {
+  findSchemaHeader,
+  schemaHeaders,
+  schemaReferenceOf,
+  withHeaderFraming,
+  type RecordPart,
+  type SchemaReference,
+} from '../serde/decoders/schema-reference.ts';
+import type { PackedRecord } from '../serde/records/packed-records.ts';
+import { addConfluentFraming } from '../serde/schemas/framing.ts';
+import type { Bridge, InputOf } from './contract.ts';
+import type { SchemaForReading, SchemaReferenceView } from './endpoints/schemas.ts';
+
+type Side = { readonly request: Bridge['request']; readonly topic: string };
+
+type TranslatorOptions = {
+  readonly source: Side;
+  readonly target: Side;
+  /** Whether a schema that the target's registry lacks is registered there. Otherwise its records are not copied. */
+  readonly registers: boolean;
+};
+
+/** The id in the target's registry, null to keep the reference, or the reason why the record cannot be copied. */
+type Translation = number | string | null;
+type Registered = { readonly id: number; readonly version: number };
+
+const rememberedMax = 1000;
+const noRegistry = 'no-registry';
+
+export class SchemaTranslator {
+  /** Whether a record with a schema id was passed on although the target has no registry that could confirm the id. */
+  hasUncheckedIds = false;
+  readonly #options: TranslatorOptions;
+  readonly #sourceSchemas = new Map<string, SchemaForReading | null>();
+  readonly #translations = new Map<string, Translation>();
+  #hasTargetRegistry = true;
+
+  constructor(options: TranslatorOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the record for the target, or the reason why it cannot be copied. Throws if a registry is unavailable. */
+  async translate(record: PackedRecord): Promise<PackedRecord | string> {
+    let result = record;
+    for (const part of ['key', 'value'] as const) {
+      const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];
+      const reference = bytes === null ? null : schemaReferenceOf(bytes, header);
+      if (bytes === null || reference === null) continue;
+      const { source } = this.#options;
+      const key = `${part} ${reference}`;
+      // The source's registry is not needed for a target without one, so it may be unavailable then.
+      if (this.#hasTargetRegistry && !this.#translations.has(key) && !this.#sourceSchemas.has(key)) {
+        this.#hasTargetRegistry = (await resolve(this.#options.target, part, reference)) !== noRegistry;
+      }
+      const schema = await remembered(this.#sourceSchemas, key, async () => {
+        const found = this.#hasTargetRegistry ? await resolve(source, part, reference) : null;
+        return found === noRegistry ? null : found;
+      });
+      const lookup =
+        schema === null ? ({ status: 'unknown', reason: '' } as const) : ({ status: 'found', schema } as const);
+      if (isLongKey({ topic: source.topic, part, bytes, header }, lookup)) continue;
+      this.hasUncheckedIds ||= !this.#hasTargetRegistry;
+      if (!this.#hasTargetRegistry) continue;
+      const id = await remembered(this.#translations, key, () => this.#translateReference(part, reference, schema));
+      if (typeof id === 'string') return `the ${part} ${id}`;
+      if (id !== null) result = withSchemaId(result, part, id);
+    }
+    return result;
+  }
+
+  async #translateReference(
+    part: RecordPart,
+    reference: SchemaReference,
+    schema: SchemaForReading | null,
+  ): Promise<Translation> {
+    const { source, target, registers } = this.#options;
+    const namesake = await resolve(target, part, reference);
+    const isTaken = namesake !== null && namesake !== noRegistry;
+    if (schema === null) {
+      return isTaken ? 'has a schema id that is unknown in the source and means another schema in the target' : null;
+    }
+    if (isTaken && namesake.kind === schema.kind && namesake.text === schema.text) return null;
+    const name = schema.subject.replace(/^:[^:]*:/, '');
+    const subject = name === `${source.topic}-${part}` ? `${target.topic}-${part}` : name;
+    const described = `has version ${schema.version} of the schema ${schema.subject}`;
+    const sent = await this.#withTargetReferences(schema).catch(asReason);
+    if (typeof sent === 'string') return `${described}, whose references the target’s registry rejects: ${sent}`;
+    for (const candidate of sent === null ? [] : new Set([subject, name])) {
+      const known = sent && (await this.#find({ ...sent, subject: candidate }));
+      if (known) return known.id;
+    }
+    if (sent === null || !registers) return `${described}, which the target’s registry does not have`;
+    const registered = await target.request('schemas.register', { ...sent, subject }).catch(asReason);
+    return typeof registered === 'string'
+      ? `${described}, which could not be registered as ${subject}: ${registered}`
+      : registered.id;
+  }
+
+  /** Returns the schema as the target would register it, or null if the target lacks a schema that it refers to. */
+  async #withTargetReferences(
+    schema: Pick<SchemaForReading, 'subject' | 'version'> & Partial<SchemaForReading>,
+  ): Promise<InputOf<'schemas.register'> | null> {
+    const { source, target, registers } = this.#options;
+    const { subject, version, kind, text } = schema;
+    const listed = await source.request('schemas.subject', { subject, version }).catch((error: unknown) => {
+      if (text === undefined) throw error;
+      return null;
+    });
+    const own = listed?.versions.find((each) => each.version === version && (schema.id ?? each.id) === each.id);
+    // A deleted version is not listed, but its id still resolves to a text that includes its references.
+    if (own === undefined) return kind && text !== undefined ? { subject, kind, text, references: [] } : null;
+    const references: SchemaReferenceView[] = [];
+    for (const reference of own.references) {
+      const sent = await this.#withTargetReferences(reference);
+      if (sent === null) return null;
+      const found = (await this.#find(sent)) ?? (registers ? await target.request('schemas.register', sent) : null);
+      if (found === null) return null;
+      references.push({ ...reference, version: found.version });
+    }
+    return { subject, kind: own.kind, text: own.text, references };
+  }
+
+  /** Lets the target's registry compare the schemas, because registries format the same schema differently. */
+  async #find(sent: InputOf<'schemas.check'>): Promise<Registered | null> {
+    const { request } = this.#options.target;
+    const { known: version } = await request('schemas.check', sent);
+    if (version === null) return null;
+    const { versions } = await request('schemas.subject', { subject: sent.subject, version });
+    return versions.find((each) => each.version === version) ?? null;
+  }
+}
+
+const codeOf = (error: unknown): unknown => (error instanceof Error && 'code' in error ? error.code : null);
+
+/** Returns the message of a registry's refusal. An outage is thrown again, because it must not skip records. */
+function asReason(error: unknown): string {
+  if (!/^(?:INVALID_SCHEMA|READ_ONLY|REGISTRY_(?:403|404|409|422))/.test(String(codeOf(error)))) throw error;
+  return errorMessage(error);
+}
+
+async function resolve(
+  { request, topic }: Side,
+  part: RecordPart,
+  reference: SchemaReference,
+): Promise<SchemaForReading | null | typeof noRegistry> {
+  try {
+    return await request('schemas.resolve', { subject: `${topic}-${part}`, reference });
+  } catch (error) {
+    if (codeOf(error) === 'NO_SCHEMA_REGISTRY') return noRegistry;
+    throw error;
+  }
+}
+
+async function remembered<Value>(known: Map<string, Value>, key: string, load: () => Promise<Value>): Promise<Value> {
+  const cached = known.get(key);
+  if (cached !== undefined) return cached;
+  const value = await load();
+  if (known.size >= rememberedMax) known.clear();
+  known.set(key, value);
+  return value;
+}
+
+/** Replaces the id where the record has it: in its schema header, or else in the framing. */
+function withSchemaId(record: PackedRecord, part: RecordPart, id: number): PackedRecord {
+  const reframe = (framed: Uint8Array): Uint8Array => addConfluentFraming(id, null, framed.subarray(framingBytes));
+  const fromHeader = withHeaderFraming(new Uint8Array(), findSchemaHeader(part, record.headers));
+  if (fromHeader.length === 0) return { ...record, [part]: reframe(record[part] ?? new Uint8Array()) };
+  const value = reframe(fromHeader);
+  return {
+    ...record,
+    headers: record.headers.map((one) => (one.key === schemaHeaders[part] ? { ...one, value } : one)),
+  };
+}

@@ -1,0 +1,165 @@
+// Masks Avro binary data. It walks the bytes with the writer's schema and re-encodes only the masked scalars, so every
+// other field keeps its exact bytes, and unions keep their branch. Pure.
+
+import { bytesOfUtf8, hexOf } from '../../core/bytes.ts';
+import { resolveType, type AvroCollectionType, type AvroType, type FixedType } from '../schemas/avro/avro-types.ts';
+import { isVariableDecimal, logicalTypeOf } from '../schemas/avro/logical-types.ts';
+import { ByteReader } from '../schemas/byte-reader.ts';
+import { bytesOfHexText } from '../schemas/byte-text.ts';
+import { ByteWriter } from '../schemas/byte-writer.ts';
+import { bytesOfInteger, fixedLengthIntegerBytes, integerOfBytes } from '../schemas/decimals.ts';
+import type { FieldCursor } from './field-cursor.ts';
+import { maskBytes, maskString } from './json-masker.ts';
+import { maskText, maskUuid } from './text-masks.ts';
+import type { ValueMasks } from './value-masks.ts';
+
+const depthMax = 400;
+const itemsMax = 1_000_000;
+
+/** `payload` has no framing. Throws SchemaProblem if it does not match the schema. */
+export function maskAvro(masks: ValueMasks, type: AvroType, payload: Uint8Array, cursor: FieldCursor): Uint8Array {
+  // Confluent's serializers write a value whose whole schema is `bytes` without a length.
+  if (type.kind === 'bytes') return maskAvroBytes(masks, type, payload, cursor);
+  return new AvroMasker(masks, payload).run(type, cursor);
+}
+
+class AvroMasker {
+  readonly #masks: ValueMasks;
+  readonly #payload: Uint8Array;
+  readonly #reader: ByteReader;
+  readonly #out = new ByteWriter();
+  #items = 0;
+
+  constructor(masks: ValueMasks, payload: Uint8Array) {
+    this.#masks = masks;
+    this.#payload = payload;
+    this.#reader = new ByteReader(payload);
+  }
+
+  run(type: AvroType, cursor: FieldCursor): Uint8Array {
+    this.#value(type, cursor, 0);
+    if (this.#reader.left > 0) this.#reader.fail('bytes are left over');
+    return this.#out.written();
+  }
+
+  #value(declared: AvroType, field: FieldCursor, depth: number): void {
+    const [reader, out, masks] = [this.#reader, this.#out, this.#masks];
+    if (depth > depthMax) reader.fail('the value is nested too deeply');
+    const type = resolveType(declared);
+    const from = reader.at;
+    const keep = (): void => out.bytes(this.#payload.subarray(from, reader.at));
+    switch (type.kind) {
+      case 'null':
+        return;
+      case 'record':
+        if (isVariableDecimal(type) && field.masks) {
+          out.zigzag(reader.long('a scale'));
+          return this.#writeBytes(bytesOfInteger(masks.integer(integerOfBytes(this.#readBytes()))));
+        }
+        for (const { name, type: inner } of type.fields) this.#value(inner, field.child(name), depth + 1);
+        return;
+      case 'union': {
+        const branch = type.branches[Number(reader.long('a union'))] ?? reader.fail('the union has no such branch');
+        keep();
+        return this.#value(branch, field, depth + 1);
+      }
+      case 'array':
+      case 'map':
+        return this.#collection(type, field, depth);
+      case 'enum': {
+        const symbol = type.symbols[Number(reader.long('an enum'))] ?? reader.fail('the enum has no such symbol');
+        return field.masks ? out.zigzag(type.symbols.indexOf(masks.symbol(symbol, type.symbols))) : keep();
+      }
+      case 'boolean':
+        if (reader.byte('a boolean') > 1) reader.fail('a boolean is neither 0 nor 1');
+        return field.masks ? out.byte(0) : keep();
+      case 'int':
+      case 'long': {
+        const value = reader.long('an integer');
+        return field.masks ? out.zigzag(this.#maskInteger(type, BigInt(value))) : keep();
+      }
+      case 'float':
+      case 'double': {
+        const value = reader[type.kind]();
+        return field.masks ? out[type.kind](masks.float(value, type.kind === 'float' ? 32 : 64)) : keep();
+      }
+      case 'fixed': {
+        const bytes = reader.take(type.size, 'a fixed');
+        return field.masks ? out.bytes(this.#maskFixed(type, bytes)) : keep();
+      }
+      case 'bytes':
+        return this.#writeBytes(maskAvroBytes(masks, type, this.#readBytes(), field));
+      case 'string': {
+        const text = reader.text(this.#readBytes(), 'a string');
+        const masked = field.isUntouched ? text : this.#maskString(type, text, field);
+        return masked === text && !field.masks ? keep() : this.#writeBytes(bytesOfUtf8(masked));
+      }
+    }
+  }
+
+  /** The keys of a masked map are data, so they are masked too. */
+  #collection({ kind, items }: AvroCollectionType, field: FieldCursor, depth: number): void {
+    const reader = this.#reader;
+    for (;;) {
+      const signedCount = Number(reader.long('a block'));
+      // A negative count is followed by the size of the block. Masks can change that size, so it is left out.
+      if (signedCount < 0) reader.long('the size of a block');
+      const count = Math.abs(signedCount);
+      if ((this.#items += count) > itemsMax) reader.fail('there are too many items');
+      this.#out.zigzag(count);
+      if (count === 0) return;
+      for (let index = 0; index < count; index++) {
+        let item = field;
+        if (kind === 'map') {
+          const bytes = this.#readBytes();
+          const key = reader.text(bytes, 'a key');
+          item = field.child(key);
+          this.#writeBytes(field.masks && item.masks ? bytesOfUtf8(maskText(this.#masks, key)) : bytes);
+        }
+        this.#value(items, item, depth + 1);
+      }
+    }
+  }
+
+  #maskInteger(type: AvroType, value: bigint): bigint {
+    const logical = logicalTypeOf(type);
+    if (logical === null || logical.kind === 'decimal' || logical.kind === 'uuid') return this.#masks.integer(value);
+    return this.#masks.time(value, logical.kind, logical.unitNanoseconds);
+  }
+
+  /** Debezium writes the enum column of a database as a string, and lists the allowed values in a parameter. */
+  #maskString(type: Extract<AvroType, { properties: unknown }>, text: string, field: FieldCursor): string {
+    const parameters = type.properties.get('connect.parameters');
+    const isEnum = field.masks && type.properties.get('connect.name') === 'io.debezium.data.Enum';
+    const allowed: unknown = isEnum && parameters instanceof Map ? parameters.get('allowed') : null;
+    if (typeof allowed === 'string') return this.#masks.symbol(text, allowed.split(','));
+    return maskString(this.#masks, text, field);
+  }
+
+  #maskFixed(type: FixedType, bytes: Uint8Array): Uint8Array {
+    const logical = logicalTypeOf(type);
+    if (logical?.kind === 'uuid') {
+      const uuid = hexOf(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+      return bytesOfHexText(`0x${maskUuid(this.#masks, uuid).replaceAll('-', '')}`) ?? this.#masks.bytes(bytes);
+    }
+    if (logical?.kind !== 'decimal') return this.#masks.bytes(bytes);
+    // A mask has as many digits as the original, so it can overflow only a size that is too small for the precision.
+    const masked = this.#masks.integer(integerOfBytes(bytes));
+    return fixedLengthIntegerBytes(masked, type.size) ?? this.#masks.bytes(bytes);
+  }
+
+  #readBytes(): Uint8Array {
+    return this.#reader.take(Number(this.#reader.long('a length')), 'a string or bytes');
+  }
+
+  #writeBytes(bytes: Uint8Array): void {
+    this.#out.zigzag(bytes.length);
+    this.#out.bytes(bytes);
+  }
+}
+
+function maskAvroBytes(masks: ValueMasks, type: AvroType, bytes: Uint8Array, field: FieldCursor): Uint8Array {
+  if (field.isUntouched) return bytes;
+  if (logicalTypeOf(type)?.kind !== 'decimal') return maskBytes(masks, bytes, field);
+  return field.masks ? bytesOfInteger(masks.integer(integerOfBytes(bytes))) : bytes;
+}

@@ -1,0 +1,81 @@
+// Follows the mask paths while a masker descends into a record, and reports for each field whether it is masked. Pure.
+
+import type { MaskPath, MaskRules } from './mask-rules.ts';
+
+/** A path whose first `at` segments have matched. */
+type PartialMatch = { readonly path: MaskPath; readonly at: number };
+
+type Shared = {
+  readonly mode: MaskRules['mode'];
+  readonly matchedPaths: Set<string>;
+  /** Cursors with the same partial matches are shared, which bounds their number whatever the records contain. */
+  readonly cursors: Map<string, FieldCursor>;
+};
+
+const cachedChildrenMax = 1000;
+
+export class FieldCursor {
+  /** Whether a scalar at this position is masked. */
+  readonly masks: boolean;
+  /** Whether neither this field nor any field inside it is masked. */
+  readonly isUntouched: boolean;
+  readonly #shared: Shared;
+  /** Whether a path has selected this field or one that contains it. */
+  readonly #isSelected: boolean;
+  readonly #partial: readonly PartialMatch[];
+  readonly #children = new Map<string, FieldCursor>();
+
+  private constructor(shared: Shared, isSelected: boolean, partial: readonly PartialMatch[]) {
+    this.#shared = shared;
+    this.#isSelected = isSelected;
+    this.#partial = partial;
+    this.masks = isSelected === (shared.mode === 'only');
+    this.isUntouched = !this.masks && (isSelected || partial.length === 0);
+  }
+
+  /** Returns the cursor of a whole record. The text of each path that matches a field is added to `matchedPaths`. */
+  static ofRecord(mode: MaskRules['mode'], paths: readonly MaskPath[], matchedPaths: Set<string>): FieldCursor {
+    const partial = paths.map((path) => ({ path, at: 0 }));
+    return new FieldCursor({ mode, matchedPaths, cursors: new Map() }, false, partial);
+  }
+
+  /** `alias` is a second name of the field, such as the JSON name of a Protobuf field. */
+  child(name: string, alias = name): FieldCursor {
+    if (this.#partial.length === 0) return this;
+    const key = alias === name ? name : `${name}\n${alias}`;
+    const known = this.#children.get(key);
+    if (known !== undefined) return known;
+    // A name with dots, which is usual for headers, also matches a path that spells it without quotes.
+    const spellings = [[name], [alias], name.split('.')];
+    const next = new Map<string, PartialMatch>();
+    for (const match of spellings.flatMap((names) => names.reduce(advance, this.#partial))) {
+      next.set(`${match.at} ${match.path.text}`, match);
+    }
+    const complete = [...next.values()].filter(isComplete);
+    for (const { path } of complete) this.#shared.matchedPaths.add(path.text);
+    const isSelected = this.#isSelected || complete.length > 0;
+    const open = [...next].filter(([, match]) => !isComplete(match));
+    const identity = JSON.stringify([isSelected, open.map(([id]) => id).sort()]);
+    const partial = open.map(([, match]) => match);
+    const cursor = this.#shared.cursors.get(identity) ?? new FieldCursor(this.#shared, isSelected, partial);
+    this.#shared.cursors.set(identity, cursor);
+    if (this.#children.size < cachedChildrenMax) this.#children.set(key, cursor);
+    return cursor;
+  }
+}
+
+const isComplete = ({ path, at }: PartialMatch): boolean => at === path.segments.length;
+
+function advance(matches: readonly PartialMatch[], name: string): readonly PartialMatch[] {
+  const next = matches.flatMap(({ path, at }): PartialMatch[] => {
+    const segment = path.segments[at];
+    if (segment === undefined || (segment.kind === 'name' && segment.name !== name)) return [];
+    return withWildcardsSkipped(path, segment.kind === 'any' ? at : at + 1);
+  });
+  return next.filter((one, index) => next.findIndex(({ path, at }) => path === one.path && at === one.at) === index);
+}
+
+/** `**` may match no name at all, so a match that has reached it also continues behind it. */
+function withWildcardsSkipped(path: MaskPath, at: number): PartialMatch[] {
+  return [{ path, at }, ...(path.segments[at]?.kind === 'any' ? withWildcardsSkipped(path, at + 1) : [])];
+}

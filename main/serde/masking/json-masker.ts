@@ -1,0 +1,110 @@
+// Masks JSON by replacing scalars in its text. Everything else keeps its exact characters, including long numbers, white
+// space, the order of members and duplicate names. Pure.
+
+import { bytesOfUtf8, utf8Of } from '../../core/bytes.ts';
+import { isJson } from '../json/exact-json.ts';
+import { endOfString } from '../json/json-extent.ts';
+import type { FieldCursor } from './field-cursor.ts';
+import { isEmailAddress } from './personal-fields.ts';
+import { maskText } from './text-masks.ts';
+import { Unmaskable } from './unmaskable.ts';
+import type { ValueMasks } from './value-masks.ts';
+
+/** The rules of a JSON Schema for one position in a document. */
+export type JsonConstraints = {
+  /** Returns the constraints of an object's member or an array's item. */
+  child(name: string | number): JsonConstraints;
+  /** Returns the mask of a scalar. The original and the result are JSON text. */
+  mask(scalar: string): string;
+};
+
+const depthMax = 200;
+const space = /[ \t\r\n]*/y;
+const unquotedScalar = /[^,\]} \t\r\n]+/y;
+
+/** `text` must be valid JSON. */
+export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, schema?: JsonConstraints): string {
+  let [at, copiedTo, result] = [0, 0, ''];
+  const skip = (pattern: RegExp): void => {
+    pattern.lastIndex = at;
+    if (pattern.test(text)) at = pattern.lastIndex;
+  };
+  const takeScalar = (): string => {
+    const from = at;
+    if (text[at] === '"') at = endOfString(text, at) ?? text.length;
+    else skip(unquotedScalar);
+    return text.slice(from, at);
+  };
+  const replace = (taken: string, replacement: string): void => {
+    result += text.slice(copiedTo, at - taken.length) + replacement;
+    copiedTo = at;
+  };
+  const visitMember = (field: FieldCursor, constraints: JsonConstraints | undefined, depth: number): void => {
+    const quoted = takeScalar();
+    const name = String(JSON.parse(quoted));
+    const member = field.child(name);
+    // Names are usually part of the structure, but an object can also be a map whose keys are email addresses.
+    if (field.masks && member.masks && isEmailAddress(name)) replace(quoted, JSON.stringify(maskText(masks, name)));
+    at = text.indexOf(':', at) + 1;
+    visit(member, member.isUntouched ? undefined : constraints?.child(name), depth);
+  };
+  const visit = (field: FieldCursor, constraints: JsonConstraints | undefined, depth: number): void => {
+    if (depth > depthMax) throw new Unmaskable('is nested too deeply');
+    skip(space);
+    const opening = text[at];
+    if (opening !== '{' && opening !== '[') {
+      const scalar = takeScalar();
+      if (!field.isUntouched) replace(scalar, maskField(masks, scalar, field, constraints));
+      return;
+    }
+    at += 1;
+    for (let index = 0; ; index++) {
+      skip(space);
+      if (text[at] === '}' || text[at] === ']') break;
+      if (text[at] === ',') at += 1;
+      skip(space);
+      if (opening === '{') visitMember(field, constraints, depth + 1);
+      else visit(field, constraints?.child(index), depth + 1);
+    }
+    at += 1;
+  };
+  visit(cursor, schema, 0);
+  return result + text.slice(copiedTo);
+}
+
+function maskField(masks: ValueMasks, scalar: string, field: FieldCursor, constraints?: JsonConstraints): string {
+  const text = scalar.startsWith('"') ? String(JSON.parse(scalar)) : null;
+  if (text !== null && startsLikeJson(text)) {
+    const masked = maskString(masks, text, field);
+    return masked === text ? scalar : JSON.stringify(masked);
+  }
+  if (!field.masks || scalar === 'null') return scalar;
+  return constraints?.mask(scalar) ?? maskJsonScalar(masks, scalar);
+}
+
+/** Masks the JSON text of a string, a number or a boolean. */
+export function maskJsonScalar(masks: ValueMasks, scalar: string): string {
+  if (scalar.startsWith('"')) return JSON.stringify(maskText(masks, String(JSON.parse(scalar))));
+  return scalar === 'true' || scalar === 'false' ? 'false' : masks.number(scalar);
+}
+
+/** Whether the text begins like a JSON object with a member, or like an array of such objects. */
+export function startsLikeJson(text: string): boolean {
+  return /^[[\s]*\{\s*"/.test(text);
+}
+
+/** Masks a string field of any format. Paths continue into a string that holds JSON, as an outbox payload does. */
+export function maskString(masks: ValueMasks, text: string, field: FieldCursor): string {
+  const mayBeJson = startsLikeJson(text);
+  if (mayBeJson && isJson(text)) return maskJson(masks, text, field);
+  if (field.masks) return maskText(masks, text);
+  if (mayBeJson) throw new Unmaskable('has a field with malformed JSON');
+  return text;
+}
+
+/** Masks a bytes field of any format. Like a string, it may hold JSON. */
+export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: FieldCursor): Uint8Array {
+  const text = utf8Of(bytes);
+  if (text !== null && startsLikeJson(text)) return bytesOfUtf8(maskString(masks, text, field));
+  return field.masks ? masks.bytes(bytes) : bytes;
+}

@@ -1,0 +1,156 @@
+// Masks JSON so that it stays valid for its JSON Schema. A scalar gets its usual mask if the schema allows that, and
+// otherwise one that is derived from the schema's enum, range, pattern or format. Pure.
+
+import { dereference, validate, type Schema } from '@cfworker/json-schema';
+import { generateMatchingText } from '../generator/pattern-text.ts';
+import { isJson } from '../json/exact-json.ts';
+import { printJson } from '../json/json-tree.ts';
+import { decimalText, parseDecimal } from '../schemas/decimals.ts';
+import { draftOf } from '../schemas/json/json-checker.ts';
+import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
+import type { FieldCursor } from './field-cursor.ts';
+import { maskJson, maskJsonScalar, type JsonConstraints } from './json-masker.ts';
+import { Unmaskable } from './unmaskable.ts';
+import type { ValueMasks } from './value-masks.ts';
+
+type AnySchema = Schema | boolean;
+
+const attemptsMax = 40;
+/** The width of the range that masks are taken from if the schema bounds a number on one side only. */
+const openRangeSteps = 1000;
+
+export class JsonSchemaMasker {
+  readonly #masks: ValueMasks;
+  readonly #root: AnySchema;
+  readonly #lookup: Record<string, AnySchema>;
+
+  /** Throws InvalidSchema. */
+  constructor(masks: ValueMasks, schemaText: string) {
+    this.#masks = masks;
+    this.#root = JSON.parse(printJson(parseJsonSchemaDocument(schemaText))) as AnySchema;
+    this.#lookup = dereference(this.#root);
+  }
+
+  mask(text: string, cursor: FieldCursor): string {
+    if (!isJson(text)) throw new Unmaskable('is not valid JSON');
+    const original: unknown = JSON.parse(text);
+    const masked = maskJson(this.#masks, text, cursor, this.#constraints([this.#root], original));
+    // Scalars are masked one by one, which cannot satisfy every rule that relates several of them. A producer need not
+    // validate, so a record that was invalid before may stay invalid.
+    if (!this.#accepts(this.#root, JSON.parse(masked)) && this.#accepts(this.#root, original)) {
+      throw new Unmaskable('would not match its JSON Schema after masking');
+    }
+    return masked;
+  }
+
+  #accepts(schema: AnySchema, value: unknown): boolean {
+    return validate(value, schema, draftOf(this.#root), this.#lookup).valid;
+  }
+
+  #constraints(declared: readonly AnySchema[], value: unknown): JsonConstraints {
+    const schemas = new Set<Schema>();
+    for (const schema of declared) this.#collect(schema, value, schemas);
+    return {
+      child: (name) => {
+        const inner = [...schemas].flatMap((schema) => childSchemas(schema, name));
+        return this.#constraints(inner, typeof value === 'object' && value !== null ? Reflect.get(value, name) : null);
+      },
+      mask: (scalar) => this.#maskScalar([...schemas], scalar),
+    };
+  }
+
+  /** Adds the schema and all that apply with it. Of several alternatives, the one that the original matches applies. */
+  #collect(schema: AnySchema | undefined, value: unknown, schemas: Set<Schema>): void {
+    if (typeof schema !== 'object' || schemas.has(schema)) return;
+    schemas.add(schema);
+    const chosen = [schema.anyOf, schema.oneOf].map((all) => all?.find((each) => this.#accepts(each, value ?? null)));
+    const branch = schema.if === undefined ? true : this.#accepts(schema.if, value ?? null) ? schema.then : schema.else;
+    const referenced = this.#lookup[schema.__absolute_ref__ ?? ''];
+    for (const part of [referenced, ...(schema.allOf ?? []), ...chosen, branch]) this.#collect(part, value, schemas);
+  }
+
+  #maskScalar(schemas: readonly Schema[], scalar: string): string {
+    const masks = this.#masks;
+    const fits = (json: string): boolean => schemas.every((schema) => this.#accepts(schema, JSON.parse(json)));
+    // The schema already reveals a constant, and it may be what selects the branch of a `oneOf`.
+    if (schemas.some((schema) => 'const' in schema) && fits(scalar)) return scalar;
+    const symbols = schemas
+      .find((schema) => schema.enum !== undefined)
+      ?.enum?.map((symbol) => JSON.stringify(symbol))
+      .filter((symbol) => symbol !== 'null' && fits(symbol));
+    if (symbols !== undefined && symbols.length > 0) return masks.symbol(JSON.stringify(JSON.parse(scalar)), symbols);
+    const usual = maskJsonScalar(masks, scalar);
+    if (fits(usual)) return usual;
+    const original: unknown = JSON.parse(scalar);
+    for (const candidate of candidatesFor(masks, schemas, usual)) {
+      if (JSON.parse(candidate) !== original && fits(candidate)) return candidate;
+    }
+    return usual;
+  }
+}
+
+function childSchemas(schema: Schema, name: string | number): readonly AnySchema[] {
+  if (typeof name === 'number') {
+    const { items, prefixItems, additionalItems } = schema;
+    const [first, rest] = Array.isArray(items) ? [items, additionalItems] : [prefixItems, items];
+    return [first?.[name] ?? rest ?? schema.unevaluatedItems ?? true];
+  }
+  const patterns = Object.entries(schema.patternProperties ?? {});
+  const own = patterns.filter(([pattern]) => new RegExp(pattern, 'u').test(name)).map(([, each]) => each);
+  if (schema.properties && Object.hasOwn(schema.properties, name)) own.push(schema.properties[name] ?? true);
+  return own.length > 0 ? own : [schema.additionalProperties ?? true];
+}
+
+/** Yields further masks, as JSON text, for a scalar whose usual mask the schemas reject. */
+function* candidatesFor(masks: ValueMasks, schemas: readonly Schema[], usual: string): Generator<string> {
+  // Masking again until the result is valid keeps different inputs distinct, so it is tried first.
+  let repeated = usual;
+  for (let attempt = 0; attempt < attemptsMax; attempt++) yield (repeated = maskJsonScalar(masks, repeated));
+  const random = masks.permutation.random(`schema ${usual}`);
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    if (!usual.startsWith('"')) yield numberInRange(schemas, random.next(), attempt >= attemptsMax / 2);
+    for (const { pattern, format } of usual.startsWith('"') ? schemas : []) {
+      const source = pattern ?? formatPatterns[format ?? ''];
+      const text = source === undefined ? null : generateMatchingText(source, random);
+      if (text !== null) yield JSON.stringify(text);
+    }
+  }
+}
+
+const clockPattern = '[01]\\d:[0-5]\\d:[0-5]\\dZ';
+const datePattern = '20[0-2]\\d-0[1-9]-1\\d';
+const urlPattern = '^https://example\\.com/[a-z]{12}$';
+const formatPatterns: Readonly<Record<string, string>> = {
+  duration: '^P[1-9]\\d{2}DT[1-9]\\d{3}S$',
+  date: `^${datePattern}$`,
+  time: `^${clockPattern}$`,
+  'date-time': `^${datePattern}T${clockPattern}$`,
+  email: '^[a-z]{12}@example\\.com$',
+  ipv6: '^2001:db8:(:[0-9a-f]{4}){4}$',
+  uuid: '^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-8[0-9a-f]{3}-[0-9a-f]{12}$',
+  uri: urlPattern,
+  url: urlPattern,
+  'uri-reference': urlPattern,
+};
+
+/** Returns the number at `share` (0 to 1) of the allowed range. `isFine` allows fractions in a narrow range. */
+function numberInRange(schemas: readonly Schema[], share: number, isFine: boolean): string {
+  const numbers = (...keywords: readonly string[]): number[] =>
+    schemas.flatMap((schema) => keywords.map((keyword): unknown => schema[keyword])).filter(isNumber);
+  let [min, max] = [
+    Math.max(...numbers('minimum', 'exclusiveMinimum')),
+    Math.min(...numbers('maximum', 'exclusiveMaximum')),
+  ];
+  const isInteger = schemas.some(({ type }) => [type].flat().includes('integer'));
+  const fineStep = max - min < 1 ? 10 ** Math.floor(Math.log10(max - min) - 3) : 0.001;
+  const [step = isInteger || (!isFine && max - min > 100) ? 1 : fineStep] = numbers('multipleOf');
+  if (min === -Infinity) min = Math.min(0, max - openRangeSteps * step);
+  if (max === Infinity) max = min + openRangeSteps * step;
+  const [first, last] = [Math.ceil(min / step), Math.floor(max / step)];
+  const steps = first + Math.floor(share * Math.min(last - first + 1, Number.MAX_SAFE_INTEGER));
+  const unit = parseDecimal(String(step));
+  if (unit === null || !Number.isFinite(steps)) return String(min);
+  return decimalText({ unscaled: BigInt(steps) * unit.unscaled, scale: unit.scale });
+}
+
+const isNumber = (value: unknown): value is number => typeof value === 'number';

@@ -1,0 +1,84 @@
+// Secret permutations of integer ranges, on which all masks are built. Pure.
+//
+// A hash would map some different inputs to the same output. With short keys that happens often, and compaction would
+// then delete records and joins would mix them up. A permutation cannot collide.
+
+import { hexOf } from '../../core/bytes.ts';
+import type { Random } from '../generator/field-values.ts';
+
+/** A pseudorandom function that depends on the secret, such as HMAC-SHA256. It returns 32 bytes. */
+export type KeyedHash = (text: string) => Uint8Array;
+
+const feistelRounds = 6;
+/** In a larger range, collisions of a hash are too unlikely to matter, and one hash is faster than a permutation. */
+const permutedSizeMax = 1n << 72n;
+
+export class KeyedPermutation {
+  readonly #hash: KeyedHash;
+
+  constructor(hash: KeyedHash) {
+    this.#hash = hash;
+  }
+
+  /**
+   * Maps `value` to a different integer in [0, size), unless the size is 1. Each `domain` has its own mapping. The
+   * result is the successor of the value in a secret order. Repeating the call therefore visits the whole range before
+   * it returns to the value.
+   */
+  next(domain: string, value: bigint, size: bigint): bigint {
+    if (size <= 1n) return value;
+    if (size > permutedSizeMax) {
+      const bytes = this.random(`${domain} ${value}`).bytes(size.toString(16).length + 8);
+      return (value + 1n + (BigInt(`0x${hexOf(bytes)}`) % (size - 1n))) % size;
+    }
+    const side = BigInt(Math.ceil(Math.sqrt(Number(size)))) + 1n;
+    const label = `${domain} ${size}`;
+    // The Feistel network permutes a square that is slightly larger than the range. Applying it again until the result
+    // is inside the range (cycle walking) gives a permutation of the range.
+    let rank = value;
+    do rank = this.#encrypt(label, rank, side);
+    while (rank >= size);
+    let result = (rank + 1n) % size;
+    do result = this.#decrypt(label, result, side);
+    while (result >= size);
+    return result;
+  }
+
+  /** Returns a random sequence that depends only on the secret and the seed. */
+  random(seed: string): Random {
+    const key = hexOf(this.#hash(`seed ${seed}`));
+    let block: Uint8Array = new Uint8Array();
+    let [at, blocks] = [0, 0];
+    const byte = (): number => {
+      if (at === block.length) [block, at] = [this.#hash(`block ${key} ${blocks++}`), 0];
+      return block[at++] ?? 0;
+    };
+    const next = (): number => (((byte() * 256 + byte()) * 256 + byte()) * 256 + byte()) / 2 ** 32;
+    return {
+      next,
+      below: (limit) => Math.floor(next() * limit),
+      bytes: (count) => Uint8Array.from({ length: count }, byte),
+    };
+  }
+
+  #encrypt(label: string, value: bigint, side: bigint): bigint {
+    let [left, right] = [value / side, value % side];
+    for (let round = 0; round < feistelRounds; round++) {
+      [left, right] = [right, (left + this.#round(label, round, right)) % side];
+    }
+    return left * side + right;
+  }
+
+  #decrypt(label: string, value: bigint, side: bigint): bigint {
+    let [left, right] = [value / side, value % side];
+    for (let round = feistelRounds - 1; round >= 0; round--) {
+      [left, right] = [(right + side - (this.#round(label, round, left) % side)) % side, left];
+    }
+    return left * side + right;
+  }
+
+  #round(label: string, round: number, half: bigint): bigint {
+    const bytes = this.#hash(`round ${round} ${half} ${label}`);
+    return new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(0);
+  }
+}

@@ -1,0 +1,211 @@
+// Masks Protobuf binary data. It walks the bytes with the message type and re-encodes only the masked fields, so every
+// other field keeps its exact bytes. Pure.
+//
+// Paths name fields as the Messages screen shows them: wrappers, Struct, Value and Any add no segment of their own.
+
+import { utf8Of } from '../../core/bytes.ts';
+import { ByteReader } from '../schemas/byte-reader.ts';
+import { ByteWriter } from '../schemas/byte-writer.ts';
+import { bytesOfInteger, integerOfBytes } from '../schemas/decimals.ts';
+import {
+  scalarWireTypes,
+  type MessageField,
+  type MessageType,
+  type MessageTypes,
+  type ScalarName,
+  type ValueType,
+} from '../schemas/protobuf/message-types.ts';
+import { groupWireTypes, readLengthDelimited, readTag } from '../schemas/protobuf/proto-guess.ts';
+import { scalarOfWrapperType, wireOf } from '../schemas/protobuf/proto-reader.ts';
+import type { FieldCursor } from './field-cursor.ts';
+import { compoundMasks, maskProtoEnum, maskProtoScalar, writeLengthDelimited } from './proto-scalars.ts';
+import { Unmaskable } from './unmaskable.ts';
+import type { ValueMasks } from './value-masks.ts';
+
+/** One field as it was written. `body` is everything after the tag, except the end tag of a group. */
+type WireField = { readonly number: number; readonly wire: number; readonly body: Uint8Array };
+
+const depthMax = 100;
+const lengthDelimited = 2;
+const transparentTypes = /^google\.protobuf\.(?:Struct|ListValue|Value)$/;
+
+export class ProtoMasker {
+  readonly #masks: ValueMasks;
+  readonly #types: MessageTypes;
+
+  constructor(masks: ValueMasks, types: MessageTypes) {
+    this.#masks = masks;
+    this.#types = types;
+  }
+
+  /** `payload` has no framing. Throws SchemaProblem if it does not match the type, or else Unmaskable. */
+  mask(payload: Uint8Array, type: MessageType, cursor: FieldCursor, depth = 0): Uint8Array {
+    if (depth > depthMax) throw new Unmaskable('is nested too deeply');
+    const written = readFields(new ByteReader(payload), null, depth);
+    // A field that the schema does not declare has no name, so it could be the one that a path refers to.
+    if (written.some(({ number }) => !type.fields.has(number))) {
+      throw new Unmaskable('has a field that its schema does not declare');
+    }
+    const out = new ByteWriter();
+    if (this.#maskWellKnown(type, written, cursor, out, depth)) return out.written();
+    const isWrapper = scalarOfWrapperType(type.fullName) !== null;
+    const isTransparent = isWrapper || transparentTypes.test(type.fullName);
+    const present = new Set(written.map(({ number }) => number));
+    const fields = new Map<number, readonly [MessageField, FieldCursor]>();
+    for (const field of type.fields.values()) {
+      const inner = isTransparent ? cursor : cursor.child(field.name, field.jsonName);
+      fields.set(field.number, [field, inner]);
+      // A field without presence is omitted when it is 0. That value needs its mask like any other.
+      const wire = wireOf(field.type);
+      const isOmitted = !present.has(field.number) && !field.hasPresence && !field.isRepeated && field.mapKey === null;
+      if (isOmitted && inner.masks && wire !== lengthDelimited) written.push(zeroField(field.number, wire));
+    }
+    for (const one of written) {
+      const [field, inner] = fields.get(one.number) ?? [];
+      if (field !== undefined && inner !== undefined) this.#maskField(field, one, inner, out, depth);
+    }
+    return out.written();
+  }
+
+  #maskField(field: MessageField, written: WireField, cursor: FieldCursor, out: ByteWriter, depth: number): void {
+    const { type, mapKey, isRepeated } = field;
+    const isPacked = isRepeated && written.wire === lengthDelimited && wireOf(type) !== lengthDelimited;
+    if (mapKey === null && !isPacked) return this.#maskSingle(type, written, cursor, out, depth);
+    if (cursor.isUntouched || (mapKey === null && !cursor.masks)) return writeField(out, written);
+    const inner = new ByteWriter();
+    const reader = new ByteReader(contentsOf(written));
+    if (mapKey !== null) this.#maskEntry(mapKey, type, readFields(reader, null, depth), cursor, inner, depth);
+    else while (reader.left > 0) this.#maskValue(type, reader, cursor, inner, depth);
+    writeTag(out, written.number, lengthDelimited);
+    writeLengthDelimited(out, inner.written());
+  }
+
+  #maskSingle(type: ValueType, written: WireField, cursor: FieldCursor, out: ByteWriter, depth: number): void {
+    if (type.kind === 'message' && written.wire === groupWireTypes.start) {
+      const body = cursor.isUntouched ? written.body : this.mask(written.body, type, cursor, depth + 1);
+      return writeField(out, { ...written, body });
+    }
+    const reader = new ByteReader(written.body);
+    if (written.wire !== wireOf(type)) reader.fail('a field has another wire type than in the schema');
+    if (cursor.isUntouched || (!cursor.masks && written.wire !== lengthDelimited)) return writeField(out, written);
+    writeTag(out, written.number, written.wire);
+    this.#maskValue(type, reader, cursor, out, depth);
+  }
+
+  #maskValue(type: ValueType, reader: ByteReader, cursor: FieldCursor, out: ByteWriter, depth: number): void {
+    if (type.kind === 'scalar') maskProtoScalar(this.#masks, type.name, cursor, reader, out);
+    else if (type.kind === 'enum') maskProtoEnum(this.#masks, type, reader, out);
+    else writeLengthDelimited(out, this.mask(readLengthDelimited(reader), type, cursor, depth + 1));
+  }
+
+  /** The keys of a masked map are data, so they are masked too. Boolean keys are not, because they would collide. */
+  #maskEntry(
+    keyName: ScalarName,
+    type: ValueType,
+    parts: readonly WireField[],
+    map: FieldCursor,
+    out: ByteWriter,
+    depth: number,
+  ): void {
+    const key = parts.findLast(({ number }) => number === 1) ?? zeroField(1, scalarWireTypes[keyName]);
+    const values = parts.filter(({ number }) => number === 2);
+    const entry = map.child(keyText(keyName, key));
+    if (map.masks && entry.masks && keyName !== 'bool') {
+      this.#maskSingle({ kind: 'scalar', name: keyName }, key, map, out, depth);
+    } else writeField(out, key);
+    if (values.length === 0) values.push(zeroField(2, wireOf(type)));
+    for (const value of values) this.#maskSingle(type, value, entry, out, depth);
+  }
+
+  /** Masks a message whose fields cannot be masked one by one. Returns false for any other message. */
+  #maskWellKnown(
+    type: MessageType,
+    written: readonly WireField[],
+    cursor: FieldCursor,
+    out: ByteWriter,
+    depth: number,
+  ): boolean {
+    const last = (wanted: number, wire: number): WireField =>
+      written.findLast(({ number }) => number === wanted) ?? zeroField(wanted, wire);
+    const replace = (number: number, bytes: Uint8Array): true => {
+      for (const other of written) if (other.number !== number) writeField(out, other);
+      writeTag(out, number, lengthDelimited);
+      writeLengthDelimited(out, bytes);
+      return true;
+    };
+    if (type.fullName === 'google.protobuf.Any') {
+      const [url, value] = [utf8Of(contentsOf(last(1, lengthDelimited))) ?? '', contentsOf(last(2, lengthDelimited))];
+      if (value.length === 0) return replace(2, value);
+      const packed = this.#types.known(url.slice(url.lastIndexOf('/') + 1));
+      if (packed === null) throw new Unmaskable('has an Any field whose type its schema does not declare');
+      return replace(2, this.mask(value, packed, cursor, depth + 1));
+    }
+    if (!cursor.masks) return false;
+    if (type.fullName === 'confluent.type.Decimal') {
+      return replace(1, bytesOfInteger(this.#masks.integer(integerOfBytes(contentsOf(last(1, lengthDelimited))))));
+    }
+    if (!Object.hasOwn(compoundMasks, type.fullName)) return false;
+    const integers = [...type.fields.keys()].map((number) =>
+      BigInt.asIntN(64, new ByteReader(last(number, 0).body).varint('an integer')),
+    );
+    for (const [at, value] of compoundMasks[type.fullName]?.(this.#masks, integers).entries() ?? []) {
+      writeTag(out, at + 1, 0);
+      out.varint(value);
+    }
+    return true;
+  }
+}
+
+/** Reads up to the end tag of `group`, or to the end of the input if `group` is null. */
+function readFields(reader: ByteReader, group: number | null, depth: number): WireField[] {
+  if (depth > depthMax) reader.fail('groups are nested too deeply');
+  const fields: WireField[] = [];
+  while (group !== null || reader.left > 0) {
+    const [number, wire] = readTag(reader);
+    if (wire === groupWireTypes.end && number === group) break;
+    if (wire === groupWireTypes.start) {
+      const body = new ByteWriter();
+      for (const inner of readFields(reader, number, depth + 1)) writeField(body, inner);
+      fields.push({ number, wire, body: body.written() });
+      continue;
+    }
+    const from = reader.at;
+    if (wire === 0) reader.varint('a varint');
+    else if (wire === lengthDelimited) readLengthDelimited(reader);
+    else reader.take(fixedWidths[wire] ?? reader.fail('the wire type does not exist'), 'a number');
+    const length = reader.at - from;
+    reader.at = from;
+    fields.push({ number, wire, body: reader.take(length, 'a field') });
+  }
+  return fields;
+}
+
+const fixedWidths: Readonly<Record<number, number>> = { 1: 8, 5: 4 };
+
+function zeroField(number: number, wire: number): WireField {
+  return { number, wire, body: new Uint8Array(fixedWidths[wire] ?? 1) };
+}
+
+function contentsOf({ wire, body }: WireField): Uint8Array {
+  const reader = new ByteReader(body);
+  return wire === lengthDelimited ? readLengthDelimited(reader) : reader.fail('a field has no length');
+}
+
+function keyText(name: ScalarName, key: WireField): string {
+  const reader = new ByteReader(key.body);
+  if (name === 'string') return reader.text(contentsOf(key), 'a key');
+  if (name === 'bool') return String(reader.varint('a key') !== 0n);
+  if (name.startsWith('sint')) return String(reader.zigzag('a key'));
+  const raw = key.wire === 0 ? reader.varint('a key') : key.wire === 1 ? reader.fixed64() : BigInt(reader.fixed32());
+  return String(/^(?:uint|fixed)/.test(name) ? raw : BigInt.asIntN(name.endsWith('32') ? 32 : 64, raw));
+}
+
+function writeTag(out: ByteWriter, number: number, wire: number): void {
+  out.varint(number * 8 + wire);
+}
+
+function writeField(out: ByteWriter, { number, wire, body }: WireField): void {
+  writeTag(out, number, wire);
+  out.bytes(body);
+  if (wire === groupWireTypes.start) writeTag(out, number, groupWireTypes.end);
+}

@@ -1,0 +1,86 @@
+// Masks the scalars and enums of Protobuf, and the well-known messages that represent one time or decimal. Pure.
+
+import { bytesOfUtf8 } from '../../core/bytes.ts';
+import type { ByteReader } from '../schemas/byte-reader.ts';
+import type { ByteWriter } from '../schemas/byte-writer.ts';
+import { dayNanoseconds, isoOfNanoseconds, parseDateTime } from '../schemas/date-times.ts';
+import type { EnumType, ScalarName } from '../schemas/protobuf/message-types.ts';
+import { readLengthDelimited } from '../schemas/protobuf/proto-guess.ts';
+import type { FieldCursor } from './field-cursor.ts';
+import { maskBytes, maskString } from './json-masker.ts';
+import type { ValueMasks } from './value-masks.ts';
+
+export function writeLengthDelimited(out: ByteWriter, bytes: Uint8Array): void {
+  out.varint(bytes.length);
+  out.bytes(bytes);
+}
+
+/** Reads one scalar without its tag and writes its mask. Unless it is a string or bytes, `field.masks` must be true. */
+export function maskProtoScalar(
+  masks: ValueMasks,
+  name: ScalarName,
+  field: FieldCursor,
+  reader: ByteReader,
+  out: ByteWriter,
+): void {
+  const bits = name.endsWith('32') ? 32 : 64;
+  const mask = (raw: bigint): bigint =>
+    masks.integer(/^(?:uint|fixed)/.test(name) ? BigInt.asUintN(bits, raw) : BigInt.asIntN(bits, raw));
+  switch (name) {
+    case 'string': {
+      const bytes = readLengthDelimited(reader);
+      const text = reader.text(bytes, 'a string');
+      const masked = maskString(masks, text, field);
+      return writeLengthDelimited(out, masked === text ? bytes : bytesOfUtf8(masked));
+    }
+    case 'bytes':
+      return writeLengthDelimited(out, maskBytes(masks, readLengthDelimited(reader), field));
+    case 'bool':
+      reader.varint('a bool');
+      return out.byte(0);
+    case 'float':
+    case 'double':
+      return out[name](masks.float(reader[name](), name === 'float' ? 32 : 64));
+    case 'fixed32':
+    case 'sfixed32':
+      return out.fixed32(mask(BigInt(reader.fixed32())));
+    case 'fixed64':
+    case 'sfixed64':
+      return out.fixed64(mask(reader.fixed64()));
+    case 'sint32':
+    case 'sint64':
+      return out.zigzag(mask(reader.zigzag('an integer')));
+    default:
+      return out.varint(mask(reader.varint('an integer')));
+  }
+}
+
+export function maskProtoEnum(masks: ValueMasks, type: EnumType, reader: ByteReader, out: ByteWriter): void {
+  const name = type.names.get(Number(BigInt.asIntN(32, reader.varint('an enum')))) ?? '';
+  out.varint(type.numbers.get(masks.symbol(name, [...type.names.values()])) ?? 0);
+}
+
+type IntegerFields = readonly bigint[];
+
+/** The masks of messages whose fields are all integers and only valid together. The fields are in number order. */
+export const compoundMasks: Readonly<Record<string, (masks: ValueMasks, fields: IntegerFields) => IntegerFields>> = {
+  'google.protobuf.Timestamp': (masks, [seconds = 0n, nanos = 0n]) => [
+    masks.time(seconds, 'timestamp', 1_000_000_000n),
+    nanos,
+  ],
+  // The seconds and the nanoseconds must not have different signs.
+  'google.protobuf.Duration': (masks, [seconds = 0n, nanos = 0n]) =>
+    seconds === 0n ? [0n, masks.integer(nanos)] : [masks.integer(seconds) % 315_576_000_000n, nanos],
+  'google.type.TimeOfDay': (masks, [hours = 0n, minutes = 0n, seconds = 0n, nanos = 0n]) => {
+    const day = 86_400n;
+    const masked = masks.second((((hours * 3600n + minutes * 60n + seconds) % day) + day) % day);
+    return [masked / 3600n, (masked / 60n) % 60n, masked % 60n, nanos];
+  },
+  // A part that is 0 is unspecified, as is the year of an anniversary, and it stays 0.
+  'google.type.Date': (masks, fields) => {
+    const text = [2000n, 1n, 1n].map((usual, at) => String(fields[at] || usual).padStart(at === 0 ? 4 : 2, '0'));
+    const days = (parseDateTime(text.join('-'))?.nanoseconds ?? 0n) / dayNanoseconds;
+    const masked = (isoOfNanoseconds(masks.day(days) * dayNanoseconds) ?? '').slice(0, 10).split('-');
+    return masked.map((part, at) => (fields[at] ? BigInt(part) : 0n));
+  },
+};

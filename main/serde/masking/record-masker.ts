@@ -1,0 +1,167 @@
+// Masks the key, value and headers of one topic's records. Pure: the caller looks the schemas up.
+//
+// Masking fails closed. If a part may contain a masked field but cannot be decoded, the record is not returned. The
+// errors of decoders can quote the data, so they are replaced with fixed phrases and never attached as a cause.
+
+import { bytesOfUtf8, readableText, utf8Of } from '../../core/bytes.ts';
+import { framingBytes } from '../decoders/decoders.ts';
+import { isLongKey, type RegisteredSchema, type SchemaLookup } from '../decoders/registry-decoder.ts';
+import { parseProtobufFraming } from '../decoders/schema-decoders.ts';
+import {
+  findSchemaHeader,
+  schemaHeaders,
+  schemaReferenceOf,
+  withHeaderFraming,
+  type RecordPart,
+  type SchemaReference,
+} from '../decoders/schema-reference.ts';
+import { isJson } from '../json/exact-json.ts';
+import type { RecordHeader } from '../records/record-text.ts';
+import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
+import { fixedLengthIntegerBytes, integerOfBytes } from '../schemas/decimals.ts';
+import { MessageTypes } from '../schemas/protobuf/message-types.ts';
+import { maskAvro } from './avro-masker.ts';
+import { FieldCursor } from './field-cursor.ts';
+import { maskJson, startsLikeJson } from './json-masker.ts';
+import { JsonSchemaMasker } from './json-schema-masker.ts';
+import { KeyedPermutation, type KeyedHash } from './keyed-permutation.ts';
+import { maskPathsOfTopic, maskRulesProblem, type MaskRules } from './mask-rules.ts';
+import { ProtoMasker } from './proto-masker.ts';
+import { maskText } from './text-masks.ts';
+import { Unmaskable } from './unmaskable.ts';
+import { ValueMasks } from './value-masks.ts';
+
+export type RecordContents = {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
+};
+
+export type FindSchema = (part: RecordPart, reference: SchemaReference) => SchemaLookup;
+
+/** Takes bytes with Confluent's framing. Returns the masked payload, and the offset at which the payload began. */
+type SchemaMasker = (framed: Uint8Array, cursor: FieldCursor) => { from: number; payload: Uint8Array };
+
+const compiledMax = 200;
+
+export class RecordMasker {
+  /** The paths that have matched a field so far. */
+  readonly matchedPaths = new Set<string>();
+  readonly #topic: string;
+  readonly #masks: ValueMasks;
+  readonly #record: FieldCursor;
+  readonly #compiled = new Map<string, SchemaMasker>();
+
+  /** Throws if a path is invalid. `maskRulesProblem` checks that beforehand. */
+  constructor(topic: string, rules: MaskRules, hash: KeyedHash) {
+    const problem = maskRulesProblem(rules);
+    if (problem !== null) throw new Error(problem);
+    this.#topic = topic;
+    this.#masks = new ValueMasks(new KeyedPermutation(hash));
+    this.#record = FieldCursor.ofRecord(rules.mode, maskPathsOfTopic(rules, topic), this.matchedPaths);
+  }
+
+  /** `names` starts with `key`, `value` or `headers`. */
+  masksField(names: readonly string[]): boolean {
+    return names.reduce((cursor, name) => cursor.child(name), this.#record).masks;
+  }
+
+  /** Returns the masked record, or the reason why it must be skipped. The reason never contains record data. */
+  mask(record: RecordContents, findSchema: FindSchema): RecordContents | string {
+    let subject = 'the key';
+    try {
+      const key = this.#maskPart('key', record, findSchema);
+      subject = 'the value';
+      const value = this.#maskPart('value', record, findSchema);
+      subject = 'a header';
+      const all = this.#record.child('headers');
+      return { key, value, headers: record.headers.map((header) => this.#maskHeader(header, all)) };
+    } catch (error) {
+      return `${subject} ${error instanceof Unmaskable ? error.message : 'cannot be decoded with its schema'}`;
+    }
+  }
+
+  #maskHeader(header: RecordHeader, all: FieldCursor): RecordHeader {
+    const { key, value } = header;
+    const cursor = all.child(key);
+    if (value === null || cursor.isUntouched) return header;
+    // Consumers need a schema header to decode the record.
+    const isSchemaHeader = key === schemaHeaders.key || key === schemaHeaders.value;
+    if (isSchemaHeader && schemaReferenceOf(new Uint8Array(), value) !== null) return header;
+    return { key, value: this.#maskUnframed(value, cursor, true) };
+  }
+
+  #maskPart(part: RecordPart, record: RecordContents, findSchema: FindSchema): Uint8Array | null {
+    const [bytes, cursor] = [record[part], this.#record.child(part)];
+    if (bytes === null || cursor.isUntouched) return bytes;
+    const header = findSchemaHeader(part, record.headers);
+    const reference = schemaReferenceOf(bytes, header);
+    const lookup = reference === null ? null : findSchema(part, reference);
+    if (lookup === null || isLongKey({ topic: this.#topic, part, bytes, header }, lookup)) {
+      return this.#maskUnframed(bytes, cursor, part === 'key');
+    }
+    if (lookup.status === 'no-registry') throw new Unmaskable('has a schema id, but no schema registry is known');
+    if (lookup.status !== 'found') throw new Unmaskable('has a schema id that the registry does not know');
+    const framed = withHeaderFraming(bytes, header);
+    const { from, payload } = this.#maskerOf(lookup.schema)(framed, cursor);
+    const prefix = bytes.subarray(0, Math.max(0, from - (framed.length - bytes.length)));
+    const masked = new Uint8Array(prefix.length + payload.length);
+    masked.set(prefix);
+    masked.set(payload, prefix.length);
+    return masked;
+  }
+
+  /** Keys and headers are often plain binary ids, whereas a binary value has a structure that a mask would destroy. */
+  #maskUnframed(bytes: Uint8Array, cursor: FieldCursor, allowsBinary: boolean): Uint8Array {
+    if (bytes.length === 0) return bytes;
+    const text = readableText(bytes);
+    if (text === null) {
+      if (!allowsBinary || !cursor.masks) throw new Unmaskable('is binary data in an unknown format');
+      const isInteger = bytes.length === 4 || bytes.length === 8;
+      const integer = isInteger && fixedLengthIntegerBytes(this.#masks.integer(integerOfBytes(bytes)), bytes.length);
+      return integer || this.#masks.bytes(bytes);
+    }
+    // A JSON string has no fields unless it contains JSON itself, and a JSON number is masked like any text.
+    const hasFields = /^\s*(?:[[{]|"[[\s]*\{\s*\\"|null\s*$)/.test(text);
+    if ((hasFields || (cursor.masks && /^\s*["tf]/.test(text))) && isJson(text)) {
+      return bytesOfUtf8(maskJson(this.#masks, text, cursor));
+    }
+    if (startsLikeJson(text)) throw new Unmaskable('is not valid JSON');
+    if (!cursor.masks) throw new Unmaskable('is plain text, in which a path cannot select a field');
+    return bytesOfUtf8(maskText(this.#masks, text));
+  }
+
+  #maskerOf(schema: RegisteredSchema): SchemaMasker {
+    const known = this.#compiled.get(schema.text) ?? compile(this.#masks, schema);
+    if (this.#compiled.size >= compiledMax) this.#compiled.clear();
+    this.#compiled.set(schema.text, known);
+    return known;
+  }
+}
+
+function compile(masks: ValueMasks, { kind, text }: RegisteredSchema): SchemaMasker {
+  const from = framingBytes;
+  switch (kind) {
+    case 'AVRO': {
+      const type = parseAvroDocument(text);
+      return (framed, cursor) => ({ from, payload: maskAvro(masks, type, framed.subarray(from), cursor) });
+    }
+    case 'JSON': {
+      const masker = new JsonSchemaMasker(masks, text);
+      return (framed, cursor) => ({
+        from,
+        payload: bytesOfUtf8(masker.mask(utf8Of(framed.subarray(from)) ?? '', cursor)),
+      });
+    }
+    case 'PROTOBUF': {
+      const types = new MessageTypes(text, { isMainFirst: true });
+      const masker = new ProtoMasker(masks, types);
+      return (framed, cursor) => {
+        const framing = parseProtobufFraming(framed, (places) => types.nameAt(places));
+        const name = types.nameAt(framing.places ?? [0]);
+        if (name === null) throw new Unmaskable('names a message type that its schema does not declare');
+        return { from: framing.from, payload: masker.mask(framed.subarray(framing.from), types.find(name), cursor) };
+      };
+    }
+  }
+}

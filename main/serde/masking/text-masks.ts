@@ -1,0 +1,93 @@
+// Masks text and keeps its format: a date stays a date, a UUID a UUID, and an email address an email address. Pure.
+
+import { dayNanoseconds, isoOfNanoseconds, parseDateTime, parseTimeOfDay } from '../schemas/date-times.ts';
+import type { ValueMasks } from './value-masks.ts';
+
+const digits = '0123456789';
+const lowerCase = 'abcdefghijklmnopqrstuvwxyz';
+const upperCase = lowerCase.toUpperCase();
+
+const numberPattern = /^-?(?:0|[1-9]\d{0,99})(?:\.\d{1,100})?$/;
+const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+/** Matches hashes, IPv6 addresses and MAC addresses. */
+const hexPattern = /^(?:(?=.*[a-f])[\da-f]{16,}|(?=.*[\da-f])(?:[\da-f]{0,4}:){2,7}[\da-f]{0,4})$/i;
+const octet = '(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
+const ipv4Pattern = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
+const timePattern =
+  /^(?:(\d{4}-\d\d-\d\d)(?:$|([T ])))?(?:(\d\d:\d\d:\d\d)((?:\.\d{1,9})?(?:Z|[+-]\d\d(?::?\d\d)?)?))?$/;
+/** Longer text is replaced character by character, because arithmetic on one huge integer would be slow. */
+const permutedLengthMax = 24;
+
+export function maskText(masks: ValueMasks, text: string): string {
+  if (text === '') return text;
+  if (numberPattern.test(text)) return masks.number(text);
+  if (ipv4Pattern.test(text)) return masks.bytes(Uint8Array.from(text.split('.'), Number)).join('.');
+  if (uuidPattern.test(text)) return maskUuid(masks, text);
+  const time = maskTime(masks, text);
+  if (time !== null) return time;
+  if (hexPattern.test(text)) return maskHex(masks, text, () => false);
+  const [scheme = ''] = /^(?:https?|s?ftp|wss?):\/\/(?=.)/.exec(text) ?? [];
+  let masked = text.slice(scheme.length);
+  // Text such as 007 must not become a number, because a number already has that mask.
+  do masked = maskCharacters(masks, masked);
+  while (numberPattern.test(masked));
+  return scheme + masked;
+}
+
+/** Keeps the digits that hold the UUID's version and variant. */
+export function maskUuid(masks: ValueMasks, uuid: string): string {
+  return maskHex(masks, uuid, (at) => at === 14 || at === 19);
+}
+
+function maskHex(masks: ValueMasks, text: string, isKept: (at: number) => boolean): string {
+  const characters = [...text.toLowerCase()];
+  const alphabets = characters.map((each, at) => (/[\da-f]/.test(each) && !isKept(at) ? `${digits}abcdef` : each));
+  const masked = replaceCharacters(masks, characters, alphabets);
+  return /[A-F]/.test(text) ? masked.toUpperCase() : masked;
+}
+
+/** Returns null unless the text is an ISO 8601 date, time of day or both. */
+function maskTime(masks: ValueMasks, text: string): string | null {
+  const [whole, date, separator = '', time, rest = ''] = timePattern.exec(text) ?? [];
+  const midnight = date === undefined ? 0n : parseDateTime(date)?.nanoseconds;
+  const ofDay = time === undefined ? 0n : parseTimeOfDay(time);
+  if (whole === undefined || midnight === undefined || ofDay === null || date?.startsWith('0000')) return null;
+  const day = isoOfNanoseconds(masks.day(midnight / dayNanoseconds) * dayNanoseconds)?.slice(0, 10);
+  const clock = isoOfNanoseconds(masks.time(ofDay, 'time', 1n))?.slice(11, 19);
+  return `${date === undefined ? '' : day}${separator}${time === undefined ? '' : clock}${rest}`;
+}
+
+/** Replaces digits with digits and letters with letters of the same case. Keeps ASCII punctuation and white space. */
+function maskCharacters(masks: ValueMasks, text: string): string {
+  const characters = [...text];
+  const alphabets = characters.map((each) => {
+    if (each >= '0' && each <= '9') return digits;
+    if (each !== each.toLowerCase()) return upperCase;
+    return (each >= 'a' && each <= 'z') || each > '\x7f' ? lowerCase : each;
+  });
+  const isAllKept = alphabets.every((alphabet) => alphabet.length === 1);
+  return replaceCharacters(masks, characters, isAllKept ? alphabets.map(() => lowerCase) : alphabets);
+}
+
+/** Replaces each character with one from the alphabet at its position. */
+function replaceCharacters(masks: ValueMasks, characters: readonly string[], alphabets: readonly string[]): string {
+  const places = alphabets.map((alphabet, at) => alphabet.indexOf(characters[at] ?? ''));
+  if (characters.length > permutedLengthMax || places.includes(-1)) {
+    const random = masks.permutation.random(`text ${characters.join('')}`);
+    const bytes = random.bytes(characters.length);
+    return alphabets.map((alphabet, at) => alphabet[(bytes[at] ?? 0) % alphabet.length]).join('');
+  }
+  // Read the characters as the digits of one number, permute that number, and write it back.
+  let [value, size] = [0n, 1n];
+  for (const [at, { length }] of alphabets.entries()) {
+    value += BigInt(places[at] ?? 0) * size;
+    size *= BigInt(length);
+  }
+  let masked = masks.permutation.next(`text ${alphabets.map((alphabet) => alphabet[0]).join('')}`, value, size);
+  let result = '';
+  for (const alphabet of alphabets) {
+    result += alphabet[Number(masked % BigInt(alphabet.length))];
+    masked /= BigInt(alphabet.length);
+  }
+  return result;
+}

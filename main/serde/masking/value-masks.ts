@@ -1,0 +1,106 @@
+// The masks of numbers, times, bytes and enums. Pure.
+//
+// A mask depends only on the secret and the value, never on the field, the topic or the format. The id 4711 therefore
+// gets the same mask as a JSON number, as an Avro long and as a text key, and joins keep working.
+
+import { hexOf } from '../../core/bytes.ts';
+import { dayNanoseconds } from '../schemas/date-times.ts';
+import { decimalText } from '../schemas/decimals.ts';
+import type { KeyedPermutation } from './keyed-permutation.ts';
+
+/**
+ * The lowest values that no longer fit an integer type, and the lowest values that do. A mask never crosses one of
+ * them, so it fits every type that the original fits.
+ */
+const typeLimits = [-(2n ** 63n), -(2n ** 53n) + 1n, -(2n ** 31n), ...[31n, 32n, 53n, 63n, 64n].map((n) => 2n ** n)];
+const secondNanoseconds = 1_000_000_000n;
+const decadeDays = 3652n;
+/** The years 1 and 10000 begin on these days, and so do the limits of a 64-bit timestamp in nanoseconds. */
+const dayLimits = [-719_162n, -106_751n, 106_751n, 2_932_897n];
+const cachedIntegersMax = 50_000;
+
+const floorDivide = (value: bigint, by: bigint): bigint => (value - (((value % by) + by) % by)) / by;
+
+export class ValueMasks {
+  readonly permutation: KeyedPermutation;
+  readonly #integers = new Map<bigint, bigint>();
+
+  constructor(permutation: KeyedPermutation) {
+    this.permutation = permutation;
+  }
+
+  /** Keeps the sign and the number of digits. */
+  integer(value: bigint): bigint {
+    const known = this.#integers.get(value);
+    if (known !== undefined) return known;
+    const above = 10n ** BigInt(String(value < 0n ? -value : value).length);
+    const [from, to] = value < 0n ? [1n - above, 1n - above / 10n] : [above === 10n ? 0n : above / 10n, above];
+    const masked = this.#within('integer', value, [from, to], typeLimits);
+    if (this.#integers.size >= cachedIntegersMax) this.#integers.clear();
+    this.#integers.set(value, masked);
+    return masked;
+  }
+
+  /** Masks a number in JSON's syntax. Keeps the sign, the number of digits and the exponent. */
+  number(text: string): string {
+    const [, whole = '0', fraction = '', exponent = ''] = /^(-?\d+)(?:\.(\d+))?(.*)$/.exec(text) ?? [];
+    return decimalText({ unscaled: this.integer(BigInt(whole + fraction)), scale: fraction.length }) + exponent;
+  }
+
+  /** NaN and the infinities stay unchanged. */
+  float(value: number, bits: 32 | 64): number {
+    if (!Number.isFinite(value)) return value;
+    const round = bits === 32 ? Math.fround : Number;
+    const masked = round(Number(this.number(String(value))));
+    return Number.isFinite(masked) ? masked : round(value / (2 + this.permutation.random(`float ${value}`).next()));
+  }
+
+  /** Masks a number of days since 1970. The result is in the same span of ten years. */
+  day(days: bigint): bigint {
+    const from = floorDivide(days, decadeDays) * decadeDays;
+    return this.#within('day', days, [from, from + decadeDays], [...dayLimits, ...typeLimits]);
+  }
+
+  /** Masks the seconds since midnight. */
+  second(seconds: bigint): bigint {
+    return this.permutation.next('second', seconds, 86_400n);
+  }
+
+  /** Masks a date, a time of day or a timestamp that counts units since 1970. Keeps the fraction of a second. */
+  time(count: bigint, kind: 'date' | 'time' | 'timestamp', unitNanoseconds: bigint): bigint {
+    if (kind === 'date') return this.day(count);
+    const days = floorDivide(count * unitNanoseconds, dayNanoseconds);
+    const ofDay = count * unitNanoseconds - days * dayNanoseconds;
+    if (kind === 'time' && days !== 0n) return this.integer(count);
+    const time = this.second(ofDay / secondNanoseconds) * secondNanoseconds + (ofDay % secondNanoseconds);
+    const masked = ((kind === 'time' ? 0n : this.day(days) * dayNanoseconds) + time) / unitNanoseconds;
+    return BigInt.asIntN(64, masked) === masked ? masked : this.integer(count);
+  }
+
+  /** Keeps the length. */
+  bytes(bytes: Uint8Array): Uint8Array {
+    if (bytes.length > 8) return this.permutation.random(`bytes ${hexOf(bytes)}`).bytes(bytes.length);
+    const masked = this.permutation.next('bytes', BigInt(`0x0${hexOf(bytes)}`), 1n << BigInt(bytes.length * 8));
+    return bytes.map((_, at) => Number((masked >> BigInt((bytes.length - 1 - at) * 8)) & 0xffn));
+  }
+
+  /**
+   * Returns another one of the symbols, whatever their order. With two symbols, the other one would reveal the original,
+   * so the result is then always the same. For the same reason, a masked boolean is always false.
+   */
+  symbol(symbol: string, symbols: readonly string[]): string {
+    const sorted = symbols.toSorted();
+    const at = sorted.indexOf(symbol);
+    const next = sorted.length <= 2 || at < 0 ? 0 : this.permutation.next('symbol', BigInt(at), BigInt(sorted.length));
+    return sorted[Number(next)] ?? symbol;
+  }
+
+  /** Permutes the part of the half-open range that contains the value and none of the limits inside it. */
+  #within(domain: string, value: bigint, [from, to]: readonly [bigint, bigint], limits: readonly bigint[]): bigint {
+    for (const limit of limits) {
+      if (limit <= value && limit > from) from = limit;
+      if (limit > value && limit < to) to = limit;
+    }
+    return from + this.permutation.next(`${domain} ${from}`, value - from, to - from);
+  }
+}
