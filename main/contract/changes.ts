@@ -16,6 +16,7 @@ export type EndpointEffect = 'none' | 'change' | 'loss';
  */
 const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'cluster.snapshot': 'none',
+  'health.shape': 'none',
   'topic.create': 'change',
   'topic.validate': 'none',
   'topics.delete': 'loss',

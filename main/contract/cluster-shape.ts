@@ -10,6 +10,11 @@ export type ClusterShape = {
   readonly brokers: readonly ShapeBroker[];
   /** Null if the quorum could not be described, or if the cluster uses ZooKeeper. */
   readonly quorum: ShapeQuorum | null;
+  /**
+   * Present if brokers respond but no active controller does. The metadata is then frozen, so a dead broker may still be
+   * listed as live and in sync.
+   */
+  readonly isQuorumUnreachable?: true;
   /** Whether the cluster tracks eligible leader replicas (KIP-966). */
   readonly isElrEnabled: boolean | null;
   /** Sorted by name, including the internal topics. */

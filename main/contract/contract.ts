@@ -16,6 +16,7 @@ import { copyInputs, type CopyOutputs } from './endpoints/copy.ts';
 import { drillInputs, type DrillOutputs } from './endpoints/drills.ts';
 import { faultInputs, type FaultOutputs } from './endpoints/faults.ts';
 import { groupInputs, type GroupOutputs } from './endpoints/groups.ts';
+import { healthInputs, type HealthOutputs } from './endpoints/health.ts';
 import { incidentInputs, type IncidentOutputs } from './endpoints/incidents.ts';
 import { labInputs, type LabOutputs } from './endpoints/labs.ts';
 import { messageInputs, type MessageOutputs } from './endpoints/messages.ts';
@@ -50,6 +51,7 @@ export const endpointInputSchemas = {
   ...copyInputs,
   ...drillInputs,
   ...groupInputs,
+  ...healthInputs,
   ...incidentInputs,
   ...labInputs,
   ...preferenceInputs,
@@ -76,6 +78,7 @@ export type EndpointOutputs = AccessOutputs &
   CopyOutputs &
   DrillOutputs &
   GroupOutputs &
+  HealthOutputs &
   IncidentOutputs &
   LabOutputs &
   PreferenceOutputs &

@@ -3,7 +3,7 @@
 /** The topic in which a schema registry stores its schemas. */
 export const schemasTopic = '_schemas';
 
-const kafkaInternalTopics: ReadonlySet<string> = new Set([
+export const kafkaInternalTopics: ReadonlySet<string> = new Set([
   '__consumer_offsets',
   '__transaction_state',
   '__share_group_state',

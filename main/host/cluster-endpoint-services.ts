@@ -29,6 +29,7 @@ import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { nextAlignedTickMs } from '../core/aligned-ticks.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
 import { PresetMeasurements } from '../rehearsal/presets/preset-measurements.ts';
+import { HealthHandlers } from './risks/health-handlers.ts';
 
 export type ClusterEndpointServicesOptions = {
   readonly runtime: Runtime;
@@ -58,6 +59,7 @@ export class ClusterEndpointServices {
   readonly #quorum: QuorumReader;
   readonly #transactions: TransactionAdmin;
   readonly #brokers: BrokerInspection;
+  readonly #health: HealthHandlers;
   readonly #measurements: PresetMeasurements;
   readonly #requests: RequestMonitor;
   #timer: Timer | null = null;
@@ -103,6 +105,10 @@ export class ClusterEndpointServices {
     this.#brokers = new BrokerInspection(this.#client, runtime, (brokerId) =>
       directory.file(`logs/broker-${brokerId}.log`),
     );
+    this.#health = new HealthHandlers(
+      runtime.clock,
+      () => new ClusterClient({ runtime, bootstrap, clientId: 'highwater-ui-check' }),
+    );
     this.#measurements = new PresetMeasurements({
       runtime,
       bootstrap,
@@ -131,6 +137,7 @@ export class ClusterEndpointServices {
       ...this.#access.handlers(),
       ...this.#transactions.handlers(),
       ...this.#brokers.handlers(),
+      ...this.#health.handlers(),
       ...this.#measurements.handlers(),
       ...this.#requests.handlers(),
       'labs.checkRetention': ({ topic }) => {
@@ -172,6 +179,7 @@ export class ClusterEndpointServices {
     this.#lag.stop();
     this.#requests.stop();
     this.#measurements.stop();
+    this.#health.close();
     this.#quorum.close();
     this.#topics.close();
     this.#client.close();

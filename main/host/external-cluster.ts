@@ -34,6 +34,7 @@ import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { LoginGate } from '../wire/net/login-gate.ts';
 import { listPresetViews } from '../rehearsal/presets/preset-measurements.ts';
+import { HealthHandlers } from './risks/health-handlers.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
 export type ExternalClusterOptions = {
@@ -67,6 +68,7 @@ export class ExternalCluster implements HostedCluster {
   readonly #topics: TopicAdmin;
   readonly #groups: GroupAdmin;
   readonly #lag: LagMonitor;
+  readonly #health: HealthHandlers;
   readonly #pushes = new PushDispatcher();
   readonly #handlers: EndpointHandlers;
 
@@ -138,6 +140,10 @@ export class ExternalCluster implements HostedCluster {
       onViewChange: () => this.#flushDelta(),
       onAlert: (alert) => this.#pushes.push('groups.alert', alert),
     });
+    this.#health = new HealthHandlers(runtime.clock, () => {
+      this.#client.requireSameCluster();
+      return clientOf('highwater-check');
+    });
     const readConnect = () => (path === null ? null : readConnectAccess(runtime.disk, path));
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls });
     this.#handlers = guarded({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watch.pollNow());
@@ -172,6 +178,7 @@ export class ExternalCluster implements HostedCluster {
   stop(): Promise<void> {
     this.#watch.stop();
     this.#lag.stop();
+    this.#health.close();
     this.#topics.close();
     this.#client.close();
     this.#readingClient.close();
@@ -224,6 +231,7 @@ export class ExternalCluster implements HostedCluster {
       ...copyHandlers(messages),
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),
+      ...this.#health.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),
       ...new AccessAdmin(client, this.#runtime).handlers(),
       ...delegatingSchemaHandlers(() => this.#schemas, 'name it in the settings of the connection'),

@@ -39,6 +39,11 @@ export function buildDescribeAllConfigsRequest(
 
 type DescribedConfig = DescribeConfigsResponse['results'][number]['configs'][number];
 
+/** Returns the values by name. Configs that are sensitive or have no value are omitted. */
+export function toSettings(configs: readonly DescribedConfig[]): Record<string, string> {
+  return Object.fromEntries(configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])));
+}
+
 export function toConfigView(config: DescribedConfig): ConfigView {
   const { name, value, readOnly, isSensitive, documentation } = config;
   return {

@@ -1,6 +1,7 @@
 // Fetches every group's members and committed offsets from its coordinator.
 
 import type { GroupDetail } from '../../contract/group-views.ts';
+import { chunksOf } from '../../core/chunks.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
 import {
@@ -82,8 +83,8 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
         }
         for (let from = 0; from < answer.groups.length; from += groupsAtOnce) {
           const some = answer.groups.slice(from, from + groupsAtOnce);
-          const described = await describe(client, coordinator, some);
-          const offsets = await offsetsOf(client, coordinator, some);
+          const described = await describeListedGroups(client, coordinator, some);
+          const offsets = await fetchListedOffsets(client, coordinator, some);
           const shared = await shareOffsetsOf(client, coordinator, some, gaps);
           for (const group of some) {
             const { groupId } = group;
@@ -107,7 +108,12 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
 
 type Answers = ReadonlyMap<string, { readonly errorCode: number; readonly detail: Described }>;
 
-async function describe(client: ClusterClient, coordinator: number, groups: readonly Listed[]): Promise<Answers> {
+/** Describes groups of any type that one broker coordinates, with one request per type. */
+export async function describeListedGroups(
+  client: ClusterClient,
+  coordinator: number,
+  groups: readonly Listed[],
+): Promise<Answers> {
   const described = new Map<string, { errorCode: number; detail: Described }>();
   const idsOf = (...types: readonly string[]): string[] =>
     groups.filter(({ groupType }) => types.includes(groupType.toLowerCase())).map(({ groupId }) => groupId);
@@ -131,7 +137,7 @@ async function describe(client: ClusterClient, coordinator: number, groups: read
 }
 
 /** Fetches committed offsets by group id. Share groups are skipped, because they do not commit offsets. */
-async function offsetsOf(
+export async function fetchListedOffsets(
   client: ClusterClient,
   coordinator: number,
   groups: readonly Listed[],
@@ -144,11 +150,13 @@ async function offsetsOf(
     return buildOffsetFetchRequest(first, false, others)(version);
   });
   if (together) return new Map(answer.groups.map((group) => [group.groupId, group]));
-  const rest = others.map(
-    async (groupId) =>
-      [groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false))] as const,
-  );
-  return new Map<string, GroupOffsets>([[first, answer], ...(await Promise.all(rest))]);
+  const offsets = new Map<string, GroupOffsets>([[first, answer]]);
+  const fetchOne = async (groupId: string): Promise<void> => {
+    offsets.set(groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false)));
+  };
+  // A connection allows only a limited number of requests in flight.
+  for (const chunk of chunksOf(others, groupsAtOnce)) await Promise.all(chunk.map(fetchOne));
+  return offsets;
 }
 
 /** Fetches the offsets of the share groups. If that fails, the groups stay listed with an unknown lag. */

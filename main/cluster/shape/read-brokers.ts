@@ -1,0 +1,136 @@
+// Reads the brokers of a cluster, their settings and log directories, and the controller quorum.
+
+import {
+  shapeBrokerSettings,
+  type ClusterShape,
+  type ShapeBroker,
+  type ShapeLogDir,
+} from '../../contract/cluster-shape.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
+import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
+import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
+import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
+import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
+import { configResourceType, toSettings } from '../admin/config-views.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { describeQuorum } from '../quorum/quorum-admin.ts';
+import type { ShapeGaps } from './shape-gaps.ts';
+
+/** The first version of DescribeCluster that can list fenced brokers. */
+const fencedFrom = 2;
+const timeoutMs = 30_000;
+/**
+ * A voter is caught up if it had the leader's whole log at most this long ago. Voters fetch at least twice per second,
+ * and Kafka's controller.quorum.fetch.timeout.ms has this default.
+ */
+const caughtUpWithinMs = 2000;
+/** The errors of DescribeQuorum when brokers respond but the quorum has no leader. */
+const leaderlessErrors: ReadonlySet<string> = new Set([
+  'CONTROLLER_UNREACHABLE',
+  'CLUSTER_UNREACHABLE',
+  'REQUEST_TIMED_OUT',
+  'NOT_LEADER_OR_FOLLOWER',
+  'NOT_CONTROLLER',
+]);
+
+export type BrokerWithoutLogs = Omit<ShapeBroker, 'logDirs'>;
+export type ReplicaSize = { readonly topic: string; readonly partition: number; readonly sizeBytes: number };
+export type LogDirContents = { readonly dir: ShapeLogDir; readonly replicas: readonly ReplicaSize[] };
+
+/** Metadata lists only live brokers. The others come from DescribeCluster, or else from the replica lists. */
+export async function readBrokers(
+  client: ClusterClient,
+  metadata: MetadataResponse,
+  gaps: ShapeGaps,
+): Promise<readonly BrokerWithoutLogs[]> {
+  const live = await Promise.all(
+    metadata.brokers.map(async ({ nodeId: id, rack }): Promise<BrokerWithoutLogs> => {
+      return { id, rack, isRackKnown: true, isFenced: false, settings: await readSettings(client, id, gaps) };
+    }),
+  );
+  const brokers = new Map(live.map((broker) => [broker.id, broker]));
+  // A failure matters only if a broker is down, and the loop over the replicas below records that gap.
+  const described = await client
+    .sendToAny(describeClusterApi, (version) => (version < fencedFrom ? {} : { includeFencedBrokers: true }))
+    .catch(() => null);
+  for (const { brokerId: id, rack, isFenced } of described?.brokers ?? []) {
+    if (!brokers.has(id)) brokers.set(id, { id, rack, isRackKnown: true, isFenced, settings: null });
+  }
+  for (const { replicaNodes } of metadata.topics.flatMap(({ partitions }) => partitions)) {
+    for (const id of replicaNodes.filter((each) => !brokers.has(each))) {
+      brokers.set(id, { id, rack: null, isRackKnown: false, isFenced: true, settings: null });
+      gaps.add('racks', 'the cluster does not report the rack of a broker that is down', [`broker ${id}`]);
+    }
+  }
+  return [...brokers.values()].sort((a, b) => a.id - b.id);
+}
+
+async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps): Promise<ShapeBroker['settings']> {
+  const resourceType = configResourceType.broker;
+  const resources = [{ resourceType, resourceName: String(id), configurationKeys: [...shapeBrokerSettings] }];
+  const subject = `broker ${id}`;
+  const response = await gaps.attempt('broker-settings', [subject], client.send(id, describeConfigsApi, { resources }));
+  if (response === null) return null;
+  const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
+  if (!gaps.accepts('broker-settings', errorCode, subject)) return null;
+  // Some Kafka-compatible services ignore `configurationKeys`.
+  return toSettings(configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name)));
+}
+
+/** Returns the log directories by broker id. A broker that does not report them is omitted. */
+export async function readLogDirs(
+  client: ClusterClient,
+  gaps: ShapeGaps,
+): Promise<ReadonlyMap<number, readonly LogDirContents[]>> {
+  const byBroker = new Map<number, readonly LogDirContents[]>();
+  const read = async (id: number): Promise<void> => {
+    const subject = `broker ${id}`;
+    const request = client.send(id, describeLogDirsApi, { topics: null }, { timeoutMs });
+    const response = await gaps.attempt('log-dirs', [subject], request);
+    if (response === null || !gaps.accepts('log-dirs', response.errorCode, subject)) return;
+    // Before version 3, an unauthorized client gets an empty list instead of an error.
+    const listError = response.results.length === 0 ? ErrorCode.CLUSTER_AUTHORIZATION_FAILED : ErrorCode.NONE;
+    if (!gaps.accepts('log-dirs', listError, subject)) return;
+    const dirs = response.results.map(({ logDir, errorCode, totalBytes, usableBytes, topics }): LogDirContents => {
+      const replicas = topics.flatMap(({ name, partitions }) =>
+        partitions.map((each) => ({ topic: name, partition: each.partitionIndex, sizeBytes: each.partitionSize })),
+      );
+      const dir = {
+        path: logDir,
+        error: errorCode === ErrorCode.NONE ? null : errorName(errorCode),
+        totalBytes: totalBytes > 0 ? totalBytes : null,
+        usableBytes: usableBytes >= 0 ? usableBytes : null,
+        replicaBytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+      };
+      return { dir, replicas };
+    });
+    byBroker.set(id, dirs);
+  };
+  await Promise.all(client.nodeIds.map(read));
+  return byBroker;
+}
+
+export async function readQuorum(
+  client: ClusterClient,
+  gaps: ShapeGaps,
+): Promise<Pick<ClusterShape, 'quorum' | 'isQuorumUnreachable'>> {
+  try {
+    const { leaderId, highWatermark, replicas } = await describeQuorum(client);
+    // The leader reports the current time on its own clock as its last fetch. Version 0 of the response has no times.
+    const nowMs = replicas.find(({ id }) => id === leaderId)?.lastFetchMs ?? null;
+    const voters = replicas
+      .filter(({ isVoter }) => isVoter)
+      .map(({ id, lastCaughtUpMs, logEndOffset }) => {
+        const isRecent =
+          nowMs === null ? logEndOffset >= highWatermark : nowMs - (lastCaughtUpMs ?? -Infinity) <= caughtUpWithinMs;
+        return { id, isCaughtUp: id === leaderId || isRecent };
+      });
+    return { quorum: { leaderId, voters: voters.sort((a, b) => a.id - b.id) } };
+  } catch (error) {
+    const isUnreachable = error instanceof ClusterError && leaderlessErrors.has(error.code);
+    gaps.add('quorum', isUnreachable ? 'brokers respond, but no active controller does' : errorMessage(error));
+    return isUnreachable ? { quorum: null, isQuorumUnreachable: true } : { quorum: null };
+  }
+}

@@ -1,0 +1,132 @@
+// Reads every group with its members and offsets. Each broker lists the groups that it coordinates, so FindCoordinator
+// is never sent: on a cluster that has no `__consumer_offsets` yet, that request would create the topic.
+
+import type { ShapeGroup, ShapeOffset } from '../../contract/cluster-shape.ts';
+import type { GroupMemberDetail } from '../../contract/group-views.ts';
+import { chunksOf } from '../../core/chunks.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
+import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
+import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
+import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { describeListedGroups, fetchListedOffsets } from '../external/observed-groups.ts';
+import { extractCommittedOffsets } from '../groups/committed-offsets.ts';
+import { nonClassicGroupTypes } from '../groups/non-classic-groups.ts';
+import { fetchShareOffsets } from '../groups/share-offsets.ts';
+import type { ShapeGaps } from './shape-gaps.ts';
+
+const offsetsTopic = '__consumer_offsets';
+const groupsPerRequest = 500;
+/** The bit of the Describe operation in Kafka's sets of authorized operations. */
+const describeBit = 1 << 8;
+/** Describing this group reveals whether the user may describe arbitrary groups. */
+const unusedGroup = 'highwater-check-unused-group';
+
+type Listed = ListGroupsResponse['groups'][number];
+
+/** Returns the groups sorted by id. The client must have the metadata of all topics. */
+export async function readGroups(client: ClusterClient, gaps: ShapeGaps): Promise<readonly ShapeGroup[]> {
+  if (client.topic(offsetsTopic)?.partitions.some(({ leader }) => leader < 0) === true) {
+    gaps.add('groups', `a partition of ${offsetsTopic} has no leader, so its groups are not listed`);
+  }
+  // While a coordinator moves, two brokers can list the same group.
+  const groups = new Map<string, ShapeGroup>();
+  await Promise.all(
+    client.nodeIds.map(async (coordinator) => {
+      const subject = `broker ${coordinator}`;
+      const response = await gaps.attempt('groups', [subject], client.send(coordinator, listGroupsApi, {}));
+      if (response === null || !gaps.accepts('groups', response.errorCode, subject)) return;
+      for (const chunk of chunksOf(response.groups, groupsPerRequest)) {
+        for (const group of await readChunk(client, coordinator, chunk, gaps)) groups.set(group.groupId, group);
+      }
+    }),
+  );
+  return [...groups.values()].sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
+}
+
+async function readChunk(
+  client: ClusterClient,
+  coordinator: number,
+  listed: readonly Listed[],
+  gaps: ShapeGaps,
+): Promise<readonly ShapeGroup[]> {
+  const ids = listed.map(({ groupId }) => groupId);
+  const described = await gaps.attempt('group-members', ids, describeListedGroups(client, coordinator, listed));
+  const offsetsByGroup = await readGroupOffsets(client, coordinator, listed, gaps);
+  const partitionCount = client.topic(offsetsTopic)?.partitions.length ?? 0;
+  return listed.map(({ groupId, groupType, protocolType, groupState }): ShapeGroup => {
+    const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, detail = null } = described?.get(groupId) ?? {};
+    const known = described !== null && gaps.accepts('group-members', errorCode, groupId) ? detail : null;
+    const members = known?.members ?? [];
+    const assignment = mergeAssignments(members);
+    const subscribed = [...members.flatMap(({ topics }) => topics), ...assignment.map(({ topic }) => topic)];
+    const offsets = offsetsByGroup.get(groupId) ?? null;
+    return {
+      groupId,
+      type: nonClassicGroupTypes.find((type) => type === groupType.toLowerCase()) ?? 'classic',
+      protocolType,
+      state: known?.state ?? groupState,
+      coordinator,
+      coordinatorPartition: partitionCount === 0 ? null : coordinatorPartition(groupId, partitionCount),
+      memberCount: known === null ? null : members.length,
+      topics: [...new Set([...subscribed, ...(offsets ?? []).map(({ topic }) => topic)])].sort(),
+      subscribedTopics: [...new Set(subscribed)].sort(),
+      assignment,
+      offsets,
+    };
+  });
+}
+
+function mergeAssignments(members: readonly GroupMemberDetail[]): ShapeGroup['assignment'] {
+  const assigned = members.flatMap(({ assignment }) => assignment);
+  return [...groupBy(assigned, ({ topic }) => topic)].map(([topic, own]) => ({
+    topic,
+    partitions: [...new Set(own.flatMap(({ partitions }) => partitions))].sort((a, b) => a - b),
+  }));
+}
+
+async function readGroupOffsets(
+  client: ClusterClient,
+  coordinator: number,
+  listed: readonly Listed[],
+  gaps: ShapeGaps,
+): Promise<ReadonlyMap<string, readonly ShapeOffset[]>> {
+  const byGroup = new Map<string, readonly ShapeOffset[]>();
+  const shareIds = listed.filter(({ protocolType }) => protocolType === 'share').map(({ groupId }) => groupId);
+  const otherIds = listed.filter(({ protocolType }) => protocolType !== 'share').map(({ groupId }) => groupId);
+  const names = new Map(client.topics().map(({ topicId, name }) => [topicId, name]));
+  const committed = await gaps.attempt('group-offsets', otherIds, fetchListedOffsets(client, coordinator, listed));
+  for (const [groupId, response] of committed ?? []) {
+    const { errorCode, offsets } = extractCommittedOffsets(response, (topicId) => names.get(topicId) ?? null);
+    if (!gaps.accepts('group-offsets', errorCode, groupId)) continue;
+    const own = offsets.map(({ topic, partition, committedOffset }) => ({ topic, partition, offset: committedOffset }));
+    byGroup.set(groupId, own);
+  }
+  const shared = await gaps.attempt('group-offsets', shareIds, fetchShareOffsets(client, coordinator, shareIds));
+  for (const [groupId, { errorCode, offsets }] of shared ?? []) {
+    if (!gaps.accepts('group-offsets', errorCode, groupId)) continue;
+    const own = offsets.flatMap(({ topic, partition, startOffset }) =>
+      startOffset === null ? [] : [{ topic, partition, offset: startOffset }],
+    );
+    byGroup.set(groupId, own);
+  }
+  return byGroup;
+}
+
+/**
+ * Records a gap if the list of groups may be incomplete. Unless the user may describe the cluster, ListGroups silently
+ * omits the groups that the user may not describe.
+ */
+export async function detectHiddenGroups(client: ClusterClient, gaps: ShapeGaps): Promise<void> {
+  // If this request fails, the DescribeGroups request below decides.
+  const cluster = await client
+    .sendToAny(describeClusterApi, { includeClusterAuthorizedOperations: true })
+    .catch(() => null);
+  if (((cluster?.clusterAuthorizedOperations ?? 0) & describeBit) !== 0) return;
+  const response = await gaps.attempt('groups', [], client.sendToAny(describeGroupsApi, { groups: [unusedGroup] }));
+  if (response?.groups[0]?.errorCode === ErrorCode.GROUP_AUTHORIZATION_FAILED) {
+    gaps.add('groups', 'this user may not describe every group');
+  }
+}

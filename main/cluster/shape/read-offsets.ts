@@ -1,0 +1,58 @@
+// Lists one offset for each of many partitions, with few ListOffsets requests to each leader.
+
+import { chunksOf } from '../../core/chunks.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { partitionName } from '../../core/ids.ts';
+import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
+import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import type { TopicPartition } from '../client/partition-leaders.ts';
+import type { ShapeGaps } from './shape-gaps.ts';
+
+/** The timestamps that have a special meaning in ListOffsets. */
+export const offsetSpec = { latest: -1, earliest: -2, maxTimestamp: -3 } as const;
+
+const partitionsPerRequest = 5000;
+const timeoutMs = 30_000;
+/** Older versions would treat `offsetSpec.maxTimestamp` as an ordinary time (KIP-734). */
+const maxTimestampFrom = 7;
+
+export type OffsetQuery = TopicPartition & { readonly timestamp: number };
+/** Keyed by `topic-partition`. The offset is −1 if no record is at or after the requested time. */
+export type FoundOffsets = ReadonlyMap<string, { readonly offset: number; readonly timestamp: number }>;
+
+/** Partitions that fail are omitted, and recorded as a gap of `part`. The client must have their metadata. */
+export async function readOffsets<Part extends string>(
+  client: ClusterClient,
+  queries: readonly OffsetQuery[],
+  { gaps, part, isolationLevel = 0 }: { gaps: ShapeGaps<Part>; part: NoInfer<Part>; isolationLevel?: number },
+): Promise<FoundOffsets> {
+  const found = new Map<string, { offset: number; timestamp: number }>();
+  const request = async (leader: number, chunk: readonly OffsetQuery[]): Promise<void> => {
+    const byTopic = groupBy(chunk, ({ topic }) => topic);
+    if (leader < 0) return gaps.add(part, 'a partition has no leader', byTopic.keys());
+    const topics = [...byTopic].map(([name, own]) => ({
+      name,
+      partitions: own.map(({ partition, timestamp }) => ({ partitionIndex: partition, timestamp })),
+    }));
+    const body = (version: number) => {
+      if (version < maxTimestampFrom && chunk.some(({ timestamp }) => timestamp === offsetSpec.maxTimestamp)) {
+        throw new UnsupportedVersionError('this cluster does not report the largest timestamp of a partition');
+      }
+      return { replicaId: -1, isolationLevel, topics, timeoutMs };
+    };
+    const response = await gaps.attempt(part, byTopic.keys(), client.send(leader, listOffsetsApi, body, { timeoutMs }));
+    for (const { name, partitions } of response?.topics ?? []) {
+      for (const { partitionIndex, errorCode, offset, timestamp } of partitions) {
+        if (gaps.accepts(part, errorCode, name)) found.set(partitionName(name, partitionIndex), { offset, timestamp });
+      }
+    }
+  };
+  const byLeader = groupBy(queries, ({ topic, partition }) => client.leaderOf(topic, partition));
+  await Promise.all(
+    [...byLeader].map(async ([leader, led]) => {
+      for (const chunk of chunksOf(led, partitionsPerRequest)) await request(leader, chunk);
+    }),
+  );
+  return found;
+}

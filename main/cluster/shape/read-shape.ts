@@ -1,0 +1,101 @@
+// Reads any cluster into a ClusterShape. Every request is read-only, and is batched so that the number of requests
+// depends on the number of brokers, and grows by only a few for every thousand topics, partitions or groups.
+//
+// Only the first Metadata request must succeed. Every other failure leaves nulls in the shape and adds a gap.
+
+import type { ClusterShape, ShapePart } from '../../contract/cluster-shape.ts';
+import { partitionName } from '../../core/ids.ts';
+import { kafkaInternalTopics } from '../../core/internal-topics.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { readBrokers, readLogDirs, readQuorum, type LogDirContents } from './read-brokers.ts';
+import { detectHiddenGroups, readGroups } from './read-groups.ts';
+import { offsetSpec, readOffsets } from './read-offsets.ts';
+import { detectHiddenTopics, readIsElrEnabled, readTopics } from './read-topics.ts';
+import { ShapeGaps } from './shape-gaps.ts';
+
+const metadataTimeoutMs = 30_000;
+/** The parts that `resampleCluster` reads again, and whose earlier gaps it therefore discards. */
+const sampledParts: ReadonlySet<ShapePart> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
+
+export type ClusterSnapshot = {
+  readonly shape: ClusterShape;
+  /** The size of every replica in each log directory, by broker id. The shape holds only totals. */
+  readonly logDirs: ReadonlyMap<number, readonly LogDirContents[]>;
+};
+
+/**
+ * Use a client that serves nothing else: a request that waits for a dead controller blocks its connection for seconds.
+ * Throws ClusterError if no broker responds.
+ */
+export async function readCluster(client: ClusterClient, clock: Clock): Promise<ClusterSnapshot> {
+  const gaps = new ShapeGaps();
+  const metadata = await client.metadata(metadataTimeoutMs);
+  const quorum = await readQuorum(client, gaps);
+  const [brokers, topics, isElrEnabled] = await Promise.all([
+    readBrokers(client, metadata, gaps),
+    readTopics(client, metadata, quorum.isQuorumUnreachable !== true, gaps),
+    readIsElrEnabled(client, gaps),
+    detectHiddenGroups(client, gaps),
+  ]);
+  const structure = { clusterId: metadata.clusterId, brokers, ...quorum, isElrEnabled, topics };
+  const { shape, logDirs } = await sample(client, clock, structure, gaps);
+  // DescribeLogDirs names every topic, including those that an ACL hides from this user.
+  const stored = [...logDirs.values()].flat().flatMap(({ replicas }) => replicas.map(({ topic }) => topic));
+  const unlisted = [...new Set([...kafkaInternalTopics, ...stored])].filter((name) => client.topic(name) === null);
+  await detectHiddenTopics(client, unlisted, gaps);
+  return { shape: { ...shape, gaps: gaps.list() }, logDirs };
+}
+
+/** Reads the offsets, groups and sizes again. Placement and settings are kept from `earlier`. */
+export function resampleCluster(client: ClusterClient, clock: Clock, earlier: ClusterShape): Promise<ClusterSnapshot> {
+  const gaps = new ShapeGaps();
+  for (const { part, reason, subjects } of earlier.gaps) if (!sampledParts.has(part)) gaps.add(part, reason, subjects);
+  return sample(client, clock, earlier, gaps);
+}
+
+type Structure = Omit<ClusterShape, 'readWallMs' | 'brokers' | 'groups' | 'gaps'> & {
+  readonly brokers: Awaited<ReturnType<typeof readBrokers>>;
+};
+
+async function sample(
+  client: ClusterClient,
+  clock: Clock,
+  structure: Structure,
+  gaps: ShapeGaps,
+): Promise<ClusterSnapshot> {
+  const offsetsAt = (timestamp: number) => {
+    const queries = structure.topics.flatMap(({ name, partitions }) =>
+      partitions.map(({ partition }) => ({ topic: name, partition, timestamp })),
+    );
+    return readOffsets(client, queries, { gaps, part: 'offsets' });
+  };
+  // All three values only grow. In this order, the committed offset of a group that keeps up lies between the log start
+  // and the log end. In any other order, the group could appear to have lost records or to be beyond the end.
+  const starts = await offsetsAt(offsetSpec.earliest);
+  const readWallMs = clock.wallMs();
+  const groups = await readGroups(client, gaps);
+  const [ends, logDirs] = await Promise.all([offsetsAt(offsetSpec.latest), readLogDirs(client, gaps)]);
+  const sizes = new Map<string, number>();
+  for (const { topic, partition, sizeBytes } of [...logDirs.values()].flat().flatMap(({ replicas }) => replicas)) {
+    const key = partitionName(topic, partition);
+    sizes.set(key, Math.max(sizeBytes, sizes.get(key) ?? 0));
+  }
+  const topics = structure.topics.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.map((partition) => {
+      const key = partitionName(topic.name, partition.partition);
+      return {
+        ...partition,
+        logStartOffset: starts.get(key)?.offset ?? null,
+        highWatermark: ends.get(key)?.offset ?? null,
+        sizeBytes: sizes.get(key) ?? null,
+      };
+    }),
+  }));
+  const brokers = structure.brokers.map((broker) => ({
+    ...broker,
+    logDirs: logDirs.get(broker.id)?.map(({ dir }) => dir) ?? null,
+  }));
+  return { shape: { ...structure, readWallMs, brokers, topics, groups, gaps: gaps.list() }, logDirs };
+}

@@ -1,0 +1,170 @@
+// Reads the topics of a cluster: replica placement, eligible leader replicas, reassignments and settings.
+
+import type { ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import { chunksOf } from '../../core/chunks.ts';
+import { partitionName } from '../../core/ids.ts';
+import { isInternalTopic } from '../../core/internal-topics.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
+import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
+import {
+  describeTopicPartitionsApi,
+  type DescribeTopicPartitionsResponse,
+} from '../../wire/protocol/messages/describe-topic-partitions.ts';
+import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
+import { configResourceType, toConfigView, toSettings } from '../admin/config-views.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { listReassignments } from '../topics/reassignments.ts';
+import type { ShapeGaps } from './shape-gaps.ts';
+
+const timeoutMs = 30_000;
+const topicsPerRequest = 1000;
+/** Brokers lower this to their max.request.partition.size.limit, which is 2,000 by default. */
+const partitionsPerPage = 10_000;
+/** With Kafka's default page size, this is enough for a million partitions. */
+const pagesMax = 500;
+/** Requesting this topic reveals whether the user may describe arbitrary topics. */
+const unusedTopic = 'highwater-check-unused-topic';
+
+type Described = DescribeTopicPartitionsResponse['topics'][number]['partitions'][number];
+type TopicSettings = Pick<ShapeTopic, 'explicitSettings' | 'effectiveSettings'>;
+type Move = NonNullable<ShapePartition['move']>;
+
+/** Returns the topics sorted by name, without offsets and sizes. `canListMoves` is false if no controller responds. */
+export async function readTopics(
+  client: ClusterClient,
+  metadata: MetadataResponse,
+  canListMoves: boolean,
+  gaps: ShapeGaps,
+): Promise<readonly ShapeTopic[]> {
+  const listed = metadata.topics
+    .flatMap(({ name, errorCode, isInternal, partitions }) =>
+      name !== null && gaps.accepts('topics', errorCode, name) ? [{ name, isInternal, partitions }] : [],
+    )
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  const described = await gaps.attempt('eligible-leaders', [], describePartitions(client));
+  if (!canListMoves) gaps.add('moves', 'no active controller responds');
+  const moves = canListMoves ? await gaps.attempt('moves', [], readMoves(client)) : null;
+  const names = listed.map(({ name }) => name);
+  const settings = await readSettings(client, names, gaps);
+  return listed.map(({ name, isInternal, partitions }): ShapeTopic => {
+    const { explicitSettings = null, effectiveSettings = null } = settings.get(name) ?? {};
+    const minimum = Number(effectiveSettings?.['min.insync.replicas']);
+    const unclean = effectiveSettings?.['unclean.leader.election.enable'];
+    if (effectiveSettings !== null && !(minimum > 0)) {
+      gaps.add('topic-settings', 'the cluster does not report min.insync.replicas', [name]);
+    }
+    return {
+      name,
+      isInternal: isInternal || isInternalTopic(name),
+      explicitSettings,
+      effectiveSettings,
+      minInSyncReplicas: minimum > 0 ? minimum : null,
+      allowsUncleanElection: unclean === undefined ? null : unclean.toLowerCase() === 'true',
+      partitions: partitions
+        .toSorted((a, b) => a.partitionIndex - b.partitionIndex)
+        .map((fromMetadata): ShapePartition => {
+          const key = partitionName(name, fromMetadata.partitionIndex);
+          const detailed = described?.get(key);
+          // The ISR and the ELR must come from the same response, because a replica moves from one to the other.
+          const { partitionIndex, leaderId, replicaNodes, isrNodes } = detailed ?? fromMetadata;
+          return {
+            partition: partitionIndex,
+            leader: leaderId,
+            replicas: replicaNodes,
+            inSyncReplicas: isrNodes,
+            eligibleLeaderReplicas: detailed === undefined ? null : (detailed.eligibleLeaderReplicas ?? []),
+            lastKnownEligibleReplicas: detailed === undefined ? null : (detailed.lastKnownElr ?? []),
+            move: moves?.get(key) ?? null,
+            logStartOffset: null,
+            highWatermark: null,
+            sizeBytes: null,
+          };
+        }),
+    };
+  });
+}
+
+/** Pages through DescribeTopicPartitions, the only API that reports eligible leader replicas (KIP-966). */
+async function describePartitions(client: ClusterClient): Promise<ReadonlyMap<string, Described>> {
+  const described = new Map<string, Described>();
+  let cursor: DescribeTopicPartitionsResponse['nextCursor'] = null;
+  for (let page = 0; page < pagesMax; page++) {
+    const request = { topics: [], responsePartitionLimit: partitionsPerPage, cursor };
+    const response: DescribeTopicPartitionsResponse = await client.sendToAny(
+      describeTopicPartitionsApi,
+      request,
+      timeoutMs,
+    );
+    for (const { name, partitions } of response.topics) {
+      for (const each of partitions) described.set(partitionName(name ?? '', each.partitionIndex), each);
+    }
+    cursor = response.nextCursor;
+    if (cursor === null) return described;
+  }
+  throw new Error(`DescribeTopicPartitions returned more than ${pagesMax} pages`);
+}
+
+async function readMoves(client: ClusterClient): Promise<ReadonlyMap<string, Move>> {
+  const topics = await listReassignments(client, null);
+  return new Map(
+    topics.flatMap(({ name, partitions }) =>
+      partitions.map((each) => [
+        partitionName(name, each.partitionIndex),
+        { adding: each.addingReplicas, removing: each.removingReplicas },
+      ]),
+    ),
+  );
+}
+
+async function readSettings(
+  client: ClusterClient,
+  names: readonly string[],
+  gaps: ShapeGaps,
+): Promise<ReadonlyMap<string, TopicSettings>> {
+  const settings = new Map<string, TopicSettings>();
+  for (const chunk of chunksOf(names, topicsPerRequest)) {
+    const resourceType = configResourceType.topic;
+    const resources = chunk.map((resourceName) => ({ resourceType, resourceName, configurationKeys: null }));
+    const request = client.sendToAny(describeConfigsApi, { resources }, timeoutMs);
+    const response = await gaps.attempt('topic-settings', chunk, request);
+    if (response === null) continue;
+    const results = new Map(response.results.map((result) => [result.resourceName, result]));
+    for (const name of chunk) {
+      const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = results.get(name) ?? {};
+      if (!gaps.accepts('topic-settings', errorCode, name)) continue;
+      const explicit = configs.filter((config) => toConfigView(config).source === 'topic');
+      settings.set(name, { explicitSettings: toSettings(explicit), effectiveSettings: toSettings(configs) });
+    }
+  }
+  return settings;
+}
+
+/**
+ * Records a gap if the list of topics is incomplete. Kafka silently omits the topics that a user may not describe, but
+ * it returns an authorization error for a topic that is requested by name. `unlisted` are topics that may exist.
+ */
+export async function detectHiddenTopics(
+  client: ClusterClient,
+  unlisted: readonly string[],
+  gaps: ShapeGaps,
+): Promise<void> {
+  const topics = [unusedTopic, ...unlisted.slice(0, topicsPerRequest)].map((name) => ({ name }));
+  const request = client.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false });
+  const response = await gaps.attempt('topics', [], request);
+  const refused = (response?.topics ?? []).flatMap(({ name, errorCode }) =>
+    name !== null && errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED ? [name] : [],
+  );
+  if (refused.includes(unusedTopic)) gaps.add('topics', 'this user may not describe every topic');
+  else if (refused.length > 0) gaps.add('topics', 'this user may not describe these topics', refused);
+}
+
+/** Returns null if the request fails. A cluster that reports no features is too old to have the ELR. */
+export async function readIsElrEnabled(client: ClusterClient, gaps: ShapeGaps): Promise<boolean | null> {
+  const request = client.sendToAny(apiVersionsApi, { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' });
+  const response = await gaps.attempt('eligible-leaders', [], request);
+  if (response === null || !gaps.accepts('eligible-leaders', response.errorCode)) return null;
+  return response.finalizedFeatures.some(
+    ({ name, maxVersionLevel }) => name === 'eligible.leader.replicas.version' && maxVersionLevel >= 1,
+  );
+}

@@ -1,0 +1,45 @@
+// Collects the parts of a cluster that could not be read, with one entry for each combination of part and reason.
+
+import type { ShapeGap, ShapePart } from '../../contract/cluster-shape.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
+import { isAuthorizationError } from '../cluster-error.ts';
+
+export class ShapeGaps<Part extends string = ShapePart> {
+  readonly #gaps = new Map<string, { part: Part; reason: string; subjects: Set<string> }>();
+
+  add(part: Part, reason: string, subjects: Iterable<string> = []): void {
+    const key = `${part} ${reason}`;
+    const gap = this.#gaps.get(key) ?? { part, reason, subjects: new Set() };
+    this.#gaps.set(key, gap);
+    for (const subject of subjects) gap.subjects.add(subject);
+  }
+
+  /** Returns whether the error code is NONE, and records a gap if it is not. */
+  accepts(part: Part, errorCode: number, ...subjects: readonly string[]): boolean {
+    if (errorCode !== ErrorCode.NONE) this.add(part, refusalText(errorName(errorCode)), subjects);
+    return errorCode === ErrorCode.NONE;
+  }
+
+  /** Returns the result of `work`. If `work` fails, records a gap and returns null. */
+  async attempt<Result>(part: Part, subjects: Iterable<string>, work: Promise<Result>): Promise<Result | null> {
+    try {
+      return await work;
+    } catch (error) {
+      this.add(part, errorMessage(error), subjects);
+      return null;
+    }
+  }
+
+  list(): readonly ShapeGap<Part>[] {
+    return [...this.#gaps.values()].map(({ part, reason, subjects }) => ({
+      part,
+      reason,
+      subjects: [...subjects].sort(),
+    }));
+  }
+}
+
+export function refusalText(code: string): string {
+  return isAuthorizationError(code) ? `this user lacks the permission (${code})` : code;
+}
