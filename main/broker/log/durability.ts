@@ -98,6 +98,28 @@ export class RecoveryPointTracker {
   }
 
   /**
+   * True if only the active segment is unsynced, and it has not been truncated. Syncing its `.log` file then makes
+   * every record durable.
+   */
+  get hasOnlyUnsyncedAppends(): boolean {
+    const { segments, marks } = this.#options;
+    const [oldest] = segments.unsynced;
+    return oldest === segments.active && !marks.hasTruncation;
+  }
+
+  /**
+   * Syncs only the active segment's `.log` file. The recovery point does not advance, because the leader epochs of the
+   * new records are not synced.
+   */
+  async syncAppends(): Promise<void> {
+    try {
+      await this.#options.segments.active.log.sync();
+    } catch (error) {
+      throw this.#noteFailure(error);
+    }
+  }
+
+  /**
    * Syncs the rolled segments in the background and advances the recovery point to `baseOffset`, the start of the
    * active segment. This is Kafka's scheduled flush after a roll.
    */

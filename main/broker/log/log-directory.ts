@@ -1,9 +1,9 @@
 // One log directory of a node: its lock, identity, checkpoint files and partition logs. The broker's timers drive the
 // periodic work through `maintain` and the checkpoint methods.
 //
-// The next start skips recovery if it finds the clean shutdown marker. The marker is therefore written only after every
-// log and checkpoint is synced, and never after a disk error. Checkpoint entries are keyed by partition name, not topic
-// id, so a deleted topic's entries are purged before a log of the same name is created.
+// The next start skips recovery if it finds the clean shutdown marker. The marker is therefore written only after all
+// records and checkpoints are synced, and never after a disk error. Checkpoint entries are keyed by partition name, not
+// topic id, so a deleted topic's entries are purged before a log of the same name is created.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { assert, present } from '../../core/assert.ts';
@@ -39,6 +39,7 @@ import { OffsetCheckpoint } from './offset-checkpoint.ts';
 import type { LogEnvironment, PartitionLogOptions } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
 import { joinPath } from './segment-names.ts';
+import { syncLogsForShutdown } from './shutdown-sync.ts';
 import { TailCache, tailCacheBytesMaxDefault } from './tail-cache.ts';
 import { TopicIdFile } from './topic-id-file.ts';
 
@@ -49,11 +50,6 @@ const highWatermarksName = 'replication-offset-checkpoint';
 const recoveryPointsName = 'recovery-point-offset-checkpoint';
 const logStartsName = 'log-start-offset-checkpoint';
 const cleanedToName = 'cleaner-offset-checkpoint';
-/**
- * The maximum number of logs that `settle` syncs concurrently. Concurrent syncs can share one device flush, but each
- * log keeps its files open while it is being synced.
- */
-const settledAtOnceMax = 256;
 /** Files that stay unused for a whole interval are closed. */
 const idleCheckIntervalMs = 60_000;
 
@@ -118,6 +114,8 @@ export class LogDirectory {
   readonly #onRecoveryPointLowered = (): void => this.#recoveryPointFile.writeNow();
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
+  /** The logs of which `settle` synced only the records, because the disk is slow. */
+  #partlySyncedLogs: ReadonlySet<PartitionLog> = new Set();
   #nextRetentionMs: number;
   #nextIdleCheckMs: number;
   #isClosed = false;
@@ -409,17 +407,7 @@ export class LogDirectory {
    * not thrown; check `failure`.
    */
   async settle(): Promise<void> {
-    const waiting = this.#everyLog();
-    const settleNext = async (): Promise<void> => {
-      for (let log = waiting.pop(); log !== undefined; log = waiting.pop()) {
-        try {
-          await log.settle();
-        } catch (error) {
-          if (!(error instanceof DiskError)) throw error;
-        }
-      }
-    };
-    await Promise.all(Array.from({ length: settledAtOnceMax }, settleNext));
+    this.#partlySyncedLogs = await syncLogsForShutdown(this.#everyLog(), this.#options.clock);
   }
 
   /**
@@ -439,9 +427,13 @@ export class LogDirectory {
   close(brokerEpoch: number): void {
     if (this.#isClosed) return;
     if (this.failure !== null) return this.abandon();
-    for (const log of this.#everyLog()) log.close();
+    const logsToRecover: string[] = [];
+    for (const log of this.#everyLog()) {
+      if (!this.#partlySyncedLogs.has(log)) log.close();
+      else if (log.closeWithRecordsSynced()) logsToRecover.push(log.name);
+    }
     this.checkpointNow();
-    this.#shutdownMarkers.noteCleanShutdown(brokerEpoch);
+    this.#shutdownMarkers.noteCleanShutdown(brokerEpoch, logsToRecover);
     this.#isClosed = true;
     this.#lock.release();
   }
@@ -512,7 +504,7 @@ export class LogDirectory {
         config: this.#options.configFor(topic),
         recoveryPoint: toOffset(recoveryPoints.get(name) ?? 0),
         logStartOffset: toOffset(logStarts.get(name) ?? 0),
-        hadCleanShutdown: this.hadCleanShutdown,
+        hadCleanShutdown: this.#shutdownMarkers.wasFullySynced(name),
         hasKeptPower: this.#shutdownMarkers.hasKeptPower,
         onRecoveryPointLowered: this.#onRecoveryPointLowered,
       });

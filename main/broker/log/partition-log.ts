@@ -514,12 +514,38 @@ export class PartitionLog implements FailureListener {
     return compactLog(log, range);
   }
 
-  /** Performs the syncs of `close` asynchronously. If nothing is appended afterwards, `close` does not block. */
-  async settle(): Promise<void> {
+  /** Makes all records durable with as few syncs as possible. Call it only before the log is closed. */
+  async syncRecords(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
+    if (this.#durability.hasOnlyUnsyncedAppends) await this.#durability.syncAppends();
+    else await this.settle();
+  }
+
+  /**
+   * Like `close`, but leaves the indexes, the producer snapshot and the leader epochs unsynced if that saves any syncs.
+   * Returns true in that case, and the next start must then recover the log. The records are always synced.
+   */
+  closeWithRecordsSynced(): boolean {
+    if (this.#isClosed || this.failure !== null || !this.#durability.hasOnlyUnsyncedAppends) {
+      this.close();
+      return false;
+    }
+    this.#writeFinalFiles();
+    this.#segments.active.log.syncNow();
+    this.abandon();
+    return true;
+  }
+
+  #writeFinalFiles(): void {
     this.#segments.active.seal();
     this.#producers.take({ syncNow: false });
     this.#directory.completeBeforeClose(this.#logEndOffset);
+  }
+
+  /** Performs the syncs of `close` asynchronously. If nothing is appended afterwards, `close` does not block. */
+  async settle(): Promise<void> {
+    if (this.#isClosed || this.failure !== null) return;
+    this.#writeFinalFiles();
     await this.sync();
     if (!this.#isClosed) await this.#producers.sync(this.#logEndOffset);
   }

@@ -1,6 +1,7 @@
-// Uses two marker files to determine how the previous process on a log directory ended, and therefore which data
-// recovery can trust:
-// - After a clean shutdown, all data is synced.
+// Uses marker files to determine how the previous process on a log directory ended, and therefore which data recovery
+// can trust:
+// - After a clean shutdown, all records are synced. So are all other files, except those of the logs that
+//   `.highwater-logs-to-recover` lists. Those logs are recovered as in the next two cases.
 // - After a kill without a power loss, every completed write is intact, because it is still in the page cache.
 // - Otherwise, only the data below the recovery points can be trusted.
 //
@@ -16,11 +17,14 @@ const cleanShutdownName = '.kafka_cleanshutdown';
  * or loses power.
  */
 const powerMarkName = '.highwater-power-mark';
+/** Lists the logs, one name per line, whose indexes, producer snapshot and leader epochs a shutdown left unsynced. */
+const logsToRecoverName = '.highwater-logs-to-recover';
 
 export class ShutdownMarkers {
   /** The broker epoch recorded by a clean shutdown (-1 if it recorded none). Null after an unclean shutdown. */
   readonly brokerEpoch: number | null;
   readonly hasKeptPower: boolean;
+  readonly #logsToRecover: ReadonlySet<string>;
   readonly #disk: Disk;
   readonly #path: string;
 
@@ -29,11 +33,17 @@ export class ShutdownMarkers {
     this.#disk = disk;
     this.#path = path;
     this.brokerEpoch = takeCleanShutdown(disk, path);
+    this.#logsToRecover = takeLogsToRecover(disk, path);
     this.hasKeptPower = disk.hasKeptPower(this.#powerMark);
   }
 
   get wasClean(): boolean {
     return this.brokerEpoch !== null;
+  }
+
+  /** Whether the last shutdown synced every file of the named log, so that it needs no recovery. */
+  wasFullySynced(logName: string): boolean {
+    return this.wasClean && !this.#logsToRecover.has(logName);
   }
 
   /**
@@ -44,13 +54,17 @@ export class ShutdownMarkers {
     this.#disk.markPower(this.#powerMark);
   }
 
-  /** Writes the clean shutdown marker. Call it only after all logs are synced and closed. */
-  noteCleanShutdown(brokerEpoch: number): void {
+  /** Writes the clean shutdown marker. Call it only after all logs are closed and their records are synced. */
+  noteCleanShutdown(brokerEpoch: number, logsToRecover: readonly string[]): void {
+    // The list must be durable before the marker, or the next start could trust the unsynced files.
+    if (logsToRecover.length > 0)
+      this.#disk.writeFileAtomic(joinPath(this.#path, logsToRecoverName), Buffer.from(logsToRecover.join('\n')));
     this.#disk.writeFileAtomic(
       joinPath(this.#path, cleanShutdownName),
       Buffer.from(JSON.stringify({ version: 0, brokerEpoch })),
     );
-    this.#disk.remove(this.#powerMark);
+    // Keep the power marker if there are logs to recover, because it allows the faster kind of recovery.
+    if (logsToRecover.length === 0) this.#disk.remove(this.#powerMark);
   }
 
   /**
@@ -80,4 +94,13 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
   disk.syncDirectory(path);
   const epoch = /"brokerEpoch"\s*:\s*(-?\d+)/.exec(text)?.[1];
   return epoch === undefined ? -1 : Number(epoch);
+}
+
+/** Reads and deletes the list. The clean shutdown marker must already be deleted, because it relies on the list. */
+function takeLogsToRecover(disk: Disk, path: string): Set<string> {
+  const list = joinPath(path, logsToRecoverName);
+  if (!disk.exists(list)) return new Set();
+  const names = Buffer.from(disk.readFile(list)).toString('utf8').split('\n');
+  disk.remove(list);
+  return new Set(names);
 }

@@ -1,0 +1,62 @@
+// Syncs the logs of a directory for a clean shutdown, without blocking.
+//
+// A log has up to eight files and directories to sync, but only its `.log` file holds records. Recovery can rebuild the
+// others: the indexes, the producer snapshot and the leader epochs. On a disk that takes 20 ms per sync, as on a Mac,
+// syncing them all would take a minute for a few hundred replicas. The records are therefore synced first, and the time
+// that this takes decides whether the rebuildable files are synced too.
+
+import { DiskError, type Clock } from '../../runtime/runtime.ts';
+import type { PartitionLog } from './partition-log.ts';
+
+/**
+ * The maximum number of logs that are synced concurrently. Concurrent syncs can share one device flush, but each log
+ * keeps its files open while it is being synced.
+ */
+const concurrentLogsMax = 256;
+/** A disk counts as slow if syncing the records exceeds both of these times. */
+const slowTotalMs = 1000;
+const slowPerLogMs = 2;
+/** On a slow disk, the time after which no further log starts to sync its rebuildable files. */
+const extraSyncsMs = 300;
+
+/**
+ * Syncs the records of all logs. Returns the logs whose rebuildable files were left unsynced because the disk is slow.
+ * A disk error is not thrown, but recorded as the log's `failure`.
+ */
+export async function syncLogsForShutdown(logs: readonly PartitionLog[], clock: Clock): Promise<Set<PartitionLog>> {
+  const startedMs = clock.monotonicMs();
+  const writtenCount = logs.filter((log) => log.recoveryPoint < log.logEndOffset).length;
+  await forEachConcurrently(logs, (log) => log.syncRecords());
+  if (clock.monotonicMs() - startedMs <= Math.max(slowTotalMs, slowPerLogMs * writtenCount)) {
+    await forEachConcurrently(logs, (log) => log.settle());
+    return new Set();
+  }
+  // Start with the largest logs, because they would take the longest to recover.
+  const remaining = new Set(logs.toSorted((a, b) => b.sizeBytes - a.sizeBytes));
+  const deadlineMs = clock.monotonicMs() + extraSyncsMs;
+  for (const log of remaining) {
+    if (clock.monotonicMs() >= deadlineMs) break;
+    await ignoreDiskError(log.settle());
+    remaining.delete(log);
+  }
+  return remaining;
+}
+
+async function forEachConcurrently(
+  logs: readonly PartitionLog[],
+  sync: (log: PartitionLog) => Promise<void>,
+): Promise<void> {
+  const waiting = [...logs];
+  const work = async (): Promise<void> => {
+    for (let log = waiting.pop(); log !== undefined; log = waiting.pop()) await ignoreDiskError(sync(log));
+  };
+  await Promise.all(Array.from({ length: concurrentLogsMax }, work));
+}
+
+async function ignoreDiskError(sync: Promise<void>): Promise<void> {
+  try {
+    await sync;
+  } catch (error) {
+    if (!(error instanceof DiskError)) throw error;
+  }
+}
