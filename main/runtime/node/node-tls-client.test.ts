@@ -1,10 +1,14 @@
 // Tests outgoing TLS connections: server verification, client certificates, and the errors reported for each failure.
 
-import { afterEach, describe, expect, it } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
+import { createTemporaryDirectory } from '../../../tests/support/cluster.ts';
 import { createAuthority, issueCertificate } from '../../cluster/security/certificates.ts';
 import type { Connection, Listener } from '../runtime.ts';
 import type { ClientTls, ServerTls, TlsIdentity } from '../tls.ts';
+import { deferExtraAuthorities } from './extra-authorities.ts';
 import { nodeNetwork } from './node-network.ts';
 
 const network = nodeNetwork();
@@ -66,6 +70,24 @@ function said(connection: Connection, text: string): Promise<string> {
 }
 
 describe('an outgoing TLS connection', () => {
+  it('trusts NODE_EXTRA_CA_CERTS in a broker process, where Node has not loaded that file', async () => {
+    const directory = createTemporaryDirectory();
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      directory.remove();
+    });
+    const file = join(directory.path, 'ca.pem');
+    writeFileSync(file, (await getTestCertificates()).authority.certificate);
+    await expect(open(await echo(), { trusted: null })).rejects.toMatchObject({ code: 'handshake' });
+
+    const environment = deferExtraAuthorities({ NODE_EXTRA_CA_CERTS: file });
+    expect(environment).not.toHaveProperty('NODE_EXTRA_CA_CERTS');
+    vi.stubEnv('NODE_EXTRA_CA_CERTS', undefined);
+    for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+    const port = await echo({ trusted: null, clientAuth: 'required' });
+    expect(await said(await open(port, { trusted: null }), 'hello')).toBe('hello');
+  });
+
   it.each(['none', 'requested', 'required'] as const)(
     'carries data in both directions with clientAuth %s',
     async (clientAuth) => {

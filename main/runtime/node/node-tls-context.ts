@@ -14,6 +14,7 @@ import {
   type TlsIdentity,
   type TlsSettings,
 } from '../tls.ts';
+import { hasDeferredAuthorities, readExtraAuthorities } from './extra-authorities.ts';
 
 export function loadTls(): typeof Tls {
   return process.getBuiltinModule('node:tls');
@@ -40,7 +41,7 @@ export class NodeTlsContext implements TlsContext {
       ...identityOptions(tls.identity),
       // Without client authentication, pass an empty list of certificate authorities, which avoids loading the
       // platform's list.
-      ...(tls.clientAuth === 'none' ? { ca: [] } : tls.trusted === null ? {} : { ca: tls.trusted }),
+      ...(tls.clientAuth === 'none' ? { ca: [] } : authorityOptions(tls.trusted)),
       // As in Java, any trusted certificate can anchor a chain, not only a self-signed one.
       allowPartialTrustChain: true,
       requestCert: tls.clientAuth !== 'none',
@@ -78,6 +79,12 @@ export class NodeTlsContext implements TlsContext {
   }
 }
 
+/** Trusts the given authorities. Without any, trusts Node's bundled authorities and `NODE_EXTRA_CA_CERTS`. */
+function authorityOptions(trusted: string | null): Pick<SecureContextOptions, 'ca'> {
+  if (trusted !== null) return { ca: trusted };
+  return hasDeferredAuthorities() ? { ca: [...loadTls().rootCertificates, ...readExtraAuthorities()] } : {};
+}
+
 function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
   return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 }
@@ -96,7 +103,7 @@ export class NodeClientTlsContext implements ClientTlsContext {
     const context = secureContext(
       {
         ...identityOptions(tls.identity),
-        ...(tls.trusted === null ? {} : { ca: tls.trusted }),
+        ...authorityOptions(tls.trusted),
         allowPartialTrustChain: true,
         ...versionsAndCiphers(tls),
       },

@@ -2,6 +2,7 @@
 // `NODE_EXTRA_CA_CERTS`, where companies add their own.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { readExtraAuthorities } from './extra-authorities.ts';
 import { loadTls } from './node-tls-context.ts';
 
 /** The CA bundle locations that OpenSSL and Go search, used if Node cannot read the system store. */
@@ -18,20 +19,7 @@ export function readTrustedCaCertificates(): string[] {
   const tls = loadTls();
   // Available since Node.js 22.15. It also reads the macOS keychain and the Windows certificate store.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };
-  return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? fromFile()), ...extraCertificates()];
-}
-
-/**
- * Node applies `NODE_EXTRA_CA_CERTS` only to connections that name no authorities of their own. As in Node, a file that
- * cannot be read is skipped. Node has already printed a warning about it at startup.
- */
-function extraCertificates(): string[] {
-  const file = process.env['NODE_EXTRA_CA_CERTS'] ?? '';
-  try {
-    return file === '' ? [] : [readFileSync(file, 'utf8')];
-  } catch {
-    return [];
-  }
+  return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? fromFile()), ...readExtraAuthorities()];
 }
 
 function fromFile(): string[] {

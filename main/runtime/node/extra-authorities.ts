@@ -1,0 +1,28 @@
+// Lets a broker read the certificate authorities in `NODE_EXTRA_CA_CERTS` only when it needs them. If that variable is
+// set, Node parses the file and all of its bundled authorities at startup, which can double a broker's start time. A
+// broker process therefore receives the file's path under another name.
+
+import { readFileSync } from 'node:fs';
+
+const deferredVariable = 'HIGHWATER_EXTRA_CA_CERTS';
+
+/** Returns a child process's environment, in which `NODE_EXTRA_CA_CERTS` has the name that Node ignores. */
+export function deferExtraAuthorities(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const { NODE_EXTRA_CA_CERTS: file, ...others } = environment;
+  return file === undefined ? others : { ...others, [deferredVariable]: file };
+}
+
+/** Returns the extra authorities as PEM. As in Node, a file that cannot be read is skipped. */
+export function readExtraAuthorities(): string[] {
+  const file = process.env['NODE_EXTRA_CA_CERTS'] ?? process.env[deferredVariable] ?? '';
+  try {
+    return file === '' ? [] : [readFileSync(file, 'utf8')];
+  } catch {
+    return [];
+  }
+}
+
+/** True if there are extra authorities that are missing from Node's default trust store in this process. */
+export function hasDeferredAuthorities(): boolean {
+  return process.env[deferredVariable] !== undefined;
+}
