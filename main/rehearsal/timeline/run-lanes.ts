@@ -16,7 +16,7 @@ import { buildLeaderLanes } from './leader-lanes.ts';
 import { buildTransactionLanes } from './transaction-lanes.ts';
 
 /** Sorts `billing-2` before `billing-10`. */
-const byNumber = new Intl.Collator('en', { numeric: true }).compare;
+const byNumber = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
 
 export function buildRunLanes(input: TimelineInput): readonly TimelineLane[] {
   const producers = sampledNames('producers', input.samples);

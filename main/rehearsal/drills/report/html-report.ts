@@ -31,7 +31,6 @@ type Head = string | { readonly words: string };
 
 /** The maximum number of events in the summary. */
 const courseMax = 24;
-const grouped = new Intl.NumberFormat('en-US', { maximumFractionDigits: 1 });
 
 export function renderHtmlReport(run: DrillRunRecord, player: ReportPlayer | null = null): string {
   const { verdict } = run;
@@ -89,7 +88,10 @@ function courseHtml(run: DrillRunRecord): string {
 function verdictHtml(verdict: DrillVerdict): string {
   const cells = (values: readonly (string | number | null)[]) =>
     values
-      .map((value) => `<td>${typeof value === 'number' ? grouped.format(value) : text(value ?? '–')}</td>`)
+      .map(
+        (value) =>
+          `<td>${typeof value === 'number' ? value.toLocaleString('en-US', { maximumFractionDigits: 1 }) : text(value ?? '–')}</td>`,
+      )
       .join('');
   const producers = verdict.producers.map(
     (each) =>
