@@ -1,6 +1,6 @@
 // Reads the CPU time and memory of processes from /proc (Linux only).
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { pause } from './clusters/cluster.ts';
 
 /** USER_HZ, fixed at 100 on every Linux that Node runs on. */
@@ -17,6 +17,13 @@ export function readCpuSeconds(pids: Iterable<number>): number {
     ticks += Number(fields[11]) + Number(fields[12]);
   }
   return ticks / ticksPerSecond;
+}
+
+/** Returns the CPU time of the processes' current threads. It is more precise than `readCpuSeconds`. */
+export function readThreadCpuMs(pids: readonly number[]): number {
+  return pids
+    .flatMap((pid) => readdirSync(`/proc/${pid}/task`).map((thread) => `/proc/${pid}/task/${thread}/schedstat`))
+    .reduce((sum, path) => sum + Number.parseInt(readFileSync(path, 'utf8'), 10) / 1e6, 0);
 }
 
 /** Returns the total proportional set size (PSS), which divides each shared page among the processes that share it. */

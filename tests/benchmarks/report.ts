@@ -1,4 +1,4 @@
-// Formats benchmark results: the medians for Highwater and Kafka, and their ratio.
+// Formats benchmark results: the median and range for Highwater and Kafka, and the ratio of the medians.
 
 import { median, type BenchmarkMetric, type SamplesByMetric } from './parts/figures.ts';
 import type { ProductName } from './clusters/cluster.ts';
@@ -13,8 +13,8 @@ export function formatResultTable(figures: readonly BenchmarkMetric[], results: 
   const body = figures
     .filter(({ key }) => names.some((name) => (results.get(name)?.get(key)?.length ?? 0) > 0))
     .map((figure) => {
-      const values = names.map((name) => median(results.get(name)?.get(figure.key) ?? []));
-      return [figure.title, figure.unit, ...values.map(show), ...(names.length > 1 ? [ratio(figure, results)] : [])];
+      const values = names.map((name) => formatSamples(results.get(name)?.get(figure.key) ?? []));
+      return [figure.title, figure.unit, ...values, ...(names.length > 1 ? [ratio(figure, results)] : [])];
     });
   const rows = [head, ...body];
   const widths = head.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
@@ -24,12 +24,21 @@ export function formatResultTable(figures: readonly BenchmarkMetric[], results: 
   return [line(head), rule, ...body.map(line)].join('\n');
 }
 
-/** Formats how many times better or worse Highwater's median is than Kafka's. */
+/** Formats the median, followed by the range if there are several samples. */
+export function formatSamples(samples: readonly number[]): string {
+  const [min, max] = [Math.min(...samples), Math.max(...samples)];
+  return min < max ? `${show(median(samples))} (${show(min)}–${show(max)})` : show(median(samples));
+}
+
+/** Formats how many times better or worse Highwater's median is than Kafka's, unless their ranges overlap. */
 function ratio({ key, better }: BenchmarkMetric, results: SamplesByProduct): string {
-  if (key === 'others') return '';
-  const ours = median(results.get('highwater')?.get(key) ?? []);
-  const theirs = median(results.get('kafka')?.get(key) ?? []);
+  if (key === 'others' || key === 'warm-up') return '';
+  const ourSamples = results.get('highwater')?.get(key) ?? [];
+  const theirSamples = results.get('kafka')?.get(key) ?? [];
+  const [ours, theirs] = [median(ourSamples), median(theirSamples)];
   if (!Number.isFinite(ours) || !Number.isFinite(theirs) || ours === 0 || theirs === 0) return '';
+  if (Math.min(...ourSamples) <= Math.max(...theirSamples) && Math.min(...theirSamples) <= Math.max(...ourSamples))
+    return 'ranges overlap';
   const advantage = better === 'less' ? theirs / ours : ours / theirs;
   return advantage >= 1 ? `${advantage.toFixed(1)} × better` : `${(1 / advantage).toFixed(1)} × worse`;
 }

@@ -1,7 +1,6 @@
 // `npm run bench` benchmarks Highwater, optionally side by side with Apache Kafka. See docs/reports/benchmarks.md.
 
 import { writeFileSync } from 'node:fs';
-import { availableParallelism, cpus } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { isProfileName, brokerConfigProfiles, type ProfileName } from '../../main/cluster/supervisor/profiles.ts';
@@ -10,6 +9,8 @@ import { writeReportResults } from '../support/reports.ts';
 import { type BenchmarkCluster, type ProductName } from './clusters/cluster.ts';
 import { startHighwater } from './clusters/highwater-cluster.ts';
 import { ClusterObserver } from './observer.ts';
+import { hasKafkaTools } from './load/kafka-tools.ts';
+import { coldAndWarmBenchmark } from './parts/cold-and-warm.ts';
 import { compactionBenchmark } from './parts/compaction.ts';
 import { failoverBenchmark } from './parts/failover.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkOptions, SamplesByMetric } from './parts/figures.ts';
@@ -26,10 +27,10 @@ import { throughputBenchmark } from './parts/throughput.ts';
 import { measureMachineCpuPercent } from './processes.ts';
 import { formatResultsAsJson, formatResultTable } from './report.ts';
 
-// The benchmarks in the order in which they run on a cluster. Throughput runs before latency, so that the JVM is warm
-// for the latency measurement.
+// The benchmarks in the order in which they run. Those after `coldAndWarmBenchmark` find a warm cluster.
 const parts: readonly Benchmark[] = [
   idleClusterBenchmark,
+  coldAndWarmBenchmark,
   throughputBenchmark,
   latencyBenchmark,
   startupBenchmark,
@@ -44,10 +45,11 @@ const parts: readonly Benchmark[] = [
 ];
 
 const usage = `usage: npm run bench -- [options]
-  --kafka-libs DIR      jars of Apache Kafka 4.3.1; benchmark it too, in alternating runs
+  --kafka-libs DIR      jars of Apache Kafka 4.3.1; benchmark it too, in alternating runs. With kafka-tools among
+                        them, cold-and-warm also measures with Kafka's own tools
   --without-highwater   benchmark only Apache Kafka
   --only PART,…         run only these parts: ${parts.map(({ name }) => name).join(', ')}
-  --rounds 3            runs per product; medians are printed
+  --rounds 3            runs per product; medians and ranges are printed
   --profile NAME        timeout profile for both products in all parts: laptop or kafka
                         (default: laptop for start, failover and pauses; kafka for the others)
   --megabytes 500       MB of record values per throughput case, after --warm-up 200
@@ -101,7 +103,12 @@ async function main(): Promise<number> {
   const profile = values.profile;
   if (profile !== undefined && !isProfileName(profile)) throw new Error(`no such profile: ${profile}\n${usage}`);
   const chosen = partsNamed(values.only);
+  const libs = values['kafka-libs'];
+  const kafkaTools = libs !== undefined && hasKafkaTools(libs) ? resolve(libs) : null;
+  if (kafkaTools === null && chosen.includes(coldAndWarmBenchmark))
+    console.error('Kafka’s own tools are not used, because --kafka-libs names no directory with the kafka-tools jar.');
   const options: BenchmarkOptions = {
+    kafkaTools,
     megabytes: Number(values.megabytes),
     warmUpMegabytes: Number(values['warm-up']),
     idleSeconds: Number(values['idle-seconds']),
@@ -112,7 +119,6 @@ async function main(): Promise<number> {
     partitions: Number(values.partitions),
     searchRecords: Number(values['search-records']),
   };
-  const libs = values['kafka-libs'];
   const products = new Map<ProductName, (configs: Configs) => Promise<BenchmarkCluster>>();
   if (values['without-highwater'] !== true) products.set('highwater', (configs) => startHighwater({ configs }));
   if (libs !== undefined) products.set('kafka', (configs) => startApacheKafka(resolve(libs), { configs }));
@@ -128,8 +134,8 @@ async function main(): Promise<number> {
       const samples: SamplesByMetric = results.get(name) ?? new Map();
       for (const each of ['kafka', 'laptop'] as const) {
         const now = chosen.filter((part) => (profile ?? part.profile) === each);
-        if (now.length > 0)
-          failures += await runOnce(() => start(brokerConfigProfiles[each]), now, options, samples, say);
+        for (const group of groupByCluster(now))
+          failures += await runOnce(() => start(brokerConfigProfiles[each]), group, options, samples, say);
       }
     }
   }
@@ -144,6 +150,17 @@ async function main(): Promise<number> {
   if (values['write-docs'] === true)
     writeReportResults(report, `npm run bench -- ${shownArguments()}`, `${circumstances}\n\n${table}`);
   return failures === 0 ? 0 : 1;
+}
+
+/** Splits the benchmarks into groups that each run on one cluster. */
+function groupByCluster(benchmarks: readonly Benchmark[]): Benchmark[][] {
+  const groups: Benchmark[][] = [];
+  for (const benchmark of benchmarks) {
+    const current = groups.at(-1);
+    if (current === undefined || benchmark.needsNewCluster === true) groups.push([benchmark]);
+    else current.push(benchmark);
+  }
+  return groups;
 }
 
 function partsNamed(only: string | undefined): readonly Benchmark[] {
@@ -198,14 +215,13 @@ function shownArguments(): string {
     .replace(/ ?--json \S+/, '');
 }
 
-/** Describes the rounds, the profile and the machine, with a warning if the background load was high. */
+/** Describes the rounds and the profile, with a warning if the background load was high. */
 function describeConditions(
   results: ReadonlyMap<ProductName, SamplesByMetric>,
   rounds: number,
   profile: ProfileName | null,
 ): string {
-  const machine = `${availableParallelism()} × ${cpus()[0]?.model ?? 'unknown'}, Node ${process.versions.node}`;
-  const line = `${rounds} rounds${profile === null ? '' : `, profile ${profile}`}; ${machine}.`;
+  const line = `Median and range of ${rounds} ${rounds === 1 ? 'round' : 'rounds'}${profile === null ? '' : `, profile ${profile}`}.`;
   const noise = Math.max(...[...results.values()].flatMap((samples) => samples.get(backgroundLoad.key) ?? []));
   if (noise <= othersPercentMax) return line;
   return `${line}\n**Others used up to ${noise.toFixed(0)} % of a core: these figures are not to be relied on.**`;

@@ -8,8 +8,6 @@ import { fileURLToPath } from 'node:url';
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url));
 
-const marks = { begin: '<!-- figures -->', end: '<!-- end of figures -->' };
-
 export function resolveReportPath(name: string): string {
   return join(projectRoot, 'docs/reports', `${name}.md`);
 }
@@ -40,11 +38,13 @@ export function extractRowKey(row: string, columns: number): string {
     .join('|');
 }
 
-export function writeReportResults(name: string, command: string, figures: string): void {
+/** Replaces the text between `<!-- SECTION -->` and `<!-- end of SECTION -->` in a report. */
+export function writeReportResults(name: string, command: string, figures: string, section = 'figures'): void {
+  const marks = { begin: `<!-- ${section} -->`, end: `<!-- end of ${section} -->` };
   const path = resolveReportPath(name);
   const text = readFileSync(path, 'utf8');
   const [begin, end] = [text.indexOf(marks.begin), text.indexOf(marks.end)];
   if (begin < 0 || end < begin) throw new Error(`${path} has no marks for its figures`);
-  const section = `${marks.begin}\n\n${formatProvenanceLine(command)}\n\n${figures}\n\n`;
-  writeFileSync(path, text.slice(0, begin) + section + text.slice(end));
+  const results = `${marks.begin}\n\n${formatProvenanceLine(command)}\n\n${figures}\n\n`;
+  writeFileSync(path, text.slice(0, begin) + results + text.slice(end));
 }

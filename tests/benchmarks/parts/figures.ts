@@ -25,6 +25,8 @@ export type BenchmarkOptions = {
   readonly topics: number;
   readonly partitions: number;
   readonly searchRecords: number;
+  /** The directory with the jar of Kafka's tools, or null to measure only with our own load generator. */
+  readonly kafkaTools: string | null;
 };
 
 export type BenchmarkContext = {
@@ -45,6 +47,8 @@ export type Benchmark = {
    */
   readonly profile: ProfileName;
   readonly figures: readonly BenchmarkMetric[];
+  /** True if the benchmark must be the first on its cluster, because earlier load would change its results. */
+  readonly needsNewCluster?: boolean;
   /** The benchmark's own page in docs/reports, if it has one. */
   readonly report?: string;
   run(input: BenchmarkContext): Promise<void>;

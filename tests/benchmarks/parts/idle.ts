@@ -24,6 +24,7 @@ export const idleClusterBenchmark: Benchmark = {
   name: 'idle',
   profile: 'kafka',
   figures: [memory, cpu],
+  needsNewCluster: true,
   run: async ({ cluster, observer, options, note, say }) => {
     const topic = 'idle';
     await observer.createTopic(topic, 12);

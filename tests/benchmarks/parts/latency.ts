@@ -22,7 +22,8 @@ const p99 = figure('latency-p99', 'p99');
 const p999 = figure('latency-p999', 'p99.9');
 
 const partitionCount = 12;
-const warmUpSeconds = 5;
+/** The records of the first second are not counted, because the connections are still being set up. */
+const warmUpSeconds = 1;
 const patienceMs = 30_000;
 
 export const latencyBenchmark: Benchmark = {

@@ -52,7 +52,8 @@ const caseOf = (acks: 1 | -1, compression: 'none' | 'lz4'): Case => {
   };
 };
 
-const cases = [caseOf(-1, 'none'), caseOf(-1, 'lz4'), caseOf(1, 'none'), caseOf(1, 'lz4')];
+const safeUncompressed = caseOf(-1, 'none');
+const cases = [safeUncompressed, caseOf(-1, 'lz4'), caseOf(1, 'none'), caseOf(1, 'lz4')];
 
 export const throughputBenchmark: Benchmark = {
   name: 'throughput',
@@ -66,6 +67,14 @@ export const throughputBenchmark: Benchmark = {
     await warmUp(input, batches.none);
     for (const each of cases) await measure(input, each, batches[each.compression]);
   },
+};
+
+/** Only the case with acks=all and no compression, without a warm-up. */
+export const basicThroughputBenchmark: Benchmark = {
+  name: 'basic-throughput',
+  profile: 'kafka',
+  figures: [safeUncompressed.produced, safeUncompressed.produceCpu, safeUncompressed.consumed],
+  run: (input) => measure(input, safeUncompressed, prepareBatches(batchesPrepared, 'none')),
 };
 
 async function warmUp({ cluster, observer, options, say }: BenchmarkContext, batches: PreparedBatch[]): Promise<void> {

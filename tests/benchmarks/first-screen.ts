@@ -1,0 +1,86 @@
+// `npm run bench-first-screen` measures the time from starting the app until its first screen shows a ready cluster,
+// in Chromium and, if its binary is installed, on Electron. Every start uses new data and an empty browser cache.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { chromium, type Browser, type Page } from '@playwright/test';
+import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
+import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
+import { createTemporaryDirectory } from '../support/cluster.ts';
+import { selectLauncherForProject } from '../support/electron-double/launch.ts';
+import { writeReportResults } from '../support/reports.ts';
+import { findProjectRoot } from './clusters/cluster.ts';
+import { formatSamples } from './report.ts';
+
+const rounds = 5;
+
+type Times = { readonly shownMs: number; readonly readyMs: number };
+
+/** Waits until the page shows its navigation, and then until it shows that the cluster is ready. */
+async function timeScreen(page: Page, startedMs: number): Promise<Times> {
+  // Playwright's locators poll at growing intervals, which would add up to half a second.
+  const polling = { polling: 20 };
+  await page.waitForFunction(`document.querySelector('nav a') !== null`, null, polling);
+  const shownMs = performance.now() - startedMs;
+  await page.waitForFunction(`/\\bReady\\b/.test(document.querySelector('header')?.innerText ?? '')`, null, polling);
+  return { shownMs, readyMs: performance.now() - startedMs };
+}
+
+/** The browser is already running, as it usually is. */
+async function startInBrowser(browser: Browser, home: string): Promise<Times> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  const args = [join(findProjectRoot(), 'dist/cli/main.js'), 'app', '--no-open', '--cluster-port', '0'];
+  const startedMs = performance.now();
+  const app = spawn(process.execPath, [...args, '--data', join(home, 'data')], {
+    env: { ...process.env, HOME: home },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const exited = once(app, 'exit');
+  try {
+    const [line] = await Promise.race([once(createInterface(app.stdout), 'line'), exited]);
+    await page.goto(/http\S+/.exec(String(line))?.[0] ?? '', { waitUntil: 'commit' });
+    return await timeScreen(page, startedMs);
+  } finally {
+    await page.close();
+    app.kill('SIGTERM');
+    await exited;
+  }
+}
+
+async function startOnElectron(home: string): Promise<Times> {
+  const args = [`--user-data-dir=${join(home, 'user-data')}`, `--data=${join(home, 'data')}`, '--cluster-port=0'];
+  const startedMs = performance.now();
+  const app = await selectLauncherForProject('electron')({ args });
+  try {
+    return await timeScreen(await app.window(), startedMs);
+  } finally {
+    await app.dispose();
+  }
+}
+
+async function measure(title: string, start: (home: string) => Promise<Times>): Promise<string> {
+  const samples: Times[] = [];
+  for (let round = 0; round < rounds; round++) {
+    const home = createTemporaryDirectory();
+    samples.push(await start(home.path).finally(() => home.remove()));
+  }
+  const cells = [samples.map(({ shownMs }) => shownMs), samples.map(({ readyMs }) => readyMs)].map(formatSamples);
+  return `| ${title} | ${cells.join(' | ')} |`;
+}
+
+const rows = [`| median and range of ${rounds} starts | page shown, ms | three brokers ready, ms |`, '| - | -: | -: |'];
+const executablePath = findChromiumPath();
+const browser = await chromium.launch({
+  args: buildChromiumArguments(),
+  ...(executablePath === undefined ? {} : { executablePath }),
+});
+rows.push(
+  await measure('`highwater app` in Chromium', (home) => startInBrowser(browser, home)).finally(() => browser.close()),
+);
+if (findElectronBinary() === null) console.error('Electron is not measured, because its binary is not installed.');
+else rows.push(await measure('the desktop app on Electron', startOnElectron));
+console.log(rows.join('\n'));
+if (process.argv.includes('--write-docs'))
+  writeReportResults('benchmarks', 'npm run bench-first-screen', rows.join('\n'), 'first screen');

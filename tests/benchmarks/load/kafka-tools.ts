@@ -1,0 +1,45 @@
+// Runs Apache Kafka's own measuring tools against a cluster and parses their output.
+
+import { execFile } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { promisify } from 'node:util';
+
+export const toolRecordBytes = 1000;
+
+export type ToolTarget = { readonly jars: string; readonly bootstrap: string; readonly topic: string };
+
+export function hasKafkaTools(jars: string): boolean {
+  return readdirSync(jars).some((name) => /^kafka-tools-\d.*\.jar$/.test(name));
+}
+
+/** Runs kafka-e2e-latency, which sends one record at a time with acks=all and waits until it is consumed. */
+export async function measureEndToEndLatency(
+  target: ToolTarget,
+  records: number,
+): Promise<{ readonly meanMs: number; readonly p99Ms: number }> {
+  const output = await runTool('EndToEndLatency', target, records, ['--producer-acks', 'all']);
+  return { meanMs: lastNumber(output, /Avg latency: ([\d.]+)/g), p99Ms: lastNumber(output, / 99th = (\d+)/g) };
+}
+
+/** Runs kafka-producer-perf-test with acks=all and no rate limit. Returns the throughput in MB/s. */
+export async function measureProducerThroughput(target: ToolTarget, records: number): Promise<number> {
+  const options = ['--throughput', '-1', '--command-property', 'acks=all', 'batch.size=65536'];
+  const output = await runTool('ProducerPerformance', target, records, options);
+  if (lastNumber(output, /^(\d+) records sent/gm) !== records) throw new Error(`records were not sent: ${output}`);
+  // The tool's own "MB/sec" counts mebibytes.
+  return (lastNumber(output, /([\d.]+) records\/sec/g) * toolRecordBytes) / 1e6;
+}
+
+async function runTool(name: string, target: ToolTarget, records: number, options: readonly string[]): Promise<string> {
+  const java = ['-Xmx512m', '-Duser.language=en', '-cp', `${target.jars}/*`, `org.apache.kafka.tools.${name}`];
+  const where = ['--bootstrap-server', target.bootstrap, '--topic', target.topic];
+  const load = ['--num-records', String(records), '--record-size', String(toolRecordBytes)];
+  const { stdout } = await promisify(execFile)('java', [...java, ...where, ...load, ...options], { timeout: 600_000 });
+  return stdout;
+}
+
+function lastNumber(output: string, pattern: RegExp): number {
+  const text = [...output.matchAll(pattern)].at(-1)?.[1];
+  if (text === undefined) throw new Error(`the tool's output does not match ${pattern.source}: ${output}`);
+  return Number(text);
+}

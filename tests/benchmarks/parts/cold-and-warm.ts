@@ -1,0 +1,81 @@
+// Repeats one pass of latency and throughput measurements on a new cluster. The first pass gives the cold figures,
+// which a test suite gets. The passes continue until the figures stop improving, and the last ones give the warm
+// figures. The difference matters most for Kafka, whose JVMs compile their code during the first minutes of load.
+
+import { median, type Benchmark, type BenchmarkContext, type BenchmarkMetric } from './figures.ts';
+import { latencyBenchmark } from './latency.ts';
+import { basicThroughputBenchmark } from './throughput.ts';
+import { kafkaToolsBenchmark } from './tools.ts';
+
+type Pass = ReadonlyMap<string, number>;
+
+const steps = [kafkaToolsBenchmark, latencyBenchmark, basicThroughputBenchmark];
+const passLatencySeconds = 6;
+/** A pass is too short for a meaningful 99.9th percentile. */
+const measured = steps.flatMap(({ figures }) => figures).filter(({ key }) => key !== 'latency-p999');
+/** The figures that decide whether the cluster is warm. Lower is better for all of them. */
+const warmUpKeys = ['tool-latency', 'tool-produce-cpu', 'latency-p50', 'produce-cpu-acks-all-none'];
+/** The cluster is warm once this many consecutive passes have not beaten the best earlier pass by `improvementMin`. */
+const steadyPassCount = 2;
+const improvementMin = 0.05;
+const passesMax = 12;
+
+const warmUpTime: BenchmarkMetric = { key: 'warm-up', title: 'load before the warm passes', unit: 's', better: 'less' };
+
+function inPhase(phase: 'cold' | 'warm', figure: BenchmarkMetric): BenchmarkMetric {
+  return { ...figure, key: `${phase}-${figure.key}`, title: `${phase}: ${figure.title}` };
+}
+
+export const coldAndWarmBenchmark: Benchmark = {
+  name: 'cold-and-warm',
+  profile: 'kafka',
+  needsNewCluster: true,
+  figures: [
+    ...measured.map((each) => inPhase('cold', each)),
+    warmUpTime,
+    ...measured.map((each) => inPhase('warm', each)),
+  ],
+  run: async (context) => {
+    const passes: Pass[] = [];
+    const startTimesMs: number[] = [];
+    while (!isWarm(passes)) {
+      if (passes.length === passesMax) throw new Error(`the figures were still improving after ${passesMax} passes`);
+      startTimesMs.push(performance.now());
+      const pass = await runPass(context);
+      passes.push(pass);
+      context.say(
+        `pass ${passes.length}: ${warmUpKeys.map((key) => `${key} ${pass.get(key)?.toFixed(2)}`).join(', ')}`,
+      );
+    }
+    report(context, 'cold', passes.slice(0, 1));
+    context.note(warmUpTime, ((startTimesMs.at(-steadyPassCount) ?? 0) - (startTimesMs[0] ?? 0)) / 1000);
+    report(context, 'warm', passes.slice(-steadyPassCount));
+  },
+};
+
+async function runPass(context: BenchmarkContext): Promise<Pass> {
+  const values = new Map<string, number>();
+  const options = { ...context.options, latencySeconds: passLatencySeconds };
+  for (const step of steps)
+    await step.run({ ...context, options, note: ({ key }, value) => values.set(key, value), say: () => undefined });
+  return values;
+}
+
+function isWarm(passes: readonly Pass[]): boolean {
+  if (passes.length <= steadyPassCount) return false;
+  const bestOf = (some: readonly Pass[]): number => Math.min(...some.map(overallCost));
+  return bestOf(passes.slice(-steadyPassCount)) > (1 - improvementMin) * bestOf(passes.slice(0, -steadyPassCount));
+}
+
+/** Returns the geometric mean of the pass's latencies and CPU costs, so that noise in one of them has little weight. */
+function overallCost(pass: Pass): number {
+  const costs = warmUpKeys.flatMap((key) => pass.get(key) ?? []);
+  return costs.reduce((product, cost) => product * cost, 1) ** (1 / costs.length);
+}
+
+function report({ note }: BenchmarkContext, phase: 'cold' | 'warm', passes: readonly Pass[]): void {
+  for (const figure of measured) {
+    const values = passes.flatMap((pass) => pass.get(figure.key) ?? []);
+    if (values.length > 0) note(inPhase(phase, figure), median(values));
+  }
+}
