@@ -4,6 +4,7 @@
 import type { Consumer, Kafka, Message, Producer } from 'kafkajs';
 import type { WorkloadView } from '../../contract/views.ts';
 import type { JournalEntry } from '../../core/journal.ts';
+import { pause } from '../../runtime/pause.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { CounterRates } from '../../cluster/view/counter-rates.ts';
 import { BrokerSockets, type AddressResolver } from './broker-sockets.ts';
@@ -30,6 +31,7 @@ const viewIntervalMs = 250;
 /** After a stall, the next batch includes the records that were due during at most this many milliseconds. */
 const backlogMsMax = 1000;
 const keys = 500;
+const resendPauseMs = 50;
 const disconnectMsMax = 2000;
 /**
  * A short metadata.max.age.ms. kafkajs does not refresh metadata after a request timeout or an empty fetch, which is
@@ -210,6 +212,9 @@ export class DemoWorkload {
         const results = await producer.send({ topic: this.#topic, acks: -1, messages });
         const written = new Set<number | undefined>(results.map(({ partition }) => partition));
         messages = messages.filter((message) => !written.has(this.#partitions.get(message)));
+        // kafkajs returns without any I/O if its metadata has no leader for the remaining messages. Without a pause,
+        // this loop would block the process until the metadata expires.
+        if (messages.length > 0) await pause(this.#options.clock, resendPauseMs);
       } catch (error) {
         if (!this.#running || !isOutOfOrder(error)) throw error;
         this.#fail('producer', error);

@@ -3,11 +3,8 @@
 import { readProcessCpuMs, FuzzFinding } from '../fuzz-target.ts';
 import type { ResponseCorrupter } from './response-corrupter.ts';
 
-/**
- * The longest CPU time that a single event may take. The kafkajs target is known to take about 2 s in some runs of any
- * seed. `npm run fuzz` reports that, and the higher limit under Vitest keeps `npm test` from failing at random.
- */
-const stallMsMax = process.env['VITEST'] === undefined ? 1000 : 10_000;
+/** The longest CPU time that a single event may take. */
+const stallMsMax = 1000;
 /** This many events in one second of virtual time indicate a retry loop without backoff. */
 const eventsPerSecondMax = 100_000;
 
