@@ -26,6 +26,7 @@ type Given = FaultKind | typeof powerLoss;
 const placeOptions = {
   link: ['--peer PEER', '--direction both|in|out'],
   message: ['--peer PEER'],
+  requests: [],
   disk: [],
   clock: [],
 } as const;
@@ -105,7 +106,7 @@ function entry(kind: string, options: string, does: string): string {
 
 function optionNames(kind: FaultKind): readonly string[] {
   const { on, amounts } = faultKindDefinition(kind);
-  const place = { link: ['peer', 'direction'], message: ['peer'], disk: [], clock: [] }[on];
+  const place = { link: ['peer', 'direction'], message: ['peer'], requests: [], disk: [], clock: [] }[on];
   return [...Object.values(amounts).map(({ option }) => option), ...place];
 }
 

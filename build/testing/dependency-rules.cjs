@@ -16,7 +16,7 @@ const layers = {
   'main/runtime': 'node faulty simulated',
   'main/wire': 'protocol records net',
   'main/broker': `log metadata raft access replication controller coordinators share-delivery listeners quotas registration
-    metrics reporting requests topic-creation client-metrics handlers simulated`,
+    metrics reporting requests error-faults topic-creation client-metrics handlers simulated`,
   'main/broker/coordinators': 'runtime share transaction group',
   'main/serde': 'json yaml client-config records schemas decoders generator masking import',
   'main/cluster':

@@ -29,6 +29,7 @@ import { adviceForFailure } from './failure-advice.ts';
 import { BrokerJournal } from './reporting/broker-journal.ts';
 import type { BrokerPhase, BrokerProcessConfig, ControlChannel } from './contract.ts';
 import { createControllerRegistrationPublisher } from './registration/controller-registration.ts';
+import type { ErrorFaults } from './error-faults/error-faults.ts';
 import { apiVersionsRoute } from './handlers/api-versions.ts';
 import { raftRoutes } from './handlers/raft.ts';
 import { BrokerLifecycle, type LifecyclePhase } from './registration/lifecycle.ts';
@@ -77,8 +78,9 @@ export async function startBroker(
   runtime: Runtime,
   channel: ControlChannel,
   log: ProcessLogWriter,
+  errorFaults: ErrorFaults | null = null,
 ): Promise<RunningBroker> {
-  const node = new BrokerNode(config, runtime, channel, log);
+  const node = new BrokerNode(config, runtime, channel, log, errorFaults);
   await node.start();
   return node;
 }
@@ -114,7 +116,13 @@ class BrokerNode implements RunningBroker {
   #maintenance: MaintenanceLoop | null = null;
   #isStopping = false;
 
-  constructor(config: BrokerProcessConfig, runtime: Runtime, channel: ControlChannel, log: ProcessLogWriter) {
+  constructor(
+    config: BrokerProcessConfig,
+    runtime: Runtime,
+    channel: ControlChannel,
+    log: ProcessLogWriter,
+    errorFaults: ErrorFaults | null,
+  ) {
     this.#config = config;
     this.#runtime = runtime;
     this.#channel = channel;
@@ -174,7 +182,7 @@ class BrokerNode implements RunningBroker {
       log: this.#loggers.of('access'),
     });
     this.#lease = new SessionLease(clock, this.#settings.number('broker.session.timeout.ms'));
-    this.#services = this.#createServices(topicConfigs);
+    this.#services = this.#createServices(topicConfigs, errorFaults);
     this.#lifecycle = this.#createLifecycle();
     this.#servers = new NodeServers({
       runtime,
@@ -280,8 +288,9 @@ class BrokerNode implements RunningBroker {
     this.#journal.record({ kind: 'library.missing', ...missing });
   }
 
-  #createServices(topicConfigs: TopicLogConfigs): BrokerServices {
+  #createServices(topicConfigs: TopicLogConfigs, errorFaults: ErrorFaults | null): BrokerServices {
     return new BrokerServices({
+      errorFaults,
       access: this.#access,
       runtime: this.#runtime,
       settings: this.#settings,
@@ -320,7 +329,7 @@ class BrokerNode implements RunningBroker {
     const served = () => this.#servers.clients[0]?.router.advertised ?? [];
     return [
       ...this.#services.clientRoutes(),
-      this.#apiVersionsRoute('client', () => this.#services.advertised(served())),
+      ...this.#services.withErrorFaults([this.#apiVersionsRoute('client', () => this.#services.advertised(served()))]),
     ];
   }
 

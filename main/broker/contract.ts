@@ -258,6 +258,8 @@ export type BrokerReport =
     }
   /** The connection that carried a held-back message was closed by the message's sender or its intended receiver. */
   | { readonly type: 'message-given-up'; readonly faultId: string }
+  /** The total number of requests that an `error` fault has failed. */
+  | { readonly type: 'requests-failed'; readonly faultId: string; readonly failedRequests: number }
   /** Sent while requests are being watched: the connections with recent activity, and their requests. */
   | {
       readonly type: 'requests';

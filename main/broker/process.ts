@@ -3,6 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { errorMessage } from '../core/error-message.ts';
+import type { BrokerFaults } from '../runtime/faulty/broker-faults.ts';
 import { createFaultyRuntime } from '../runtime/faulty/faulty-runtime.ts';
 import { blockProcess } from '../runtime/node/block.ts';
 import { releaseMemoryWhenIdle } from '../runtime/node/idle-memory.ts';
@@ -13,6 +14,7 @@ import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative
 import { startBroker, type RunningBroker } from './broker.ts';
 import { senderFromClientId, isFromBroker } from './listeners/connection-origin.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
+import { ErrorFaults } from './error-faults/error-faults.ts';
 import { adviceForFailure } from './failure-advice.ts';
 import { buildHeldMessageReport } from './requests/held-message.ts';
 import { StartupError } from './startup-error.ts';
@@ -86,7 +88,16 @@ const {
     onGivenUp: (faultId) => channel.send({ type: 'message-given-up', faultId }),
   },
 });
-if (config.faults !== undefined) apply(config.faults);
+const errorFaults = new ErrorFaults(runtime.clock, (faultId, failedRequests) =>
+  channel.send({ type: 'requests-failed', faultId, failedRequests }),
+);
+
+function applyFaults(faults: BrokerFaults): void {
+  apply(faults);
+  errorFaults.apply(faults.errors);
+}
+
+if (config.faults !== undefined) applyFaults(config.faults);
 let running: RunningBroker | null = null;
 let isShuttingDown = false;
 
@@ -115,7 +126,7 @@ channel.onCommand((command) => {
   if (command.type === 'end') process.exit(0);
   if (command.type === 'no-quorum') running?.quorumGone();
   if (command.type === 'faults') {
-    apply(command.faults);
+    applyFaults(command.faults);
     channel.send({ type: 'faultsApplied', number: command.number });
   }
   if (command.type === 'neighbours') setNeighbours(command.neighbours);
@@ -128,7 +139,7 @@ process.on('SIGTERM', () => {
   shutdown().catch(fail);
 });
 
-startBroker(config, runtime, channel, log).then((broker) => {
+startBroker(config, runtime, channel, log, errorFaults).then((broker) => {
   running = broker;
   releaseMemoryWhenIdle();
   onLibraryMissing((missing) => {

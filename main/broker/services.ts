@@ -37,6 +37,8 @@ import type { ControllerChannel } from './registration/controller-channel.ts';
 import type { ResolvedListeners } from './listeners/listener-config.ts';
 import { cordonDirectories, reconcileLogsWithMetadata } from './log-placement.ts';
 import { wrapRoutesForLoggerLevels } from './handlers/config-changes.ts';
+import type { ErrorFaults } from './error-faults/error-faults.ts';
+import { wrapRoutesWithErrorFaults } from './error-faults/failing-routes.ts';
 import { clientRoutes, controllerListenerRoutes, type HandlerDependencies } from './handlers/index.ts';
 import { collectGroupMetrics } from './metrics/group-readings.ts';
 import type { MBeanReadings } from './metrics/mbean-readings.ts';
@@ -58,6 +60,7 @@ import { TransactionServices } from './transaction-services.ts';
 
 export type BrokerServicesOptions = {
   readonly access: AccessControl | null;
+  readonly errorFaults: ErrorFaults | null;
   readonly runtime: Runtime;
   readonly settings: BrokerSettings;
   readonly listeners: ResolvedListeners;
@@ -245,8 +248,18 @@ export class BrokerServices {
   clientRoutes(): Route[] {
     const { access, runtime, loggers } = this.#options;
     const routes = wrapRoutesWithAuthorization(clientRoutes(this.#handlers), access, 'client');
-    const throttled = wrapRoutesWithQuotas(routes, this.#quotas, runtime.clock);
+    const throttled = wrapRoutesWithQuotas(this.withErrorFaults(routes), this.#quotas, runtime.clock);
     return wrapRoutesWithRequestLog(throttled, loggers.of('requests'), runtime.clock);
+  }
+
+  withErrorFaults(routes: Route[]): Route[] {
+    const { errorFaults: faults, loader } = this.#options;
+    if (faults === null) return routes;
+    return wrapRoutesWithErrorFaults(routes, {
+      faults,
+      topicName: (topicId) => loader.image.topics.byId.get(topicId)?.name ?? null,
+      fetchSession: (sessionId, epoch) => this.#replicas.fetchSessionEntries(sessionId, epoch),
+    });
   }
 
   /** Returns the monotonic time until which a throttled connection is not read, or 0 if it is not muted. */

@@ -14,6 +14,7 @@ export type {
   FaultKind,
   FaultPeer,
   HeldMessage,
+  ErrorFault,
   MessageHold,
 } from '../core/faults.ts';
 export type { JournalEvent, JournalEntry, JournalKind } from '../core/journal.ts';

@@ -1,7 +1,7 @@
 // The table of fault kinds. Validation schemas, command-line options, help, drill steps, limits, descriptions and the
 // table in docs/FAULTS.md are all derived from it. Pure.
 
-import type { Fault, FaultDirection, FaultKind, FaultPeer } from './faults.ts';
+import type { ErrorFault, Fault, FaultDirection, FaultKind, FaultPeer } from './faults.ts';
 
 type Place = { readonly brokerId: number; readonly peer: FaultPeer; readonly direction: FaultDirection };
 type FaultOf<K extends FaultKind> = Extract<Fault, { kind: K }>;
@@ -15,13 +15,13 @@ type Common<T> = {
   /** The default value, or undefined if the parameter is required. */
   readonly otherwise?: T;
 };
-export type NumberParameter = Common<number> & {
+export type NumberParameter = Common<number | null> & {
   readonly form: 'number';
   /**
    * Drills write 'ms' values as durations such as `10s`. 'percent' values are entered in percent and stored as
    * fractions.
    */
-  readonly unit: 'ms' | 'percent' | 'bytes' | 'times';
+  readonly unit: 'ms' | 'percent' | 'bytes' | 'count' | 'times';
   readonly least: number;
   readonly most: number;
   /** How out-of-range errors name the parameter. */
@@ -31,7 +31,7 @@ type TextAmount<T> = Common<T> & { readonly form: 'text'; readonly placeholder: 
 type WordAmount<T> = Common<T> & { readonly form: 'word'; readonly words: readonly T[] };
 type WordsAmount<T> = Common<readonly T[]> & { readonly form: 'words'; readonly words: readonly T[] };
 
-type AmountFor<T> = [T] extends [number]
+type AmountFor<T> = [T] extends [number | null]
   ? NumberParameter
   : [T] extends [readonly (infer Word)[]]
     ? WordsAmount<Word>
@@ -57,10 +57,10 @@ type Row<F extends Fault> = {
     ? 'link'
     : F extends { peer: FaultPeer }
       ? 'message'
-      : 'disk' | 'clock';
+      : 'requests' | 'disk' | 'clock';
   /** Describes the effect, for the help text and docs/FAULTS.md. */
   readonly does: string;
-  readonly amounts: { readonly [Name in keyof Amounts<F>]-?: AmountFor<Amounts<F>[Name]> };
+  readonly amounts: { readonly [Name in keyof Amounts<F>]-?: AmountFor<Exclude<Amounts<F>[Name], undefined>> };
   /** Whether at least one of the fault's parameters must be given. */
   readonly needsOne?: boolean;
   /**
@@ -165,6 +165,29 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     step: ({ api, message, forMs }, { broker, others }) =>
       `Hold ${message === 'answer' ? 'the answer to ' : ''}the next ${api} from ${others} to ${broker} for up to ${faultDurationText(forMs)}`,
   },
+  error: {
+    on: 'requests',
+    does: 'responds to client requests with this error code, N times or until healed',
+    amounts: {
+      api: { form: 'text', placeholder: 'NAME', option: 'api', setting: 'api' },
+      code: { form: 'text', placeholder: 'NAME', option: 'code', setting: 'code' },
+      topic: { form: 'text', placeholder: 'T', option: 'topic', setting: 'topic', otherwise: null },
+      clientId: { form: 'text', placeholder: 'ID', option: 'client', setting: 'client', otherwise: null },
+      count: {
+        form: 'number',
+        unit: 'count',
+        option: 'count',
+        setting: 'count',
+        least: 1,
+        most: 1_000_000_000,
+        name: 'the number of requests',
+        otherwise: null,
+      },
+      fail: { form: 'word', words: ['request', 'response'], option: 'fail', setting: 'fail', otherwise: 'request' },
+    },
+    state: (fault) => `fails ${failedRequestsText(fault)}`,
+    step: (fault, { broker }) => `Make ${broker} fail ${failedRequestsText(fault)}`,
+  },
   'disk-full': {
     on: 'disk',
     does: 'files stop growing after N more bytes; the last write is cut',
@@ -246,7 +269,7 @@ export const faultKindNames = Object.keys(faultKinds) as readonly FaultKind[];
 
 /** A row of the fault table without its kind-specific types, for code that handles every fault kind in the same way. */
 export type FaultKindDefinition = {
-  readonly on: 'link' | 'message' | 'disk' | 'clock';
+  readonly on: 'link' | 'message' | 'requests' | 'disk' | 'clock';
   readonly does: string;
   readonly amounts: Readonly<Record<string, FaultParameter>>;
   readonly needsOne?: boolean;
@@ -286,12 +309,27 @@ export function findFaultParameterError(fault: Fault): string | null {
     if (amount.form === 'words' && (value as readonly string[]).length === 0)
       return `a ${fault.kind} needs at least one of ${amount.words.join(', ')}`;
     if (amount.form !== 'number') continue;
+    if (amount.otherwise === null && (value === null || value === undefined)) continue;
+    if (amount.unit === 'count' && !Number.isInteger(value))
+      return `${amount.name} must be a whole number, not ${String(value)}`;
     const { least, most } = amount;
     // The range check is negated as a whole, so that it also rejects NaN and undefined.
     if (!((value as number) >= least && (value as number) <= most))
       return `${amount.name} must be ${least} to ${most}, not ${String(value)}`;
   }
   return null;
+}
+
+/** Returns a phrase such as "3 Produce requests for orders with NOT_ENOUGH_REPLICAS". */
+function failedRequestsText({ api, code, topic, clientId, count, fail }: Amounts<ErrorFault>): string {
+  const isResponse = fail === 'response';
+  return [
+    typeof count === 'number' ? `${count} ${api}` : api,
+    `${isResponse ? 'response' : 'request'}${count === 1 ? '' : 's'}`,
+    ...(typeof clientId === 'string' ? [`${isResponse ? 'to' : 'from'} ${clientId}`] : []),
+    ...(typeof topic === 'string' ? [`for ${topic}`] : []),
+    `with ${code}`,
+  ].join(' ');
 }
 
 function bytes(option: string, setting: string, name: string, least: number): NumberParameter {

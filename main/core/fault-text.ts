@@ -5,7 +5,8 @@ import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './
 import type { LinkFaultParameters } from './link-conditions.ts';
 
 /** Describes an active fault. For a `hold` fault, this includes the message that it has caught. */
-export function describeActiveFault({ fault, held }: ActiveFault): string {
+export function describeActiveFault({ fault, held, failedRequests }: ActiveFault): string {
+  if (failedRequests !== undefined) return `${describeFault(fault)} (${failedRequests} so far)`;
   return fault.kind === 'hold' && held !== undefined
     ? `${describeHeldMessage(fault, held)} held`
     : describeFault(fault);

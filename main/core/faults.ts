@@ -34,6 +34,24 @@ export type MessageHold = {
   readonly forMs: number;
 };
 
+/** A fault that makes the broker respond to its clients' matching requests with an error code. */
+export type ErrorFault = {
+  readonly kind: 'error';
+  readonly brokerId: number;
+  /** The Kafka API name, such as `Produce`. */
+  readonly api: string;
+  /** Kafka's name for the error, such as `NOT_ENOUGH_REPLICAS`. */
+  readonly code: string;
+  /** Fails only this topic's part of a request. By default, the whole request fails. */
+  readonly topic?: string | null;
+  /** Fails only the requests with this client id. */
+  readonly clientId?: string | null;
+  /** The number of requests to fail, after which the fault is removed. By default, it lasts until it is cleared. */
+  readonly count?: number | null;
+  /** With 'request', the default, the request has no effect. With 'response', it is carried out first. */
+  readonly fail?: 'request' | 'response';
+};
+
 export type DiskOperation = 'read' | 'write' | 'sync';
 
 export type Fault =
@@ -50,6 +68,7 @@ export type Fault =
   | ({ readonly kind: 'loss'; readonly share: number } & LinkFault)
   | ({ readonly kind: 'bandwidth'; readonly bytesPerSecond: number } & LinkFault)
   | MessageHold
+  | ErrorFault
   /** Files cannot grow after another `freeBytes` have been written. */
   | { readonly kind: 'disk-full'; readonly brokerId: number; readonly freeBytes: number }
   /** Adds latency to each sync and each write. */
@@ -90,6 +109,8 @@ export type ActiveFault = {
   readonly sinceMonotonicMs: number;
   /** Set once a `hold` fault has caught a message. */
   readonly held?: HeldMessage;
+  /** The number of requests that an `error` fault has failed. Set after the first one. */
+  readonly failedRequests?: number;
 };
 
 /** How a power loss treats unsynced data. */

@@ -97,7 +97,10 @@ export type RunningCluster = {
   pause(brokerId: number): Promise<void>;
   /** Resumes a broker with SIGCONT. */
   resume(brokerId: number): Promise<void>;
-  /** Injects a fault, such as a network cut, slow link, bad disk or clock skew. It lasts until it is cleared. */
+  /**
+   * Injects a fault, such as a network cut, slow link, error response, bad disk or clock skew. It lasts until it is
+   * cleared, or until an `error` fault has failed `count` requests.
+   */
   addFault(fault: Fault): Promise<ActiveFault>;
   clearFault(faultId: string): Promise<void>;
   /**

@@ -38,9 +38,10 @@ export function createShareFetchHandler({
 
 /** Builds the check for which topics a share group member may read and acknowledge. */
 export function createShareAccessCheck(access: AccessControl | null, context: RequestContext): ShareAccessCheck {
-  if (access === null) return () => ErrorCode.NONE;
   return (topic) =>
-    access.topic(context, AclOperation.READ, topic) ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
+    access === null || access.topic(context, AclOperation.READ, topic)
+      ? (context.injectedTopicError?.(topic) ?? ErrorCode.NONE)
+      : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
 }
 
 type Row = { readonly partitionIndex?: number | undefined; readonly errorCode?: number | undefined };

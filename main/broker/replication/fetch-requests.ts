@@ -122,6 +122,12 @@ export class FetchRequestHandler {
     }
   }
 
+  /** Returns the partitions of a session, or null if no session with this id expects this epoch. */
+  sessionEntries(sessionId: number, epoch: number): FetchEntry[] | null {
+    const session = this.sessions.get(sessionId);
+    return session?.epoch === epoch ? [...session.entries()] : null;
+  }
+
   close(): void {
     this.sessions.close();
   }

@@ -410,6 +410,10 @@ export class ReplicaManager implements PartitionHost {
     return response;
   }
 
+  fetchSessionEntries(sessionId: number, epoch: number): ReturnType<FetchRequestHandler['sessionEntries']> {
+    return this.fetches.sessionEntries(sessionId, epoch);
+  }
+
   /**
    * Raises a leader partition's log start offset. Calls `settle` once all live replicas have raised theirs, or when the
    * operation fails or times out.

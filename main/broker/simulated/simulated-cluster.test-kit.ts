@@ -10,6 +10,7 @@ import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport } from '../contract.ts';
+import type { ErrorFaults } from '../error-faults/error-faults.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { SimulatedCopier, type CopierOptions } from './simulated-copier.test-kit.ts';
 import { SimulatedShareMember } from './simulated-share-member.test-kit.ts';
@@ -46,6 +47,8 @@ export class SimulatedCluster {
   clusterId = 'simulated-cluster-id-1';
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
   wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
+  /** Lets a test give each broker `error` faults. */
+  errorFaultsOf: (runtime: Runtime) => ErrorFaults | null = () => null;
   /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;
 
@@ -129,7 +132,8 @@ export class SimulatedCluster {
       telemetryIntervalMs: 100,
       metricsPort: metricsPort(id),
     };
-    this.#brokers.set(id, await startBroker(config, runtime, channel, (text) => this.logs.push(text)));
+    const log = (text: string): void => void this.logs.push(text);
+    this.#brokers.set(id, await startBroker(config, runtime, channel, log, this.errorFaultsOf(runtime)));
   }
 
   /** Stops a broker with a controlled shutdown. */
@@ -155,6 +159,10 @@ export class SimulatedCluster {
 
   send<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, timeoutMs = 10_000): Promise<P> {
     return this.world.settle(this.#client.send(id, api, request, { timeoutMs }), timeoutMs + 1000);
+  }
+
+  sendVersion<Q, P>(id: number, api: Api<Q, P>, version: number, request: Writable<Q>): Promise<P> {
+    return this.world.settle(this.#client.send(id, api, request, { timeoutMs: 10_000, version }), 11_000);
   }
 
   /** Sends a request without advancing the simulation, so that several clients can run concurrently. */

@@ -75,6 +75,10 @@ export class ActiveFaults {
     this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, held } : each));
   }
 
+  noteFailedRequests(faultId: string, failedRequests: number): void {
+    this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, failedRequests } : each));
+  }
+
   of(brokerId: number): BrokerFaults {
     return faultsToApplyOnBroker(brokerId, this.#faults, this.#brokerIds());
   }

@@ -35,6 +35,7 @@ const confirmTimeoutMs = 2000;
  * may have exited.
  */
 const waitForMessageMs = 120_000;
+const usedUpFaultsMax = 1000;
 
 type Waiting = { readonly brokerId: number; readonly number: number; readonly done: () => void };
 
@@ -45,6 +46,8 @@ export class FaultControl {
   /** Expiry timers of `hold` faults, by fault id. */
   readonly #limits = new Map<string, Timer>();
   readonly #messages = new Map<string, HeldMessageReport>();
+  /** The ids of the latest `error` faults that were used up. */
+  #usedUp: readonly string[] = [];
   #number = 0;
 
   constructor(options: FaultControlOptions) {
@@ -76,6 +79,8 @@ export class FaultControl {
   }
 
   async clear(faultId: string): Promise<void> {
+    // An `error` fault can be used up at any moment, so a caller cannot know whether it is still active.
+    if (this.#usedUp.includes(faultId)) return;
     await this.#apply([this.#end(faultId, 'fault.clear').fault]);
   }
 
@@ -138,6 +143,16 @@ export class FaultControl {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;
     this.#noteHeld(faultId, { ...held, givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs });
+  }
+
+  /** Handles a broker's report of how many requests an `error` fault has failed, and removes a fault that is used up. */
+  requestsFailed(faultId: string, failedRequests: number): void {
+    const fault = this.#active.find(faultId)?.fault;
+    if (fault?.kind !== 'error') return;
+    this.#active.noteFailedRequests(faultId, failedRequests);
+    if (failedRequests < (fault.count ?? Infinity)) return this.#options.onChange(this.#active.all);
+    this.#usedUp = [...this.#usedUp, faultId].slice(-usedUpFaultsMax);
+    void this.#apply([this.#end(faultId, faultId).fault]);
   }
 
   /** Handles a broker's confirmation that it has applied all fault updates up to sequence number `number`. */

@@ -62,6 +62,7 @@ test('disk and clock faults affect only their own broker', () => {
   expect(faultsToApplyOnBroker(1, faults, brokerIds)).toEqual({
     links: [],
     holds: [],
+    errors: [],
     disk: { ...noFaults.disk, freeBytes: 7, syncDelayMs: 3, errors: [{ operations: ['sync'], path: 'log' }] },
     clock: [{ offsetMs: -9, rate: 2, sinceMonotonicMs: 5 }],
   });

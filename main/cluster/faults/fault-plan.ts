@@ -13,6 +13,7 @@ import { closestName } from '../../core/closest-name.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { noFaults, type BrokerFaults, type DiskFaults, type LinkFaults } from '../../runtime/faulty/broker-faults.ts';
+import { findErrorCode, findErrorFaultProblem } from './error-fault.ts';
 
 /** Returns the faults that one broker must apply, given all active faults of the cluster. */
 export function faultsToApplyOnBroker(
@@ -33,6 +34,7 @@ export function affectedBrokers(fault: Fault, brokerIds: readonly number[]): num
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
 export function findFaultValidationError(fault: Fault): string | null {
+  if (fault.kind === 'error') return findErrorFaultProblem(fault) ?? findFaultParameterError(fault);
   if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return findFaultParameterError(fault);
   const names = apis.map(({ name }) => name);
   const near = closestName(fault.api, names);
@@ -73,6 +75,13 @@ const effects: { readonly [K in OwnKind]: Effect<K> } = {
     return apiKey === undefined
       ? faults
       : { ...faults, holds: [...faults.holds, { holdId: id, peer, clientId, message, apiKey }] };
+  },
+  error: (faults, { api, code, topic = null, clientId = null, count = null, fail }, { id, failedRequests = 0 }) => {
+    const [apiKey, errorCode] = [findApiByName(api)?.key, findErrorCode(code)];
+    if (apiKey === undefined || errorCode === null) return faults;
+    const isCarriedOut = fail === 'response';
+    const added = { faultId: id, apiKey, errorCode, topic, clientId, isCarriedOut, count, failed: failedRequests };
+    return { ...faults, errors: [...faults.errors, added] };
   },
   'disk-full': (faults, { freeBytes }) =>
     withDisk(faults, { freeBytes: Math.min(faults.disk.freeBytes ?? Infinity, freeBytes) }),

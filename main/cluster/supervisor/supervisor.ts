@@ -435,6 +435,8 @@ export class Supervisor implements ClusterControl {
         return this.#faults.held(report);
       case 'message-given-up':
         return this.#faults.givenUp(report.faultId);
+      case 'requests-failed':
+        return this.#faults.requestsFailed(report.faultId, report.failedRequests);
       case 'requests':
         return this.requestListener?.report(brokerId, report);
       case 'telemetry':

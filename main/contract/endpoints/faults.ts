@@ -11,6 +11,7 @@ const peer = v.union([brokerId, v.picklist(['brokers', 'clients', 'everyone'])])
 const place = {
   link: { brokerId, peer, direction: v.picklist(['both', 'in', 'out']) },
   message: { brokerId, peer },
+  requests: { brokerId },
   disk: { brokerId },
   clock: { brokerId },
 };
@@ -23,15 +24,20 @@ export const faultSchema = v.variant(
   'kind',
   faultKindNames.map((kind) => {
     const { on, amounts } = faultKindDefinition(kind);
-    const given = Object.entries(amounts).map(([name, amount]) => [name, valueSchema(amount)]);
+    const given = Object.entries(amounts).map(([name, amount]) => {
+      const isOptional = on === 'requests' && amount.otherwise !== undefined;
+      return [name, isOptional ? v.optional(valueSchema(amount)) : valueSchema(amount)];
+    });
     return v.object({ kind: v.literal(kind), ...place[on], ...Object.fromEntries(given) });
   }),
 ) as unknown as v.GenericSchema<Fault>;
 
 function valueSchema(amount: FaultParameter): v.GenericSchema {
   switch (amount.form) {
-    case 'number':
-      return v.pipe(v.number(), v.finite());
+    case 'number': {
+      const finite = v.pipe(v.number(), v.finite());
+      return amount.otherwise === null ? v.nullable(finite) : finite;
+    }
     case 'text':
       return amount.otherwise === null ? v.nullable(v.string()) : v.string();
     case 'word':

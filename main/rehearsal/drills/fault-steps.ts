@@ -32,6 +32,7 @@ const from = v.optional(v.union([brokerRoleSchema, v.array(brokerRoleSchema)]));
 const place = {
   link: { of: brokerRoleSchema, from, direction: v.optional(v.picklist(['both', 'in', 'out']), 'both') },
   message: { to: brokerRoleSchema, from },
+  requests: { of: brokerRoleSchema },
   disk: { of: brokerRoleSchema },
   clock: { of: brokerRoleSchema },
 };
@@ -108,7 +109,7 @@ function writtenSchema(amount: FaultParameter): v.GenericSchema {
     case 'number': {
       const { unit, least, most } = amount;
       if (unit === 'ms') return least < 0 ? signedDurationSchema : durationSchema;
-      if (unit === 'bytes') return v.pipe(v.number(), v.integer(), v.minValue(least));
+      if (unit === 'bytes' || unit === 'count') return v.pipe(v.number(), v.integer(), v.minValue(least));
       const scale = unit === 'percent' ? 100 : 1;
       return v.pipe(v.number(), v.minValue(least * scale), v.maxValue(most * scale));
     }

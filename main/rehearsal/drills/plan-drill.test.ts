@@ -104,6 +104,10 @@ ${steps}
       'hold: { api: Fetch, from: checkout, to: broker 1 }',
       'Hold the next Fetch from checkout to broker 1 for up to 30 s',
     ],
+    [
+      'error: { of: broker 1, api: Produce, code: REQUEST_TIMED_OUT, client: checkout, count: 2, fail: response }',
+      'Make broker 1 fail 2 Produce responses to checkout with REQUEST_TIMED_OUT',
+    ],
     ['diskFull: broker 1', 'Fill the disk of broker 1'],
     ['slowDisk: { of: broker 1, write: 5ms }', 'Slow the disk of broker 1: each write takes 5 ms more'],
     ['diskError: { of: broker 1, on: [sync] }', 'Let every sync fail on the disk of broker 1'],

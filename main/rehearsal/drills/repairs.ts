@@ -39,7 +39,7 @@ export async function performRepair(
 
 function familyOf({ kind }: Fault): RepairKind {
   const { on } = faultKinds[kind];
-  return on === 'link' || on === 'message' ? 'network' : on;
+  return on === 'disk' || on === 'clock' ? on : 'network';
 }
 
 /** Whether a fault involves the broker. A network fault involves the brokers at both ends of the link. */

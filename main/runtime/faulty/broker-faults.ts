@@ -42,9 +42,26 @@ export type BrokerMessageHold = {
   readonly message: MessagePart;
 };
 
+/** An `error` fault. The broker's request handlers apply it, because it needs the decoded request. */
+export type BrokerErrorFault = {
+  readonly faultId: string;
+  readonly apiKey: number;
+  readonly errorCode: number;
+  /** The topic whose part of a request fails, or null for the whole request. */
+  readonly topic: string | null;
+  /** The client id to match, or null to match any. */
+  readonly clientId: string | null;
+  readonly isCarriedOut: boolean;
+  /** The number of requests to fail, or null for no limit. */
+  readonly count: number | null;
+  /** The number of failed requests that the supervisor knows of. */
+  readonly failed: number;
+};
+
 export type BrokerFaults = {
   readonly links: readonly LinkFaults[];
   readonly holds: readonly BrokerMessageHold[];
+  readonly errors: readonly BrokerErrorFault[];
   readonly disk: DiskFaults;
   readonly clock: ClockFaults;
 };
@@ -55,6 +72,7 @@ export type PeerBrokerPorts = readonly { readonly brokerId: number; readonly por
 export const noFaults: BrokerFaults = {
   links: [],
   holds: [],
+  errors: [],
   disk: { freeBytes: null, syncDelayMs: 0, writeDelayMs: 0, errors: [] },
   clock: [],
 };

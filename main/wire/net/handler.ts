@@ -33,6 +33,8 @@ export type RequestContext = Requester & {
   readonly receivedMs: number;
   /** The raw request including its header but not the length prefix, for forwarding in an Envelope. */
   readonly requestFrame: Buffer;
+  /** Set by an `error` fault for the share APIs. Returns the error code with which to refuse a topic, or NONE. */
+  readonly injectedTopicError?: (topic: string) => number;
 };
 
 /**

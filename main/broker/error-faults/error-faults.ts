@@ -1,0 +1,71 @@
+// The active `error` faults of one broker process, and the number of requests that each has failed.
+
+import { isOwnClientId } from '../../core/own-clients.ts';
+import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
+import type { Clock, Timer } from '../../runtime/runtime.ts';
+import { isBrokerClientId } from '../listeners/connection-origin.ts';
+
+/** A fault without a count can fail thousands of requests per second, so its total is reported at this interval. */
+const reportIntervalMs = 100;
+/** The client with which a drill creates its topics and checks its results. */
+const drillClientId = 'highwater-drill';
+
+export class ErrorFaults {
+  readonly #clock: Clock;
+  readonly #report: (faultId: string, failedRequests: number) => void;
+  #faults: readonly BrokerErrorFault[] = [];
+  #failed = new Map<string, number>();
+  readonly #reportTimers = new Map<string, Timer>();
+
+  constructor(clock: Clock, report: (faultId: string, failedRequests: number) => void) {
+    this.#clock = clock;
+    this.#report = report;
+  }
+
+  get isIdle(): boolean {
+    return this.#faults.length === 0;
+  }
+
+  /**
+   * Replaces the set of faults. The supervisor's totals may lag behind this process, so they are used only for faults
+   * that are new to it. That is how a count continues after a restart.
+   */
+  apply(faults: readonly BrokerErrorFault[]): void {
+    this.#faults = faults;
+    this.#failed = new Map(faults.map(({ faultId, failed }) => [faultId, this.#failed.get(faultId) ?? failed]));
+  }
+
+  /** Returns the faults that apply to a request, oldest first. */
+  matching(apiKey: number, clientId: string | null): BrokerErrorFault[] {
+    if (isOwnClientId(clientId) || clientId === drillClientId || isBrokerClientId(clientId ?? '')) return [];
+    return this.#faults.filter(
+      (fault) => fault.apiKey === apiKey && (fault.clientId ?? clientId) === clientId && this.#isActive(fault),
+    );
+  }
+
+  /** Counts one failed request. Returns false, and counts nothing, if the fault is used up or has been removed. */
+  claim(fault: BrokerErrorFault): boolean {
+    if (!this.#isActive(fault)) return false;
+    const { faultId, count } = fault;
+    const failed = (this.#failed.get(faultId) ?? 0) + 1;
+    this.#failed.set(faultId, failed);
+    if (count !== null || failed === 1) this.#report(faultId, failed);
+    else this.#reportSoon(faultId);
+    return true;
+  }
+
+  #isActive({ faultId, count }: BrokerErrorFault): boolean {
+    const failed = this.#failed.get(faultId);
+    return failed !== undefined && failed < (count ?? Infinity);
+  }
+
+  #reportSoon(faultId: string): void {
+    if (this.#reportTimers.has(faultId)) return;
+    const timer = this.#clock.at(this.#clock.monotonicMs() + reportIntervalMs, () => {
+      this.#reportTimers.delete(faultId);
+      const failed = this.#failed.get(faultId);
+      if (failed !== undefined) this.#report(faultId, failed);
+    });
+    this.#reportTimers.set(faultId, timer);
+  }
+}

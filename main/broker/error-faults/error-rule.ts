@@ -1,0 +1,123 @@
+// The types and building blocks of the rules that make a request fail with a chosen error code.
+
+import type { RequestContext } from '../../wire/net/handler.ts';
+import type { Api, Writable } from '../../wire/protocol/schema.ts';
+import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
+
+/** `errorMessage` reaches the client only where the response has such a field. */
+export type InjectedError = { readonly errorCode: number; readonly errorMessage: string };
+
+/** An entry of a request or response that refers to a topic. The APIs use different field names for this. */
+export type TopicReference = {
+  readonly name?: string | null | undefined;
+  readonly topic?: string | undefined;
+  readonly topicName?: string | undefined;
+  readonly topicId?: string | undefined;
+  readonly resourceType?: number | undefined;
+  readonly resourceName?: string | undefined;
+};
+
+export type FetchSessionPartition = { readonly topicId: string; readonly topic: string; readonly index: number };
+
+/** One request, and the `error` fault that matches its API and sender. */
+export type Injection<Request, Response> = {
+  readonly context: RequestContext;
+  readonly request: Request;
+  readonly error: InjectedError;
+  /** True if the fault names no topic, and so fails the whole request. */
+  readonly isWhole: boolean;
+  /** True if the request is carried out and only its response reports the error. */
+  readonly isCarriedOut: boolean;
+  readonly selects: (topic: TopicReference) => boolean;
+  /**
+   * Counts this request against the fault, once however often it is called. Returns false if the fault is used up. A
+   * rule must call it if and only if the client gets the error, or the count would be inexact.
+   */
+  readonly claim: () => boolean;
+  readonly serve: (request: Request, context?: RequestContext) => HandlerResult<Response>;
+  /** Returns the partitions of a fetch session, or null if there is no session with this id and epoch. */
+  readonly fetchSession: (sessionId: number, epoch: number) => readonly FetchSessionPartition[] | null;
+};
+
+export type ErrorRule<Request = unknown, Response = unknown> = (
+  injection: Injection<Request, Response>,
+) => HandlerResult<Response>;
+
+/** Erases a rule's types, so that one table can hold all rules. A rule only receives requests of its own API. */
+export function rule<Request, Response>(_api: Api<Request, Response>, apply: ErrorRule<Request, Response>): ErrorRule {
+  return apply as unknown as ErrorRule;
+}
+
+/** Replaces the whole response. */
+export function failWhole<Request, Response>(
+  { request, isCarriedOut, claim, serve }: Injection<Request, Response>,
+  response: Writable<Response>,
+): HandlerResult<Response> {
+  if (!claim()) return serve(request);
+  return isCarriedOut ? mapResponse(serve(request), () => response) : response;
+}
+
+/** The rule for an API whose response has one error code. */
+export const topLevelRule: ErrorRule = (injection) => failWhole(injection, injection.error);
+
+/** Builds the rule for an API whose response repeats the error for each item of the request, such as each group. */
+export function itemsRule<Request, Response>(
+  api: Api<Request, Response>,
+  respond: (request: Request, error: InjectedError, version: number) => Writable<Response>,
+): ErrorRule {
+  return rule(api, (injection) => {
+    const { request, error, context, serve } = injection;
+    const response = respond(request, error, context.apiVersion);
+    // The response to a request without items has no place for the error.
+    const isEmpty = Object.values(response as object).every((each) => Array.isArray(each) && each.length === 0);
+    return isEmpty ? serve(request) : failWhole(injection, response);
+  });
+}
+
+type ListKey<T> = { [K in keyof T]-?: T[K] extends readonly TopicReference[] | null ? K : never }[keyof T];
+type ElementOf<List> = List extends readonly (infer Element)[] ? Element : never;
+
+/**
+ * Fails the selected topics of a request and serves the others. `requestKey` and `responseKey` name the lists of
+ * topics, and `fail` builds the response entry for one failed topic.
+ */
+export function failTopics<Request, Response, Q extends ListKey<Request>, P extends ListKey<Response>>(
+  injection: Injection<Request, Response>,
+  [requestKey, responseKey]: readonly [Q, P],
+  fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Writable<ElementOf<Response[P]>>,
+): HandlerResult<Response> {
+  const { request, error, isWhole, isCarriedOut, selects, claim, serve } = injection;
+  const topics = (request[requestKey] ?? []) as readonly (ElementOf<Request[Q]> & TopicReference)[];
+  const failed = topics.filter(selects).map((topic) => fail(topic, error));
+  if (failed.length === 0 || !claim()) return serve(request);
+  const others = topics.filter((topic) => !selects(topic));
+  const withFailed = (response: object): Writable<Response> => {
+    const served = ((response as Response)[responseKey] ?? []) as readonly TopicReference[];
+    const list = [...served.filter((topic) => !selects(topic)), ...failed];
+    return { ...response, ...(isWhole ? error : {}), [responseKey]: list } as Writable<Response>;
+  };
+  if (!isCarriedOut && others.length === 0) return withFailed({});
+  const result = serve(isCarriedOut ? request : { ...request, [requestKey]: others });
+  return mapResponse(result, (response) => withFailed(response as object));
+}
+
+/** Builds the rule for an API whose request and response each have one list of topics. */
+export function topicsRule<Request, Response, const Q extends ListKey<Request>, const P extends ListKey<Response>>(
+  api: Api<Request, Response>,
+  keys: readonly [Q, P],
+  fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Writable<ElementOf<Response[P]>>,
+): ErrorRule {
+  return rule(api, (injection) => failTopics(injection, keys, fail));
+}
+
+/**
+ * Replaces the selected topics of a response that has been served. This suits requests that change nothing, and is the
+ * only way for those that do not list their topics.
+ */
+export function replaceTopics<Topic extends TopicReference>(
+  { selects, claim }: Pick<Injection<unknown, unknown>, 'selects' | 'claim'>,
+  topics: readonly Topic[] | undefined,
+  fail: (topic: Topic) => Topic,
+): Topic[] {
+  return (topics ?? []).map((topic) => (selects(topic) && claim() ? fail(topic) : topic));
+}

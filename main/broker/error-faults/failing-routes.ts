@@ -1,0 +1,112 @@
+// Wraps the client listener's handlers so that `error` faults can fail their requests. While no such fault is active,
+// requests pass straight through.
+
+import type { RequestContext } from '../../wire/net/handler.ts';
+import type { Route } from '../../wire/net/route.ts';
+import { ApiKey } from '../../wire/protocol/api-keys.ts';
+import { errorName } from '../../wire/protocol/errors.ts';
+import type { Fields } from '../../wire/protocol/schema.ts';
+import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
+import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
+import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
+import type { ErrorFaults } from './error-faults.ts';
+import type { ErrorRule, Injection, TopicReference } from './error-rule.ts';
+import { topicRules } from './topic-rules.ts';
+import { wholeRules } from './whole-rules.ts';
+
+export type FailingRoutesOptions = {
+  readonly faults: ErrorFaults;
+  /** Returns null if no topic has this id. */
+  readonly topicName: (topicId: string) => string | null;
+  readonly fetchSession: Injection<unknown, unknown>['fetchSession'];
+};
+
+const rules: Readonly<Record<string, ErrorRule | undefined>> = { ...topicRules, ...wholeRules };
+const topicResourceType = 2;
+/** Only brokers send these versions of AddPartitionsToTxn. */
+const brokerAddPartitionsFrom = 4;
+
+export function wrapRoutesWithErrorFaults(routes: readonly Route[], options: FailingRoutesOptions): Route[] {
+  const { faults } = options;
+  return routes.map((route) => {
+    const rule = rules[route.api.name];
+    if (rule === undefined) return route;
+    const { handler } = route;
+    return {
+      ...route,
+      handler: (context, request) =>
+        faults.isIdle ? handler(context, request) : serveWithFaults(route, rule, options, context, request),
+    };
+  });
+}
+
+function serveWithFaults(
+  { api, handler }: Route,
+  rule: ErrorRule,
+  { faults, topicName, fetchSession }: FailingRoutesOptions,
+  original: RequestContext,
+  originalRequest: unknown,
+): HandlerResult<unknown> {
+  const matching = isFromBroker(original, originalRequest) ? [] : faults.matching(api.key, original.clientId);
+  if (matching.length === 0) return handler(original, originalRequest);
+  const claimed = new Set<BrokerErrorFault>();
+  // Each fault serves its part of the request through the next one, so faults for different topics fail one request
+  // together. A fault that overlaps with an older one waits for a later request.
+  const serveFrom = (index: number, context: RequestContext, request: unknown): HandlerResult<unknown> => {
+    const fault = matching[index];
+    if (fault === undefined) return handler(context, request);
+    const { errorCode, topic, isCarriedOut } = fault;
+    const serve = (rest: unknown, changed = context): HandlerResult<unknown> => serveFrom(index + 1, changed, rest);
+    const isCovered = matching.slice(0, index).some((older) => older.topic === null || older.topic === topic);
+    if (isCovered || (topic === null && claimed.size > 0)) return serve(request);
+    return rule({
+      context,
+      request,
+      error: { errorCode, errorMessage: `${errorName(errorCode)} was injected by Highwater (${fault.faultId}).` },
+      isWhole: topic === null,
+      isCarriedOut,
+      selects: (reference) => topic === null || nameOf(reference, topicName) === topic,
+      claim: () => {
+        if (!claimed.has(fault) && faults.claim(fault)) claimed.add(fault);
+        return claimed.has(fault);
+      },
+      serve,
+      fetchSession,
+    });
+  };
+  return mapResponse(serveFrom(0, original, originalRequest), (response) =>
+    claimed.size === 0 ? response : keepFieldsOfVersion(api.response.fields, response, original.apiVersion),
+  );
+}
+
+/** Recognizes a broker's request by its content, since Apache Kafka's brokers use many different client ids. */
+function isFromBroker({ apiKey, apiVersion }: RequestContext, request: unknown): boolean {
+  if (apiKey === ApiKey.AddPartitionsToTxn) return apiVersion >= brokerAddPartitionsFrom;
+  const { replicaId, replicaState } = request as { replicaId?: number; replicaState?: { replicaId: number } };
+  return (replicaId ?? -1) >= 0 || (replicaState?.replicaId ?? -1) >= 0;
+}
+
+function nameOf(reference: TopicReference, topicName: FailingRoutesOptions['topicName']): string | null {
+  const { name, topic, topicId, resourceType, resourceName } = reference;
+  if (resourceType !== undefined) return resourceType === topicResourceType ? (resourceName ?? null) : null;
+  // In the versions that use topic ids, the name is empty.
+  return name || topic || reference.topicName || (topicId === undefined ? null : topicName(topicId));
+}
+
+/**
+ * Removes the fields that a version of the response lacks. The rules fill in the fields of all versions, and the
+ * encoder rejects a value that it cannot write.
+ */
+function keepFieldsOfVersion(fields: Fields, value: unknown, version: number): unknown {
+  if (value === null || typeof value !== 'object') return value;
+  if (Array.isArray(value)) return value.map((each) => keepFieldsOfVersion(fields, each, version));
+  const kept = Object.entries(value).flatMap(([name, inner]: [string, unknown]) => {
+    const field = fields[name];
+    if (field === undefined || !includesVersion(parseVersions(field.versions), version)) return [];
+    const { element } = field;
+    return [
+      [name, element === null || typeof element === 'string' ? inner : keepFieldsOfVersion(element, inner, version)],
+    ];
+  });
+  return Object.fromEntries(kept);
+}

@@ -1,0 +1,145 @@
+// The error rules for the APIs that write and read records. Clients look for the error code of each partition.
+
+import { CloseConnection } from '../../wire/net/router.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { fetchApi, type FetchRequest } from '../../wire/protocol/messages/fetch.ts';
+import { produceApi } from '../../wire/protocol/messages/produce.ts';
+import { shareAcknowledgeApi } from '../../wire/protocol/messages/share-acknowledge.ts';
+import { shareFetchApi } from '../../wire/protocol/messages/share-fetch.ts';
+import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
+import {
+  failTopics,
+  failWhole,
+  replaceTopics,
+  rule,
+  type FetchSessionPartition,
+  type Injection,
+} from './error-rule.ts';
+
+export const produceRule = rule(produceApi, (injection) => {
+  let isFailed = false;
+  const claim = (): boolean => (isFailed = injection.claim());
+  const result = failTopics({ ...injection, claim }, ['topicData', 'responses'], (topic, error) => ({
+    name: topic.name,
+    topicId: topic.topicId,
+    partitionResponses: topic.partitionData.map(({ index }) => ({ index, baseOffset: -1, ...error })),
+  }));
+  if (injection.request.acks !== 0 || !isFailed) return result;
+  // With acks=0 there is no response. Kafka closes the connection instead, so that the producer refreshes its metadata.
+  const close = (): never => {
+    throw new CloseConnection('an error fault failed a produce request with acks=0; the connection is closed');
+  };
+  return result instanceof Promise ? result.then(close) : close();
+});
+
+/** Errors of a fetch session, which Kafka reports for the whole response. */
+const fetchSessionErrors: ReadonlySet<number> = new Set([
+  ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
+  ErrorCode.INVALID_FETCH_SESSION_EPOCH,
+  ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR,
+]);
+const fetchSessionsFrom = 7;
+
+// A fetch changes nothing but its session, which must stay in step with the client. It is therefore always served, and
+// the selected partitions are replaced in the response.
+export const fetchRule = rule(fetchApi, (injection) => {
+  const { request, context, error, isWhole, selects, claim, serve } = injection;
+  const { errorCode } = error;
+  if (isWhole && fetchSessionErrors.has(errorCode) && context.apiVersion >= fetchSessionsFrom) {
+    return failWhole(injection, { errorCode });
+  }
+  const failed = listFetchedTopics(request, injection.fetchSession).filter(selects);
+  if (failed.length === 0 || !claim()) return serve(request);
+  // As in Kafka, a fetch with a failed partition does not wait for records.
+  return mapResponse(serve({ ...request, maxWaitMs: 0 }), (response) => ({
+    ...response,
+    responses: [
+      ...(response.responses ?? []).filter((topic) => !selects(topic)),
+      ...failed.map(({ topic, topicId, indexes }) => ({
+        topic,
+        topicId,
+        partitions: [...indexes].map((partitionIndex) => ({
+          partitionIndex,
+          errorCode,
+          highWatermark: -1,
+          records: [],
+        })),
+      })),
+    ],
+  }));
+});
+
+type FetchedTopic = { readonly topic: string; readonly topicId: string; readonly indexes: Set<number> };
+
+/** Lists the partitions that a fetch reads, including those that only its session remembers. */
+function listFetchedTopics(
+  { sessionId, sessionEpoch, topics, forgottenTopicsData }: FetchRequest,
+  fetchSession: Injection<unknown, unknown>['fetchSession'],
+): FetchedTopic[] {
+  const remembered = sessionEpoch === 0 || sessionEpoch === -1 ? [] : fetchSession(sessionId, sessionEpoch);
+  // The handler rejects a request whose session is invalid.
+  if (remembered === null) return [];
+  const named = topics.flatMap(({ topic, topicId, partitions }) =>
+    partitions.map(({ partition }): FetchSessionPartition => ({ topic, topicId, index: partition })),
+  );
+  const found = new Map<string, FetchedTopic>();
+  for (const { topic, topicId, index } of [...remembered, ...named]) {
+    const entry = found.get(topicId + topic) ?? { topic, topicId, indexes: new Set<number>() };
+    entry.indexes.add(index);
+    found.set(topicId + topic, entry);
+  }
+  for (const { topic, topicId, partitions } of forgottenTopicsData) {
+    for (const index of partitions) found.get(topicId + topic)?.indexes.delete(index);
+  }
+  return [...found.values()].filter(({ indexes }) => indexes.size > 0);
+}
+
+/** Errors of a share session or group, which Kafka reports for the whole response. */
+const shareSessionErrors: ReadonlySet<number> = new Set([
+  ErrorCode.SHARE_SESSION_NOT_FOUND,
+  ErrorCode.INVALID_SHARE_SESSION_EPOCH,
+  ErrorCode.SHARE_SESSION_LIMIT_REACHED,
+  ErrorCode.GROUP_AUTHORIZATION_FAILED,
+]);
+
+/**
+ * Fails a share request before it is carried out. The handler must still run to advance the share session, so it is
+ * told which topics to refuse. It neither acquires nor acknowledges their records.
+ */
+function refuseShareTopics<Request, Response>(injection: Injection<Request, Response>): HandlerResult<Response> {
+  const { request, context, error, selects, claim, serve } = injection;
+  const injectedTopicError = (name: string): number =>
+    context.injectedTopicError?.(name) || (selects({ name }) && claim() ? error.errorCode : ErrorCode.NONE);
+  return serve(request, { ...context, injectedTopicError });
+}
+
+export const shareFetchRule = rule(shareFetchApi, (injection) => {
+  const { request, error, isWhole, isCarriedOut, serve } = injection;
+  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWhole(injection, error);
+  if (!isCarriedOut) return refuseShareTopics(injection);
+  return mapResponse(serve(request), (response) => ({
+    ...response,
+    responses: replaceTopics(injection, response.responses, ({ topicId, partitions = [] }) => ({
+      topicId,
+      partitions: partitions.map(({ partitionIndex, acknowledgeErrorCode }) => ({
+        partitionIndex,
+        ...error,
+        acknowledgeErrorCode: acknowledgeErrorCode === undefined ? ErrorCode.NONE : error.errorCode,
+        records: [],
+      })),
+    })),
+  }));
+});
+
+export const shareAcknowledgeRule = rule(shareAcknowledgeApi, (injection) => {
+  const { request, error, isWhole, isCarriedOut, serve } = injection;
+  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWhole(injection, error);
+  if (!isCarriedOut) return refuseShareTopics(injection);
+  return mapResponse(serve(request), (response) => ({
+    ...response,
+    responses: replaceTopics(injection, response.responses, ({ topicId, partitions = [] }) => ({
+      topicId,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...error })),
+    })),
+  }));
+});

@@ -1,0 +1,223 @@
+// The error rules for the APIs whose responses have an error code for each topic or partition.
+
+import type { TopicErrorApi } from '../../core/error-fault-apis.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { addPartitionsToTxnApi } from '../../wire/protocol/messages/add-partitions-to-txn.ts';
+import { alterConfigsApi } from '../../wire/protocol/messages/alter-configs.ts';
+import { alterPartitionReassignmentsApi } from '../../wire/protocol/messages/alter-partition-reassignments.ts';
+import { alterReplicaLogDirsApi } from '../../wire/protocol/messages/alter-replica-log-dirs.ts';
+import { alterShareGroupOffsetsApi } from '../../wire/protocol/messages/alter-share-group-offsets.ts';
+import { createPartitionsApi } from '../../wire/protocol/messages/create-partitions.ts';
+import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
+import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
+import { deleteShareGroupOffsetsApi } from '../../wire/protocol/messages/delete-share-group-offsets.ts';
+import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
+import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
+import { describeProducersApi } from '../../wire/protocol/messages/describe-producers.ts';
+import { describeShareGroupOffsetsApi } from '../../wire/protocol/messages/describe-share-group-offsets.ts';
+import { describeTopicPartitionsApi } from '../../wire/protocol/messages/describe-topic-partitions.ts';
+import { electLeadersApi } from '../../wire/protocol/messages/elect-leaders.ts';
+import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
+import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
+import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
+import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
+import { offsetDeleteApi } from '../../wire/protocol/messages/offset-delete.ts';
+import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
+import { offsetForLeaderEpochApi } from '../../wire/protocol/messages/offset-for-leader-epoch.ts';
+import { txnOffsetCommitApi } from '../../wire/protocol/messages/txn-offset-commit.ts';
+import { zeroUuid } from '../../wire/protocol/uuid.ts';
+import { mapResponse } from '../access/guards/guard.ts';
+import {
+  failTopics,
+  failWhole,
+  replaceTopics,
+  rule,
+  topicsRule,
+  type ErrorRule,
+  type InjectedError,
+} from './error-rule.ts';
+import { fetchRule, produceRule, shareAcknowledgeRule, shareFetchRule } from './record-rules.ts';
+
+type Partitions = readonly { readonly partitionIndex?: number | undefined }[];
+
+function failPartitions<Extra extends object>(partitions: Partitions | undefined, error: Extra) {
+  return (partitions ?? []).map(({ partitionIndex }) => ({ partitionIndex, ...error }));
+}
+
+function failNamedTopic({ name, partitions }: { name: string; partitions: Partitions }, error: InjectedError) {
+  return { name, partitions: failPartitions(partitions, error) };
+}
+
+function failResource(resource: { resourceType: number; resourceName: string }, error: InjectedError) {
+  return { resourceType: resource.resourceType, resourceName: resource.resourceName, ...error };
+}
+
+const metadataTopLevelErrorFrom = 13;
+
+// The response keeps its list of brokers, without which a client could not continue.
+const metadataRule = rule(metadataApi, (injection) => {
+  const { request, context, error, isWhole, isCarriedOut, selects, claim, serve } = injection;
+  const { errorCode } = error;
+  if (isWhole && errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && context.apiVersion >= metadataTopLevelErrorFrom) {
+    return failWhole(injection, { errorCode });
+  }
+  const named = request.topics ?? [];
+  const failed = named.filter(selects).map(({ name, topicId }) => ({ name, topicId, errorCode }));
+  if (failed.length === 0) {
+    return mapResponse(serve(request), (response) => ({
+      ...response,
+      topics: replaceTopics(injection, response.topics, ({ name, topicId }) => ({ name, topicId, errorCode })),
+    }));
+  }
+  if (!claim()) return serve(request);
+  // Leaving the failed topics out of the request keeps them from being created automatically.
+  const others = named.filter((topic) => !selects(topic));
+  return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
+    ...response,
+    // In version 0, an empty list requests all topics.
+    topics: [...(others.length === 0 ? [] : (response.topics ?? []).filter((topic) => !selects(topic))), ...failed],
+  }));
+});
+
+/** The errors that OffsetFetch reports for each partition. It reports all others for the group. */
+const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
+  ErrorCode.UNSTABLE_OFFSET_COMMIT,
+  ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+  ErrorCode.UNKNOWN_TOPIC_ID,
+  ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+]);
+const offsetFetchGroupErrorFrom = 2;
+
+const offsetFetchRule = rule(offsetFetchApi, (injection) => {
+  const { request, context, error, isWhole, serve } = injection;
+  const { errorCode } = error;
+  if (isWhole && !offsetFetchPartitionErrors.has(errorCode) && context.apiVersion >= offsetFetchGroupErrorFrom) {
+    return failWhole(injection, { errorCode, groups: request.groups.map(({ groupId }) => ({ groupId, errorCode })) });
+  }
+  const fail = <Topic extends { readonly partitions?: Partitions | undefined }>(topic: Topic): Topic => ({
+    ...topic,
+    partitions: failPartitions(topic.partitions, { errorCode, committedOffset: -1 }),
+  });
+  return mapResponse(serve(request), (response) => ({
+    ...response,
+    topics: replaceTopics(injection, response.topics, fail),
+    groups: response.groups?.map((group) => ({ ...group, topics: replaceTopics(injection, group.topics, fail) })),
+  }));
+});
+
+const deleteTopicsByIdFrom = 6;
+
+const deleteTopicsRule = rule(deleteTopicsApi, (injection) => {
+  const { request, context, serve } = injection;
+  // Older versions list only names. They are converted to the newer form here, and back for the handler.
+  const byName: typeof injection = {
+    ...injection,
+    request: { ...request, topics: request.topicNames.map((name) => ({ name, topicId: zeroUuid })) },
+    serve: ({ topics }) => serve({ ...request, topicNames: topics.map(({ name }) => name ?? '') }),
+  };
+  const current = context.apiVersion >= deleteTopicsByIdFrom ? injection : byName;
+  return failTopics(current, ['topics', 'responses'], ({ name, topicId }, error) => ({ name, topicId, ...error }));
+});
+
+const alterReplicaLogDirsRule = rule(alterReplicaLogDirsApi, (injection) => {
+  const { request, error, isCarriedOut, selects, claim, serve } = injection;
+  const failed = request.dirs.flatMap(({ topics }) => topics).filter(selects);
+  if (failed.length === 0 || !claim()) return serve(request);
+  const dirs = request.dirs.map((dir) => ({ ...dir, topics: dir.topics.filter((topic) => !selects(topic)) }));
+  return mapResponse(serve(isCarriedOut ? request : { ...request, dirs }), ({ results = [] }) => ({
+    results: [
+      ...results.filter((topic) => !selects(topic)),
+      ...failed.map(({ name, partitions }) => ({
+        topicName: name,
+        partitions: partitions.map((partitionIndex) => ({ partitionIndex, ...error })),
+      })),
+    ],
+  }));
+});
+
+const describeShareGroupOffsetsRule = rule(describeShareGroupOffsetsApi, (injection) => {
+  const { request, error, isWhole, serve } = injection;
+  if (isWhole && request.groups.length > 0) {
+    return failWhole(injection, { groups: request.groups.map(({ groupId }) => ({ groupId, ...error })) });
+  }
+  return mapResponse(serve(request), (response) => ({
+    ...response,
+    groups: response.groups?.map((group) => ({
+      ...group,
+      topics: replaceTopics(injection, group.topics, (topic) => ({
+        ...topic,
+        partitions: failPartitions(topic.partitions, { ...error, startOffset: -1 }),
+      })),
+    })),
+  }));
+});
+
+const electLeadersRule = rule(electLeadersApi, (injection) => {
+  const { request, context, error, isWhole } = injection;
+  // A request for all partitions lists none. Version 0 has no top-level error code for that case.
+  if (isWhole && request.topicPartitions === null && context.apiVersion > 0) return failWhole(injection, error);
+  return failTopics(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({
+    topic,
+    partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })),
+  }));
+});
+
+export const topicRules: Readonly<Record<TopicErrorApi, ErrorRule>> = {
+  Produce: produceRule,
+  Fetch: fetchRule,
+  ShareFetch: shareFetchRule,
+  ShareAcknowledge: shareAcknowledgeRule,
+  Metadata: metadataRule,
+  OffsetFetch: offsetFetchRule,
+  DeleteTopics: deleteTopicsRule,
+  AlterReplicaLogDirs: alterReplicaLogDirsRule,
+  DescribeShareGroupOffsets: describeShareGroupOffsetsRule,
+  ElectLeaders: electLeadersRule,
+  ListOffsets: topicsRule(listOffsetsApi, ['topics', 'topics'], failNamedTopic),
+  TxnOffsetCommit: topicsRule(txnOffsetCommitApi, ['topics', 'topics'], failNamedTopic),
+  OffsetDelete: topicsRule(offsetDeleteApi, ['topics', 'topics'], failNamedTopic),
+  AlterPartitionReassignments: topicsRule(alterPartitionReassignmentsApi, ['topics', 'responses'], failNamedTopic),
+  OffsetCommit: topicsRule(offsetCommitApi, ['topics', 'topics'], (topic, error) => ({
+    ...failNamedTopic(topic, error),
+    topicId: topic.topicId,
+  })),
+  AddPartitionsToTxn: topicsRule(
+    addPartitionsToTxnApi,
+    ['v3AndBelowTopics', 'resultsByTopicV3AndBelow'],
+    ({ name, partitions }, { errorCode }) => ({
+      name,
+      resultsByPartition: partitions.map((partitionIndex) => ({ partitionIndex, partitionErrorCode: errorCode })),
+    }),
+  ),
+  OffsetForLeaderEpoch: topicsRule(offsetForLeaderEpochApi, ['topics', 'topics'], ({ topic, partitions }, error) => ({
+    topic,
+    partitions: partitions.map(({ partition }) => ({ partition, ...error })),
+  })),
+  DeleteRecords: topicsRule(deleteRecordsApi, ['topics', 'topics'], ({ name, partitions }, error) => ({
+    name,
+    partitions: failPartitions(partitions, { ...error, lowWatermark: -1 }),
+  })),
+  DescribeProducers: topicsRule(describeProducersApi, ['topics', 'topics'], ({ name, partitionIndexes }, error) => ({
+    name,
+    partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...error })),
+  })),
+  DescribeTopicPartitions: rule(describeTopicPartitionsApi, (injection) =>
+    mapResponse(injection.serve(injection.request), (response) => ({
+      ...response,
+      topics: replaceTopics(injection, response.topics, ({ name, topicId }) => ({ name, topicId, ...injection.error })),
+    })),
+  ),
+  CreateTopics: topicsRule(createTopicsApi, ['topics', 'topics'], ({ name }, error) => ({ name, ...error })),
+  CreatePartitions: topicsRule(createPartitionsApi, ['topics', 'results'], ({ name }, error) => ({ name, ...error })),
+  DescribeConfigs: topicsRule(describeConfigsApi, ['resources', 'results'], failResource),
+  AlterConfigs: topicsRule(alterConfigsApi, ['resources', 'responses'], failResource),
+  IncrementalAlterConfigs: topicsRule(incrementalAlterConfigsApi, ['resources', 'responses'], failResource),
+  AlterShareGroupOffsets: topicsRule(alterShareGroupOffsetsApi, ['topics', 'responses'], (topic, error) => ({
+    topicName: topic.topicName,
+    partitions: failPartitions(topic.partitions, error),
+  })),
+  DeleteShareGroupOffsets: topicsRule(deleteShareGroupOffsetsApi, ['topics', 'responses'], ({ topicName }, error) => ({
+    topicName,
+    ...error,
+  })),
+};

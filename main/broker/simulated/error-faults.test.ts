@@ -1,0 +1,180 @@
+import { afterEach, beforeAll, expect, test } from 'vitest';
+import { errorFaultApis, hasTopicErrors } from '../../core/error-fault-apis.ts';
+import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
+import { NetworkError } from '../../runtime/runtime.ts';
+import { ApiKey, listKafkaAdvertisedVersions } from '../../wire/protocol/api-keys.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
+import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
+import { produceApi } from '../../wire/protocol/messages/produce.ts';
+import { shareFetchApi } from '../../wire/protocol/messages/share-fetch.ts';
+import type { Fields } from '../../wire/protocol/schema.ts';
+import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
+import { buildBatch } from '../../wire/records/batch-builder.ts';
+import { ErrorFaults } from '../error-faults/error-faults.ts';
+import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
+
+const cluster = new SimulatedCluster(1, 1, { 'default.replication.factor': '1', 'min.insync.replicas': '1' });
+const errorCode = ErrorCode.POLICY_VIOLATION;
+const topicIds = new Map<string, string>();
+const reported = new Map<string, number>();
+let faults: ErrorFaults;
+let faultCount = 0;
+
+beforeAll(async () => {
+  cluster.errorFaultsOf = ({ clock }) => (faults = new ErrorFaults(clock, (id, failed) => reported.set(id, failed)));
+  await cluster.startAll();
+  const topics = ['orders', 'audit', 'sample'].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
+  for (const { name, topicId } of (await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 })).topics) {
+    topicIds.set(name, topicId);
+  }
+  await cluster.world.runFor(500);
+});
+
+afterEach(() => faults.apply([]));
+
+function inject(...changes: readonly Partial<BrokerErrorFault>[]): BrokerErrorFault[] {
+  const usual = { apiKey: ApiKey.Produce, errorCode, topic: null, clientId: null, isCarriedOut: false, count: null };
+  const added = changes.map((change) => ({ faultId: `fault-${++faultCount}`, failed: 0, ...usual, ...change }));
+  reported.clear();
+  faults.apply(added);
+  return added;
+}
+
+/** Writes one record to each topic, and returns the error codes by topic. */
+async function produce(topics: readonly string[], acks = -1): Promise<Record<string, number | undefined>> {
+  const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp: 1 }]);
+  const topicData = topics.map((name) => ({ name, partitionData: [{ index: 0, records }] }));
+  const { responses } = await cluster.sendVersion(1, produceApi, 12, { acks, timeoutMs: 1000, topicData });
+  return Object.fromEntries(responses.map(({ name, partitionResponses }) => [name, partitionResponses[0]?.errorCode]));
+}
+
+const fetched = (topic: string) => ({ topic, partitions: [{ partition: 0, partitionMaxBytes: 100_000 }] });
+
+async function logEnds(): Promise<number[]> {
+  const { responses } = await cluster.sendVersion(1, fetchApi, 12, { topics: ['orders', 'audit'].map(fetched) });
+  return responses.map(({ partitions }) => partitions[0]?.highWatermark ?? -1);
+}
+
+async function countWritten(act: () => Promise<unknown>): Promise<number[]> {
+  const before = await logEnds();
+  await act();
+  return (await logEnds()).map((end, index) => end - (before[index] ?? 0));
+}
+
+/** Builds a request with one entry in every list, in which every name is that of the topic `sample`. */
+function sampleOf(fields: Fields, version: number): Record<string, unknown> {
+  const entries = Object.entries(fields).flatMap(([name, { kind, element, versions, tagged }]): [string, unknown][] => {
+    if (!includesVersion(parseVersions(versions), version) || tagged !== null || name.startsWith('forgotten'))
+      return [];
+    if (kind === 'array' && element !== null)
+      return [[name, [typeof element === 'object' ? sampleOf(element, version) : element === 'string' ? 'sample' : 0]]];
+    const values: Record<string, unknown> = {
+      topicId: topicIds.get('sample'),
+      replicaId: -1,
+      acks: 1,
+      resourceType: 2,
+    };
+    if (name in values) return [[name, values[name]]];
+    return kind === 'string' ? [[name, 'sample']] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
+function listErrorCodes(value: unknown): unknown[] {
+  if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return [];
+  return Object.entries(value).flatMap(([name, inner]) => (/rrorCode$/.test(name) ? [inner] : listErrorCodes(inner)));
+}
+
+const advertised = listKafkaAdvertisedVersions('broker');
+
+test('every API that clients send after logging in can fail', () => {
+  const names = advertised.map(({ api }) => api.name);
+  expect(names.filter((name) => !errorFaultApis.includes(name) && !/^Sasl|ShareGroupState/.test(name))).toEqual([]);
+});
+
+// The share APIs need a session, and the offset APIs return only the topics of an existing group.
+const needsSession = /^Share(Fetch|Acknowledge)$/;
+const needsGroup = /^(OffsetFetch|DescribeShareGroupOffsets)$/;
+
+test.each(advertised.filter(({ api }) => errorFaultApis.includes(api.name)))(
+  'every version of $api.name carries the error code and counts once',
+  async ({ api, versions }) => {
+    const max = api.key === ApiKey.AddPartitionsToTxn ? 3 : versions.max;
+    const code = needsSession.test(api.name) ? ErrorCode.SHARE_SESSION_NOT_FOUND : errorCode;
+    const hasTopic = hasTopicErrors(api.name) && !needsSession.test(api.name) && !needsGroup.test(api.name);
+    for (let version = Math.max(versions.min, api.versions.min); version <= max; version++) {
+      const isGroupless = api.key === ApiKey.OffsetFetch && version === 1;
+      for (const topic of isGroupless ? [] : hasTopic ? [null, 'sample'] : [null]) {
+        inject({ apiKey: api.key, errorCode: code, topic, count: 5 });
+        const response = await cluster.sendVersion(1, api, version, sampleOf(api.request.fields, version));
+        expect(listErrorCodes(response), `version ${version}, topic ${topic}`).toContain(code);
+        expect([...reported.values()]).toEqual([1]);
+      }
+    }
+  },
+);
+
+test('a fault for one topic fails that topic and writes the others', async () => {
+  inject({ topic: 'orders' });
+  const both = async () => expect(await produce(['orders', 'audit'])).toEqual({ orders: errorCode, audit: 0 });
+  expect(await countWritten(both)).toEqual([0, 1]);
+});
+
+test('a fault that fails only the response lets the record be written', async () => {
+  inject({ isCarriedOut: true });
+  expect(await countWritten(async () => expect(await produce(['orders'])).toEqual({ orders: errorCode }))).toEqual([
+    1, 0,
+  ]);
+});
+
+test('counts only failed requests, and uses overlapping faults one after the other', async () => {
+  const added = inject({ topic: 'orders', count: 2 }, { topic: 'orders', count: 1, errorCode: 7 });
+  const codes = [await produce(['audit']), await produce(['orders'])];
+  // The supervisor sends all faults again whenever one changes, possibly with an outdated total.
+  faults.apply(added);
+  for (let index = 0; index < 3; index++) codes.push(await produce(['orders']));
+  expect(codes.flatMap((each) => Object.values(each))).toEqual([0, errorCode, errorCode, 7, 0]);
+  expect([...reported.values()]).toEqual([2, 1]);
+});
+
+test('faults for different topics fail one request together', async () => {
+  inject({ topic: 'orders' }, { topic: 'audit', errorCode: 7 });
+  expect(await produce(['orders', 'audit', 'sample'])).toEqual({ orders: errorCode, audit: 7, sample: 0 });
+});
+
+test("never matches brokers, Highwater's own clients or a client with another id", async () => {
+  inject({}, { clientId: 'highwater-ui' });
+  for (const id of ['broker-2-fetcher-0', 'highwater-ui', 'highwater-supervisor', 'highwater-drill']) {
+    expect(faults.matching(ApiKey.Produce, id)).toEqual([]);
+  }
+  inject({ clientId: 'checkout' });
+  expect(await produce(['orders'])).toEqual({ orders: 0 });
+});
+
+test('an incremental fetch fails for a topic that only its session lists, and the session stays valid', async () => {
+  const { sessionId } = await cluster.sendVersion(1, fetchApi, 12, { sessionEpoch: 0, topics: [fetched('orders')] });
+  inject({ apiKey: ApiKey.Fetch, topic: 'orders', count: 1 });
+  const next = (sessionEpoch: number) => cluster.sendVersion(1, fetchApi, 12, { sessionId, sessionEpoch });
+  expect(await next(1)).toMatchObject({ errorCode: 0, responses: [{ topic: 'orders', partitions: [{ errorCode }] }] });
+  expect(listErrorCodes(await next(2)).filter((code) => code !== 0)).toEqual([]);
+});
+
+test('a share fetch fails for each partition, and its session advances', async () => {
+  inject({ apiKey: ApiKey.ShareFetch, topic: 'orders', count: 2 });
+  const member = { groupId: 'workers', memberId: 'AAAAAAAAAAAAAAAAAAAAAQ', maxRecords: 10, batchSize: 10 };
+  const topics = [{ topicId: topicIds.get('orders'), partitions: [{ partitionIndex: 0 }] }];
+  const failed = { errorCode: 0, responses: [{ partitions: [{ errorCode, acquiredRecords: [] }] }] };
+  expect(await cluster.send(1, shareFetchApi, { ...member, topics, shareSessionEpoch: 0 })).toMatchObject(failed);
+  expect(await cluster.send(1, shareFetchApi, { ...member, shareSessionEpoch: 1 })).toMatchObject(failed);
+});
+
+test('a failed write with acks=0 closes the connection after writing the other topics', async () => {
+  inject({ topic: 'orders' });
+  const written = await countWritten(async () => {
+    await expect(produce(['orders', 'audit'], 0)).rejects.toThrow(NetworkError);
+    await cluster.metadata(1, 'orders');
+  });
+  expect(written).toEqual([0, 1]);
+  expect(cluster.logs.filter((line) => line.includes('handler-failed'))).toEqual([]);
+});

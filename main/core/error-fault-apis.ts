@@ -1,0 +1,88 @@
+// The client APIs that an `error` fault can fail. The broker has a rule for each (main/broker/error-faults/).
+
+/** The APIs whose responses have an error code for each topic, so that a fault can be limited to one topic. */
+export const topicErrorApis = [
+  'Produce',
+  'Fetch',
+  'ListOffsets',
+  'Metadata',
+  'OffsetCommit',
+  'OffsetFetch',
+  'TxnOffsetCommit',
+  'AddPartitionsToTxn',
+  'OffsetForLeaderEpoch',
+  'ShareFetch',
+  'ShareAcknowledge',
+  'AlterConfigs',
+  'AlterPartitionReassignments',
+  'AlterReplicaLogDirs',
+  'AlterShareGroupOffsets',
+  'CreatePartitions',
+  'CreateTopics',
+  'DeleteRecords',
+  'DeleteShareGroupOffsets',
+  'DeleteTopics',
+  'DescribeConfigs',
+  'DescribeProducers',
+  'DescribeShareGroupOffsets',
+  'DescribeTopicPartitions',
+  'ElectLeaders',
+  'IncrementalAlterConfigs',
+  'OffsetDelete',
+] as const;
+
+/** The APIs whose requests can only fail as a whole. */
+export const wholeErrorApis = [
+  'FindCoordinator',
+  'JoinGroup',
+  'SyncGroup',
+  'Heartbeat',
+  'LeaveGroup',
+  'ConsumerGroupHeartbeat',
+  'ShareGroupHeartbeat',
+  'StreamsGroupHeartbeat',
+  'InitProducerId',
+  'AddOffsetsToTxn',
+  'EndTxn',
+  'ApiVersions',
+  'AddRaftVoter',
+  'AlterClientQuotas',
+  'AlterUserScramCredentials',
+  'ConsumerGroupDescribe',
+  'CreateAcls',
+  'CreateDelegationToken',
+  'DeleteAcls',
+  'DeleteGroups',
+  'DescribeAcls',
+  'DescribeClientQuotas',
+  'DescribeCluster',
+  'DescribeDelegationToken',
+  'DescribeGroups',
+  'DescribeLogDirs',
+  'DescribeQuorum',
+  'DescribeTransactions',
+  'DescribeUserScramCredentials',
+  'ExpireDelegationToken',
+  'GetTelemetrySubscriptions',
+  'ListConfigResources',
+  'ListGroups',
+  'ListPartitionReassignments',
+  'ListTransactions',
+  'PushTelemetry',
+  'RemoveRaftVoter',
+  'RenewDelegationToken',
+  'ShareGroupDescribe',
+  'StreamsGroupDescribe',
+  'UnregisterBroker',
+  'UpdateFeatures',
+  'WriteTxnMarkers',
+] as const;
+
+export type TopicErrorApi = (typeof topicErrorApis)[number];
+export type WholeErrorApi = (typeof wholeErrorApis)[number];
+
+export const errorFaultApis: readonly string[] = [...topicErrorApis, ...wholeErrorApis];
+
+export function hasTopicErrors(api: string): boolean {
+  return topicErrorApis.some((each) => each === api);
+}
