@@ -5,26 +5,29 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { chromium, type Browser, type Page } from '@playwright/test';
+import { chromium, type Browser, type Locator, type Page } from '@playwright/test';
 import { findElectronBinary } from '../../build/starting/electron-binary.mjs';
 import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { createTemporaryDirectory } from '../support/cluster.ts';
 import { selectLauncherForProject } from '../support/electron-double/launch.ts';
 import { writeReportResults } from '../support/reports.ts';
-import { findProjectRoot } from './clusters/cluster.ts';
+import { findProjectRoot, pollUntil } from './clusters/cluster.ts';
 import { formatSamples } from './report.ts';
 
 const rounds = 5;
 
 type Times = { readonly shownMs: number; readonly readyMs: number };
 
+/** Playwright's own waiting polls at growing intervals, which would add up to half a second. */
+async function waitUntilVisible(locator: Locator): Promise<void> {
+  await pollUntil(String(locator), 60_000, async () => ((await locator.isVisible()) ? true : null));
+}
+
 /** Waits until the page shows its navigation, and then until it shows that the cluster is ready. */
 async function timeScreen(page: Page, startedMs: number): Promise<Times> {
-  // Playwright's locators poll at growing intervals, which would add up to half a second.
-  const polling = { polling: 20 };
-  await page.waitForFunction(`document.querySelector('nav a') !== null`, null, polling);
+  await waitUntilVisible(page.getByRole('navigation').first());
   const shownMs = performance.now() - startedMs;
-  await page.waitForFunction(`/\\bReady\\b/.test(document.querySelector('header')?.innerText ?? '')`, null, polling);
+  await waitUntilVisible(page.getByRole('banner').getByText('Ready', { exact: true }));
   return { shownMs, readyMs: performance.now() - startedMs };
 }
 
