@@ -37,6 +37,7 @@
   import { ProductionGuard } from './state/production-guard.svelte.ts';
   import { ClusterUiState } from './state/screen.svelte.ts';
   import AddBrokerDialog from './features/brokers/AddBrokerDialog.svelte';
+  import ErrorFaultDialog from './features/faults/ErrorFaultDialog.svelte';
   import RemoveBrokerDialog from './features/brokers/RemoveBrokerDialog.svelte';
   import CreateTopicDialog from './features/topics/CreateTopicDialog.svelte';
   import DeleteTopicsDialog from './features/topics/DeleteTopicsDialog.svelte';
@@ -215,6 +216,9 @@
   <MoveDialog />
   <AddBrokerDialog />
   <RemoveBrokerDialog />
+  {#if screen.brokerToFail !== null}
+    <ErrorFaultDialog brokerId={screen.brokerToFail} onclose={() => (screen.brokerToFail = null)} />
+  {/if}
 {/if}
 <ProductionDialog />
 <NoticeList notices={owners.notices} />

@@ -25,6 +25,8 @@ export class ClusterUiState {
   addBrokerOpen = $state(false);
   /** The broker for which the removal confirmation is open. */
   brokerToRemove = $state<number | null>(null);
+  /** The broker for which the dialog that adds an `error` fault is open. */
+  brokerToFail = $state<number | null>(null);
   /** The topics for which the delete confirmation is open. */
   topicsToDelete = $state.raw<readonly string[]>([]);
   /** The topics or the broker that the open reassignment dialog applies to, or null if the dialog is closed. */

@@ -26,6 +26,15 @@ test('a network cut added from a broker’s menu is listed until it is healed, a
   await faults.getByRole('button', { name: 'Heal broker 1' }).click();
   await expect(faults).toHaveCount(0);
   await expect(page.getByText('Fault healed: broker 2 ↔ other brokers cut.').first()).toBeVisible();
+
+  await clusterPage.brokerAction(1, 'Fail requests…');
+  const dialog = page.getByRole('dialog', { name: 'Fail requests to broker 1' });
+  await dialog.getByLabel('API').selectOption('OffsetCommit');
+  await dialog.getByLabel('Number of requests').fill('3');
+  await dialog.getByRole('button', { name: 'Add fault' }).click();
+  await expect(faults.getByRole('listitem')).toHaveText([
+    'broker 1 fails 3 OffsetCommit requests with REBALANCE_IN_PROGRESS',
+  ]);
   await server.close();
 });
 

@@ -73,7 +73,7 @@ export function buildBrokerMenu(
   return [
     ...verbs,
     { kind: 'separator' },
-    ...buildFaultMenu(broker, actions),
+    ...buildFaultMenu(broker, actions, screen),
     { kind: 'separator' },
     emptying,
     removal,

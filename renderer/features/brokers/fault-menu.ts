@@ -1,12 +1,14 @@
-// The one-click faults in a broker's menu. The command line and drills support all fault types.
+// The most common faults in a broker's menu. The command line and drills support all fault types.
 
 import type { Component } from 'svelte';
+import CircleX from '@lucide/svelte/icons/circle-x';
 import Hourglass from '@lucide/svelte/icons/hourglass';
 import PlugZap from '@lucide/svelte/icons/plug-zap';
 import Unlink from '@lucide/svelte/icons/unlink';
 import Unplug from '@lucide/svelte/icons/unplug';
 import type { BrokerView, Fault } from '../../../main/contract/views.ts';
 import { type ClusterActions, brokerActionDisabledReason, isExternalBroker } from '../../state/actions.ts';
+import type { ClusterUiState } from '../../state/screen.svelte.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
 type Offer = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
@@ -32,7 +34,11 @@ const offers: readonly (Offer & { readonly fault: (brokerId: number) => Fault })
   },
 ];
 
-export function buildFaultMenu(broker: BrokerView, actions: ClusterActions): readonly MenuItem[] {
+export function buildFaultMenu(
+  broker: BrokerView,
+  actions: ClusterActions,
+  screen: ClusterUiState,
+): readonly MenuItem[] {
   // A fault can be added to a broker that is down. It takes effect when the broker starts.
   const given = offers.map(({ label, hint, icon, fault }): MenuItem => ({
     kind: 'action',
@@ -42,6 +48,14 @@ export function buildFaultMenu(broker: BrokerView, actions: ClusterActions): rea
     blocked: isExternalBroker(broker) ? 'not our process' : null,
     run: () => void actions.addFault(fault(broker.id)),
   }));
+  const failRequests: MenuItem = {
+    kind: 'action',
+    label: 'Fail requests…',
+    hint: 'with an error code',
+    icon: CircleX,
+    blocked: isExternalBroker(broker) ? 'not our process' : null,
+    run: () => (screen.brokerToFail = broker.id),
+  };
   const powerOff: MenuItem = {
     kind: 'action',
     label: 'Power off',
@@ -51,5 +65,5 @@ export function buildFaultMenu(broker: BrokerView, actions: ClusterActions): rea
     blocked: brokerActionDisabledReason('pause', broker),
     run: () => void actions.losePower(broker.id),
   };
-  return [...given, powerOff];
+  return [...given, failRequests, powerOff];
 }

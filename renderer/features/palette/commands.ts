@@ -154,7 +154,7 @@ function brokerCommands({ actions, screen }: Page, model: ClusterModel): Palette
           id: `${item.label}-${broker.id}`,
           group: 'Brokers',
           label: item.label.endsWith('…')
-            ? `${item.label.slice(0, -1)} broker ${broker.id}…`
+            ? `${item.label.slice(0, -1)}${item.label === 'Fail requests…' ? ' to' : ''} broker ${broker.id}…`
             : `${item.label} broker ${broker.id}`,
           hint: broker.id === model.facts.quorum.leaderId ? `${hint} · active controller` : hint,
           icon: item.icon ?? Server,
