@@ -17,6 +17,7 @@ export type EndpointEffect = 'none' | 'change' | 'loss';
 const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'cluster.snapshot': 'none',
   'health.shape': 'none',
+  'health.check': 'none',
   'topic.create': 'change',
   'topic.validate': 'none',
   'topics.delete': 'loss',

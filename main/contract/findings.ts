@@ -88,6 +88,8 @@ export type FixAction =
 
 /** Data that could not be read, and the checks that are incomplete as a result. */
 export type NotChecked = {
+  /** The kind of data, such as `topic-settings`. Entries with different reasons share it. */
+  readonly id: string;
   readonly checks: readonly CheckId[];
   /** The missing data, such as "Topic settings". */
   readonly what: string;

@@ -8,7 +8,8 @@ import { isOpenTransactionState, type HangingTransactionSearchResult } from '../
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeTransactionsApi } from '../../wire/protocol/messages/describe-transactions.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { describeProducers, type ActiveProducer } from '../client/open-producers.ts';
+import { describeProducers, type ActiveProducer, type DescribeProducersResult } from '../client/open-producers.ts';
+import type { TopicPartition } from '../client/partition-leaders.ts';
 import { describeListedTransactions, listTransactions } from './transaction-coordinators.ts';
 
 const transactionsTopic = '__transaction_state';
@@ -30,12 +31,21 @@ export async function findHangingTransactions(
   const everywhere = client
     .topics()
     .flatMap(({ name, partitions }) => partitions.map((_, partition) => ({ topic: name, partition })));
-  const { producers, problems } = await describeProducers(client, everywhere);
-  const unseen = countEach(problems.values());
+  const { found, problems } = await findHangingTransactionsIn(client, everywhere, olderThanWallMs);
+  return { found, unseen: countEach(problems.values()) };
+}
+
+/** Searches only the given partitions, for which the client must already have metadata. */
+export async function findHangingTransactionsIn(
+  client: ClusterClient,
+  partitions: readonly TopicPartition[],
+  olderThanWallMs: number,
+): Promise<Pick<HangingTransactionSearchResult, 'found'> & Pick<DescribeProducersResult, 'problems'>> {
+  const { producers, problems } = await describeProducers(client, partitions);
   const open = producers.filter(
     ({ currentTxnStartOffset, lastTimestamp }) => currentTxnStartOffset >= 0 && lastTimestamp <= olderThanWallMs,
   );
-  if (open.length === 0) return { found: [], unseen };
+  if (open.length === 0) return { found: [], problems };
   const verdictOn = await askCoordinators(client, open);
   const found = open.flatMap((each) => {
     const { goesOn, doubt } = verdictOn(each);
@@ -44,7 +54,7 @@ export async function findHangingTransactions(
     const place = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
     return [{ ...place, firstOffset: each.currentTxnStartOffset, lastWallMs: each.lastTimestamp, doubt }];
   });
-  return { found, unseen };
+  return { found, problems };
 }
 
 /**

@@ -3,13 +3,18 @@
 import type { HealthOutputs } from '../../contract/endpoints/health.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
 import { readCluster } from '../../cluster/shape/read-shape.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import { buildCheckReport } from './check-report.ts';
+import { readEvidence } from './read-evidence.ts';
 
 export class HealthHandlers {
   readonly #clock: Clock;
   readonly #connect: () => ClusterClient;
   readonly #clients = new Set<ClusterClient>();
+  readonly #pauses = new Set<() => void>();
+  #isClosed = false;
 
   /** Each request gets its own client from `connect`, so that its large responses do not delay other screens. */
   constructor(clock: Clock, connect: () => ClusterClient) {
@@ -20,11 +25,34 @@ export class HealthHandlers {
   handlers(): Pick<EndpointHandlers, keyof HealthOutputs> {
     return {
       'health.shape': () => this.#withClient(async (client) => (await readCluster(client, this.#clock)).shape),
+      'health.check': ({ observeMs }) =>
+        this.#withClient(async (client) => {
+          const pause = (ms: number) => this.#pause(ms);
+          return buildCheckReport(await readEvidence(client, { clock: this.#clock, observeMs, pause }));
+        }),
     };
   }
 
   close(): void {
+    this.#isClosed = true;
     for (const client of this.#clients) client.close();
+    for (const cancel of this.#pauses) cancel();
+  }
+
+  /** Waits for `ms`. Rejects when the handlers are closed, so that no timer outlives the cluster. */
+  #pause(ms: number): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const timer = this.#clock.at(this.#clock.monotonicMs() + ms, () => {
+        this.#pauses.delete(cancel);
+        resolve();
+      });
+      const cancel = (): void => {
+        timer.cancel();
+        reject(new ClusterError('CLUSTER_UNREACHABLE', 'the connection was closed during the check'));
+      };
+      if (this.#isClosed) cancel();
+      else this.#pauses.add(cancel);
+    });
   }
 
   async #withClient<Result>(use: (client: ClusterClient) => Promise<Result>): Promise<Result> {

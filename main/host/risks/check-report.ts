@@ -1,0 +1,127 @@
+// Runs every check on the evidence, and lists what could not be checked. Pure.
+
+import type { ClusterShape, ShapeGap, ShapePart } from '../../contract/cluster-shape.ts';
+import { checkNames, findingLevels, type CheckId, type CheckReport, type NotChecked } from '../../contract/findings.ts';
+import { checkDisks } from './disk-check.ts';
+import { retentionOf, type Evidence, type EvidencePart } from './evidence.ts';
+import { checkGroups } from './group-checks.ts';
+import { checkLogs } from './log-checks.ts';
+import { checkQuorum } from './quorum-check.ts';
+import { checkReplication } from './replication-checks.ts';
+
+const checkIds = Object.keys(checkNames) as readonly CheckId[];
+const placementChecks = [
+  'unsafe-to-stop',
+  'restart-stops-writes',
+  'weak-internal-topic',
+  'rack-loss',
+  'single-copy-acks',
+] as const;
+const groupChecks = ['retention-overtakes-group', 'stalled-group', 'offsets-expire'] as const;
+const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-retention'] as const;
+
+/** The checks that need each part of the evidence, and the worst finding that they could miss without it. */
+const dependents: Readonly<Record<ShapePart | EvidencePart, Pick<NotChecked, 'what' | 'level' | 'checks'>>> = {
+  topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
+  'topic-settings': {
+    what: 'Topic settings',
+    level: 'critical',
+    checks: [
+      ...placementChecks,
+      'retention-overtakes-group',
+      'disk-filling',
+      'state-topic-cleanup',
+      'timestamps-defeat-retention',
+    ],
+  },
+  'broker-settings': {
+    what: 'Broker settings',
+    level: 'warning',
+    checks: ['single-replica', 'weak-internal-topic', 'offsets-expire', 'hanging-transaction'],
+  },
+  racks: { what: 'Racks', level: 'critical', checks: ['rack-loss', 'fragile-quorum'] },
+  'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
+  quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
+  'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
+  // A replica that is still being copied looks like a full one, unless the reassignment is known.
+  moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
+  'log-dirs': {
+    what: 'Log directories',
+    level: 'critical',
+    checks: ['retention-overtakes-group', 'disk-filling', 'state-topic-cleanup'],
+  },
+  'disk-sizes': { what: 'Disk sizes', level: 'critical', checks: ['disk-filling'] },
+  offsets: { what: 'Log offsets', level: 'critical', checks: [...groupChecks, ...recordChecks] },
+  groups: { what: 'Groups', level: 'critical', checks: groupChecks },
+  'group-members': { what: 'Group members', level: 'warning', checks: ['stalled-group', 'offsets-expire'] },
+  'group-offsets': { what: 'Committed offsets', level: 'critical', checks: groupChecks },
+  'record-ages': {
+    what: 'Ages of unread records',
+    level: 'warning',
+    checks: ['retention-overtakes-group', 'stalled-group'],
+  },
+  timestamps: {
+    what: 'Largest timestamps',
+    level: 'critical',
+    checks: ['offsets-expire', 'timestamps-defeat-retention'],
+  },
+  transactions: { what: 'Open transactions', level: 'critical', checks: ['hanging-transaction'] },
+  producers: { what: 'Producers', level: 'warning', checks: ['producer-ids'] },
+  'producer-sample': { what: 'Producers of less recently written topics', level: 'info', checks: ['producer-ids'] },
+  progress: { what: 'Changes over time', level: 'warning', checks: ['disk-filling', 'stalled-group', 'producer-ids'] },
+};
+
+/** The ids that `NotChecked` can have. */
+export const notCheckedIds: readonly string[] = Object.keys(dependents);
+
+export function buildCheckReport(evidence: Evidence): CheckReport {
+  const { shape } = evidence;
+  const findings = [
+    ...checkReplication(shape),
+    ...checkQuorum(shape),
+    ...checkGroups(evidence),
+    ...checkDisks(evidence),
+    ...checkLogs(evidence),
+  ].sort(
+    (a, b) =>
+      findingLevels.indexOf(a.level) - findingLevels.indexOf(b.level) ||
+      checkIds.indexOf(a.check) - checkIds.indexOf(b.check),
+  );
+  const notChecked = [...shape.gaps, ...evidence.gaps, ...unreportedFacts(shape)]
+    // A cluster without the ELR feature has no eligible leader replicas that could be missing.
+    .filter(({ part }) => part !== 'eligible-leaders' || shape.isElrEnabled !== false)
+    .map(({ part, reason, subjects }): NotChecked => ({ id: part, ...dependents[part], reason, subjects }))
+    .sort((a, b) => findingLevels.indexOf(a.level) - findingLevels.indexOf(b.level));
+  const open = new Set([...findings.map(({ check }) => check), ...notChecked.flatMap(({ checks }) => checks)]);
+  return { shape, findings, notChecked, passed: checkIds.filter((id) => !open.has(id)) };
+}
+
+/** Lists the facts that are unknown although every request succeeded. */
+function unreportedFacts({ brokers, quorum, topics }: ClusterShape): readonly ShapeGap<ShapePart | EvidencePart>[] {
+  const hasRacks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size > 1;
+  const controllers = (quorum?.voters ?? []).filter((voter) => !brokers.some(({ id }) => id === voter.id));
+  const sizeless = brokers.filter(({ logDirs }) =>
+    logDirs?.some(
+      ({ error, totalBytes, usableBytes }) => error === null && (totalBytes === null || usableBytes === null),
+    ),
+  );
+  const policyless = topics.filter((topic) => topic.effectiveSettings !== null && retentionOf(topic) === null);
+  const gaps: readonly ShapeGap<ShapePart | EvidencePart>[] = [
+    {
+      part: 'controller-racks',
+      reason: 'Kafka does not report the rack of a controller that is not a broker',
+      subjects: hasRacks ? controllers.map(({ id }) => `controller ${id}`) : [],
+    },
+    {
+      part: 'disk-sizes',
+      reason: 'the broker does not report the size of its disks',
+      subjects: sizeless.map(({ id }) => `broker ${id}`),
+    },
+    {
+      part: 'topic-settings',
+      reason: 'the cluster does not report cleanup.policy',
+      subjects: policyless.map(({ name }) => name),
+    },
+  ];
+  return gaps.filter(({ subjects }) => subjects.length > 0);
+}

@@ -1,0 +1,113 @@
+// The input of the checks: two samples of a cluster, and the facts about its logs that a shape does not hold.
+
+import type { ClusterShape, ShapeGap, ShapeGroup, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
+import { readConfigs, type RetentionConfigs } from '../../contract/retention-configs.ts';
+import type { ClusterSnapshot } from '../../cluster/shape/read-shape.ts';
+import { partitionName } from '../../core/ids.ts';
+
+/** A group is close to losing records once its oldest unread record has used up this share of the retention. */
+export const retentionShareMax = 0.8;
+/** A group counts as stalled only if a record has waited this long. Kafka Connect commits at this interval. */
+export const waitingMsMax = 60_000;
+export const producersPerPartitionMax = 1000;
+
+export type EvidencePart =
+  | 'record-ages'
+  | 'timestamps'
+  | 'transactions'
+  | 'producers'
+  | 'producer-sample'
+  | 'progress'
+  | 'disk-sizes'
+  | 'controller-racks';
+
+/** Maps are keyed by `topic-partition` unless stated otherwise. A missing entry means that the value is unknown. */
+export type Evidence = ClusterSnapshot & {
+  /** An earlier sample, or null if only one was taken. */
+  readonly earlier: ClusterSnapshot | null;
+  readonly maxTimestamps: ReadonlyMap<string, number>;
+  /** Every record below this offset has used up `retentionShareMax` of `retention.ms`. */
+  readonly expiringBelow: ReadonlyMap<string, number>;
+  /** Every record below this offset is older than `waitingMsMax`. */
+  readonly waitingBelow: ReadonlyMap<string, number>;
+  /**
+   * The offset of the first record that a consumer would receive, keyed by {@link positionKey}. It is Infinity if only
+   * transaction markers and aborted records follow. Only some positions with a small lag are looked up.
+   */
+  readonly nextRecords: ReadonlyMap<string, number>;
+  /** The number of producer ids in each sample. `now` is null if only one sample was taken. */
+  readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
+  readonly hangingTransactions: readonly HangingTransaction[];
+  readonly gaps: readonly ShapeGap<EvidencePart>[];
+};
+
+/** The position of one group in one partition. */
+export type Position = {
+  readonly group: ShapeGroup;
+  readonly topic: ShapeTopic;
+  readonly partition: ShapePartition;
+  /** `topic-partition` */
+  readonly name: string;
+  readonly committed: number;
+  readonly logStartOffset: number;
+  readonly highWatermark: number;
+  /** The next offset to read. Lag starts here, because records below the log start no longer exist. */
+  readonly next: number;
+};
+
+export const positionKey = ({ name, next }: Pick<Position, 'name' | 'next'>): string => `${name}@${next}`;
+
+/**
+ * Lists the positions whose log bounds are known. It omits the offsets that a group with members still has for topics
+ * that it no longer subscribes to, because no consumer will continue from them.
+ */
+export function listPositions(shape: ClusterShape): Position[] {
+  const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
+  return shape.groups.flatMap((group) => {
+    const subscribed = new Set(group.subscribedTopics);
+    return (group.offsets ?? []).flatMap(({ topic: topicName, partition: index, offset: committed }) => {
+      const topic = topics.get(topicName);
+      const partition = topic?.partitions[index];
+      if (topic === undefined || partition === undefined) return [];
+      const { logStartOffset, highWatermark } = partition;
+      if (logStartOffset === null || highWatermark === null) return [];
+      if (subscribed.size > 0 && !subscribed.has(topicName)) return [];
+      const [name, next] = [partitionName(topicName, index), Math.max(committed, logStartOffset)];
+      return [{ group, topic, partition, name, committed, logStartOffset, highWatermark, next }];
+    });
+  });
+}
+
+/**
+ * Whether the group has an unread record below `offset`. If the position was not looked up, a single offset does not
+ * count, because it may be the marker that ends a transaction.
+ */
+export function hasUnreadBelow({ nextRecords }: Evidence, position: Position, offset: number | undefined): boolean {
+  if (offset === undefined) return false;
+  const nextRecord = nextRecords.get(positionKey(position));
+  return nextRecord === undefined ? offset - position.next > 1 : nextRecord < offset;
+}
+
+const retentions = new WeakMap<object, RetentionConfigs>();
+
+/** Returns null if the topic's settings are unknown. The result is cached, because every position needs it. */
+export function retentionOf({ effectiveSettings }: ShapeTopic): RetentionConfigs | null {
+  if (effectiveSettings?.['cleanup.policy'] === undefined) return null;
+  const retention =
+    retentions.get(effectiveSettings) ??
+    readConfigs(Object.entries(effectiveSettings).map(([name, value]) => ({ name, value: value.replaceAll(' ', '') })));
+  retentions.set(effectiveSettings, retention);
+  return retention;
+}
+
+/** Returns the largest value of a numeric broker setting, or null if no broker reported it. */
+export function brokerSetting({ brokers }: ClusterShape, name: string): number | null {
+  const values = brokers.map(({ settings }) => Number(settings?.[name])).filter(Number.isFinite);
+  return values.length === 0 ? null : Math.max(...values);
+}
+
+/** The time between the two samples, or 0 if only one was taken. */
+export function observedMs({ shape, earlier }: Evidence): number {
+  return earlier === null ? 0 : shape.readWallMs - earlier.shape.readWallMs;
+}

@@ -1,0 +1,118 @@
+// Helpers that all checks use to build their findings and the commands of their fixes.
+
+import type { ClusterShape, Settings, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { Affected, CheckId, Finding, Fix, FixAction } from '../../contract/findings.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { partitionName } from '../../core/ids.ts';
+import { formatCount } from '../../rehearsal/timeline/format.ts';
+import { formatPartitionRanges } from '../../rehearsal/timeline/partitions-text.ts';
+
+export const offsetsTopic = '__consumer_offsets';
+const bootstrap = '--bootstrap-server "$BOOTSTRAP"';
+
+export type Located = { readonly topic: ShapeTopic; readonly partition: ShapePartition };
+
+type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
+  readonly affected: Partial<Affected>;
+  readonly outage?: Finding['outage'];
+  /** A string is a fix that has no command. */
+  readonly fix: Fix | string;
+};
+
+/** `id` starts with the check. Returns no finding if `details` is empty, which means that nothing is affected. */
+export function finding(id: CheckId | `${CheckId}:${string}`, draft: Draft): Finding[] {
+  const { level, title, consequence, details, affected, outage = null, fix } = draft;
+  if (details.length === 0) return [];
+  return [
+    {
+      id,
+      check: id.split(':')[0] as CheckId,
+      level,
+      title,
+      consequence,
+      affected: {
+        topics: distinct(affected.topics ?? []),
+        partitions: distinct(affected.partitions ?? []),
+        groups: distinct(affected.groups ?? []),
+        brokers: distinct(affected.brokers ?? []).sort((a, b) => a - b),
+      },
+      details,
+      outage,
+      fix: typeof fix === 'string' ? { text: fix, commands: [], actions: [] } : fix,
+    },
+  ];
+}
+
+export const distinct = <T>(list: readonly T[]): T[] => [...new Set(list)];
+
+/** Returns a count with the matching words, as in `counted(2, 'topic has', 'topics have')`. */
+export function counted(count: number, one: string, many: string): string {
+  return `${formatCount(count)} ${count === 1 ? one : many}`;
+}
+
+export const topicsOf = (located: readonly Located[]): ShapeTopic[] => distinct(located.map(({ topic }) => topic));
+
+/** Returns the partitions, their topics, and the groups that read them or store their offsets in them. */
+export function affectedBy(shape: ClusterShape, located: readonly Located[]): Omit<Affected, 'brokers'> {
+  const topics = topicsOf(located).map(({ name }) => name);
+  const partitions = located.map(({ topic, partition }) => partitionName(topic.name, partition.partition));
+  const [topicSet, partitionSet] = [new Set(topics), new Set(partitions)];
+  const groups = shape.groups.filter(
+    ({ type, topics: all, subscribedTopics, coordinatorPartition }) =>
+      (subscribedTopics.length > 0 ? subscribedTopics : all).some((name) => topicSet.has(name)) ||
+      (coordinatorPartition !== null && partitionSet.has(partitionName(offsetsTopic, coordinatorPartition))) ||
+      (type === 'share' && topicSet.has('__share_group_state')),
+  );
+  return { topics, partitions, groups: groups.map(({ groupId }) => groupId) };
+}
+
+/** Returns one line for each topic and description, such as `orders, partitions 0–2: 1 replica`. */
+export function partitionLines<Item extends Located>(
+  located: readonly Item[],
+  describe: (item: Item) => string,
+): string[] {
+  return [...groupBy(located, ({ topic }) => topic)].flatMap(([topic, own]) =>
+    [...groupBy(own, describe)].map(([description, same]) => {
+      const numbers = distinct(same.map(({ partition }) => partition.partition));
+      if (numbers.length === topic.partitions.length) return `${topic.name}: ${description}`;
+      return `${topic.name}, partition${numbers.length === 1 ? '' : 's'} ${formatPartitionRanges(numbers)}: ${description}`;
+    }),
+  );
+}
+
+/** Quotes a word for a POSIX shell. Names come from the cluster, and a group id can contain any character. */
+function quote(word: string): string {
+  return /^[\w.,:=@/-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+}
+
+/** Builds a command line for one of Apache Kafka's tools. */
+export function kafkaCommand(tool: string, ...args: readonly (string | number)[]): string {
+  return `kafka-${tool}.sh ${bootstrap} ${args.map((each) => quote(String(each))).join(' ')}`;
+}
+
+export type ConfigOrMoveAction = Exclude<FixAction, { kind: 'abort-transaction' }>;
+
+export const setTopicSettings = (topic: string, settings: Settings): ConfigOrMoveAction => ({
+  kind: 'set-topic-settings',
+  topic,
+  settings,
+});
+
+/** Builds a fix whose commands do the same as its actions. */
+export function fixWith(text: string, actions: readonly ConfigOrMoveAction[]): Fix {
+  return { text, commands: actions.flatMap(commandsOf), actions };
+}
+
+function commandsOf(action: ConfigOrMoveAction): string[] {
+  if (action.kind === 'set-topic-settings') {
+    const settings = Object.entries(action.settings).map(([name, value]) => `${name}=${value}`);
+    return [kafkaCommand('configs', '--alter', '--topic', action.topic, '--add-config', settings.join(','))];
+  }
+  const reassign = (...args: string[]): string =>
+    kafkaCommand('reassign-partitions', '--reassignment-json-file', 'reassignment.json', ...args);
+  return [
+    `echo ${quote(JSON.stringify({ version: 1, partitions: action.moves }))} > reassignment.json`,
+    reassign('--execute'),
+    `while ${reassign('--verify', '--preserve-throttles')} | grep -q 'still in progress'; do sleep 10; done`,
+  ];
+}

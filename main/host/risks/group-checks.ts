@@ -1,0 +1,289 @@
+// The checks of consumer groups: records that retention deletes before they are read, groups that make no progress,
+// and committed offsets that may expire.
+
+import type { ShapeGroup } from '../../contract/cluster-shape.ts';
+import type { Finding } from '../../contract/findings.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { partitionName } from '../../core/ids.ts';
+import { formatCount, formatDuration, formatList, formatPeriod, plural } from '../../rehearsal/timeline/format.ts';
+import {
+  brokerSetting,
+  hasUnreadBelow,
+  listPositions,
+  observedMs,
+  retentionOf,
+  retentionShareMax,
+  waitingMsMax,
+  type Evidence,
+  type Position,
+} from './evidence.ts';
+import {
+  counted,
+  distinct,
+  finding,
+  fixWith,
+  kafkaCommand,
+  partitionLines,
+  setTopicSettings,
+  topicsOf,
+  type Located,
+} from './finding.ts';
+
+const offsetsRetentionMinutesDefault = 7 * 24 * 60;
+/** An offset retention of a year or more is taken as a decision to keep offsets. */
+const longRetentionMinutes = 365 * 24 * 60;
+
+type GroupPartition = Located & { readonly group: ShapeGroup };
+/** A position, with the same group's position in the earlier sample. */
+type Tracked = Position & { readonly before: Position | undefined };
+
+export function checkGroups(evidence: Evidence): Finding[] {
+  const keyOf = ({ name, group }: Position): string => `${name} ${group.groupId}`;
+  const earlier = evidence.earlier === null ? [] : listPositions(evidence.earlier.shape);
+  const before = new Map(earlier.map((position) => [keyOf(position), position]));
+  const positions = listPositions(evidence.shape).map((each) => ({ ...each, before: before.get(keyOf(each)) }));
+  // A consumer that assigns its own partitions commits without being a member.
+  const committing = new Set(positions.filter(hasMoved).map(({ group }) => group));
+  return [
+    ...checkRetention(evidence, positions),
+    ...checkProgress(evidence, positions, committing),
+    ...checkUnassigned(evidence),
+    ...checkExpiry(evidence, positions, committing),
+  ];
+}
+
+const hasMoved = ({ before, committed }: Tracked): boolean => before !== undefined && before.committed !== committed;
+const groupCount = (items: readonly GroupPartition[]): number => distinct(items.map(({ group }) => group)).length;
+
+/** Returns the affected groups and partitions, with one line of details for each group and topic. */
+function groupFields<Item extends GroupPartition>(items: readonly Item[], describe: (own: readonly Item[]) => string) {
+  const details = [...groupBy(items, ({ group }) => group.groupId)].flatMap(([groupId, ofGroup]) =>
+    [...groupBy(ofGroup, ({ topic }) => topic).values()].flatMap((own) => {
+      const description = describe(own);
+      return partitionLines(own, () => description).map((line) => `${groupId} on ${line}`);
+    }),
+  );
+  const affected = {
+    groups: items.map(({ group }) => group.groupId),
+    topics: items.map(({ topic }) => topic.name),
+    partitions: items.map(({ topic, partition }) => partitionName(topic.name, partition.partition)),
+  };
+  return { details, affected };
+}
+
+const sum = (own: readonly Position[], of: (position: Position) => number): number =>
+  own.reduce((total, each) => total + of(each), 0);
+const lagText = (own: readonly Position[]): string =>
+  `lag ${formatCount(sum(own, ({ highWatermark, next }) => highWatermark - next))}`;
+
+function checkRetention(evidence: Evidence, positions: readonly Tracked[]): Finding[] {
+  const deleting = positions.filter(({ topic }) => retentionOf(topic)?.deletes !== false);
+  const lost = deleting.filter(({ committed, logStartOffset }) => committed < logStartOffset);
+  const intact = deleting.filter(({ committed, logStartOffset }) => committed >= logStartOffset);
+  const byTime = intact.filter((each) => hasUnreadBelow(evidence, each, evidence.expiringBelow.get(each.name)));
+  const bySize = intact.filter(isNearSizeLimit);
+  const beyond = positions.filter(({ committed, highWatermark }) => committed > highWatermark);
+  const doubled = (own: readonly Position[], setting: string, limit: 'retentionMs' | 'retentionBytes') =>
+    fixWith(
+      `Let the consumers catch up. To gain time, the fix doubles ${setting}, which needs up to twice the disk space.`,
+      topicsOf(own).map((topic) =>
+        setTopicSettings(topic.name, { [setting]: String(2 * (retentionOf(topic)?.[limit] ?? 0)) }),
+      ),
+    );
+  const soon = 'Unless the group catches up, retention deletes records that it has not read.';
+  const reset = 'its auto.offset.reset decides: latest skips every remaining record, and none fails.';
+  return [
+    ...finding('retention-overtakes-group:lost', {
+      // A group without members may simply have been abandoned.
+      level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
+      title: `Records were deleted before ${plural(groupCount(lost), 'group')} read them`,
+      consequence: `The committed offset is below the log start. When a consumer resumes from there, ${reset}`,
+      ...groupFields(lost, (own) => {
+        return `${plural(
+          sum(own, ({ logStartOffset, committed }) => logStartOffset - committed),
+          'offset',
+        )} deleted unread`;
+      }),
+      fix: resetFix('Recover the missing records from their source, and raise the retention.', lost),
+    }),
+    ...finding('retention-overtakes-group:time', {
+      level: 'warning',
+      title: `${counted(groupCount(byTime), 'group is', 'groups are')} about to lose records to retention.ms`,
+      consequence: `The oldest unread record has used up over ${retentionShareMax * 100} % of its retention. ${soon}`,
+      ...groupFields(byTime, (own) => {
+        const periods = topicsOf(own).map((topic) => formatPeriod(retentionOf(topic)?.retentionMs ?? 0));
+        return `${lagText(own)}, retention ${periods.join()}`;
+      }),
+      fix: doubled(byTime, 'retention.ms', 'retentionMs'),
+    }),
+    ...finding('retention-overtakes-group:size', {
+      level: 'warning',
+      title: `${counted(groupCount(bySize), 'group is', 'groups are')} about to lose records to retention.bytes`,
+      consequence: `The unread records fill most of the size limit, or the log start is gaining on the group. ${soon}`,
+      ...groupFields(bySize, lagText),
+      fix: doubled(bySize, 'retention.bytes', 'retentionBytes'),
+    }),
+    ...finding('retention-overtakes-group:beyond-end', {
+      level: 'warning',
+      title: `${counted(groupCount(beyond), 'group has', 'groups have')} offsets beyond the log end`,
+      consequence:
+        'The topic was probably created again or truncated. If the log grows past the offset before a consumer ' +
+        `resumes, the records below it are silently skipped. Otherwise ${reset}`,
+      ...groupFields(beyond, (own) => {
+        return `${plural(
+          sum(own, ({ committed, highWatermark }) => committed - highWatermark),
+          'offset',
+        )} beyond the end`;
+      }),
+      fix: resetFix('Decide where the group should continue.', beyond),
+    }),
+  ];
+}
+
+function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highWatermark }: Tracked): boolean {
+  const limit = retentionOf(topic)?.retentionBytes ?? -1;
+  if (limit < 0 || highWatermark - next <= 1) return false;
+  const unreadBytes = ((partition.sizeBytes ?? 0) * (highWatermark - next)) / (highWatermark - logStartOffset);
+  if (unreadBytes >= limit * retentionShareMax) return true;
+  if (before === undefined || topic.name.endsWith('-repartition')) return false;
+  // The log start is gaining on the group if one more step of the same size would reach it.
+  const margin = next - logStartOffset;
+  const gain = before.next - before.logStartOffset - margin;
+  return gain > 0 && gain >= margin;
+}
+
+/** An offset reset needs a decision and stopped consumers, so it has commands but no action. */
+function resetFix(advice: string, positions: readonly Position[]): Finding['fix'] {
+  const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, own]) => {
+    const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
+      '--topic',
+      // The tool for share groups resets only whole topics.
+      type === 'share' ? name : `${name}:${same.map(({ partition }) => partition.partition).join(',')}`,
+    ]);
+    const tool = type === 'share' ? 'share-groups' : type === 'streams' ? 'streams-groups' : 'consumer-groups';
+    const args = type === 'streams' ? topics.map((word) => (word === '--topic' ? '--input-topic' : word)) : topics;
+    return kafkaCommand(tool, `--group=${groupId}`, '--reset-offsets', '--to-earliest', ...args, '--execute');
+  });
+  const text = `${advice} To continue from the oldest remaining record, stop the consumers and reset the offsets.`;
+  return { text, commands, actions: [] };
+}
+
+function checkProgress(evidence: Evidence, all: readonly Tracked[], committing: ReadonlySet<ShapeGroup>): Finding[] {
+  const unmoved = all.filter((each) => hasUnreadBelow(evidence, each, each.before?.highWatermark) && !hasMoved(each));
+  const stopped = unmoved.filter(
+    ({ group, before }) => group.memberCount === 0 && before?.group.memberCount === 0 && !committing.has(group),
+  );
+  const isLongEnough = observedMs(evidence) >= waitingMsMax;
+  const stuck = unmoved.filter(
+    (each) =>
+      (each.group.memberCount ?? 0) > 0 &&
+      (isLongEnough || hasUnreadBelow(evidence, each, evidence.waitingBelow.get(each.name))),
+  );
+  // A group that committed nothing during a short observation may only have a long commit interval.
+  const isCertain = ({ group }: Position): boolean => isLongEnough || committing.has(group);
+  const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
+  const observed = formatDuration(observedMs(evidence));
+  const inspect = 'Look in the consumers’ logs for a record that fails repeatedly, or for a blocked handler.';
+  return [
+    ...finding('stalled-group:no-members', {
+      level: 'warning',
+      title: `${counted(groupCount(stopped), 'group has', 'groups have')} unread records and no members`,
+      consequence: `No offset was committed in ${observed}. The records wait until retention deletes them.`,
+      ...groupFields(stopped, lagText),
+      fix: 'Start the consumers, or delete the group if it is no longer used.',
+    }),
+    ...finding('stalled-group:stuck', {
+      level: 'warning',
+      title: `${counted(groupCount(certain), 'group has', 'groups have')} members, but an offset does not advance`,
+      consequence: `Records have waited for over ${formatPeriod(waitingMsMax)}, and the offset did not move in ${observed}.`,
+      ...groupFields(certain, lagText),
+      fix: inspect,
+    }),
+    ...finding('stalled-group:possibly-stuck', {
+      level: 'info',
+      title: `${plural(groupCount(possible), 'group')} may be stalled`,
+      consequence:
+        `Records have waited for over ${formatPeriod(waitingMsMax)}, and nothing was committed in ${observed}. A ` +
+        'consumer that commits less often than that looks the same.',
+      ...groupFields(possible, lagText),
+      fix: `Confirm it with highwater check --observe 60s. ${inspect}`,
+    }),
+  ];
+}
+
+function checkUnassigned({ shape, earlier }: Evidence): Finding[] {
+  const topics = new Map(shape.topics.map((topic) => [topic.name, topic]));
+  const unassignedIn = (group: ShapeGroup | undefined): GroupPartition[] => {
+    if (group?.state !== 'Stable') return [];
+    return group.subscribedTopics.flatMap((name) => {
+      const topic = topics.get(name);
+      const assigned = new Set(group.assignment.find((each) => each.topic === name)?.partitions);
+      const partitions = topic?.partitions.filter(({ partition }) => !assigned.has(partition)) ?? [];
+      return topic === undefined ? [] : partitions.map((partition) => ({ group, topic, partition }));
+    });
+  };
+  const earlierGroups = new Map(earlier?.shape.groups.map((group) => [group.groupId, group]));
+  const unassigned = shape.groups.flatMap((group) => {
+    // Both results refer to the partitions of the latest shape, so they can be compared by identity.
+    const before = new Set(unassignedIn(earlierGroups.get(group.groupId)).map(({ partition }) => partition));
+    return unassignedIn(group).filter(({ partition }) => before.has(partition));
+  });
+  return finding('stalled-group:unassigned', {
+    level: 'warning',
+    title: `${counted(groupCount(unassigned), 'group leaves', 'groups leave')} partitions unassigned`,
+    consequence: 'The group is stable and subscribes to the topic, but no member reads these partitions.',
+    ...groupFields(unassigned, () => 'assigned to no member'),
+    fix: 'Restart one consumer to force a rebalance. If that does not help, check the assignor and the subscriptions.',
+  });
+}
+
+/** OffsetFetch does not report when an offset was committed, so these findings can only say "may". */
+function checkExpiry(evidence: Evidence, all: readonly Tracked[], committing: ReadonlySet<ShapeGroup>): Finding[] {
+  const { shape, maxTimestamps } = evidence;
+  const minutes = brokerSetting(shape, 'offsets.retention.minutes') ?? offsetsRetentionMinutesDefault;
+  if (minutes >= longRetentionMinutes) return [];
+  const retentionMs = minutes * 60_000;
+  const period = formatPeriod(retentionMs);
+  const idle = all.filter(
+    ({ group, name }) =>
+      group.type === 'consumer' &&
+      (group.memberCount ?? 0) > 0 &&
+      (maxTimestamps.get(name) ?? Infinity) < shape.readWallMs - retentionMs,
+  );
+  const unprotected = shape.groups.flatMap((group) => {
+    const { groupId, type, protocolType, memberCount, subscribedTopics, offsets } = group;
+    const isEmpty = memberCount === 0 && !committing.has(group);
+    if (type === 'share' || (!isEmpty && subscribedTopics.length === 0)) return [];
+    const topics = distinct((offsets ?? []).map(({ topic }) => topic)).filter(
+      (name) => !subscribedTopics.includes(name),
+    );
+    const since = isEmpty && type === 'classic' && protocolType !== '' ? 'the last member left' : 'the last commit';
+    const cause = isEmpty ? 'no members' : 'no longer subscribed';
+    const line = `${groupId} on ${formatList(topics)}: ${cause}, counted from ${since}`;
+    return topics.length === 0 ? [] : [{ groupId, topics, line }];
+  });
+  const reset = 'A consumer that starts later then follows auto.offset.reset, and skips or repeats records.';
+  const raise = 'raise offsets.retention.minutes on the brokers, which needs a restart.';
+  return [
+    ...finding('offsets-expire:on-restart', {
+      level: 'warning',
+      title: `${plural(groupCount(idle), 'group')} may lose offsets at the next deployment`,
+      consequence:
+        `With the consumer protocol (KIP-848), offsets expire ${period} after their last commit, as soon as the group ` +
+        `has no members. These partitions have had no record for longer than that. ${reset}`,
+      ...groupFields(idle, () => `no record for over ${period}`),
+      fix: `Commit idle partitions regularly, keep one member running during deployments, or ${raise}`,
+    }),
+    ...finding('offsets-expire', {
+      level: 'info',
+      title: `The offsets of ${plural(unprotected.length, 'group')} may expire`,
+      consequence: `Kafka deletes offsets after ${period} unless a member subscribes to their topic. ${reset}`,
+      affected: {
+        groups: unprotected.map(({ groupId }) => groupId),
+        topics: unprotected.flatMap(({ topics }) => topics),
+      },
+      details: unprotected.map(({ line }) => line),
+      fix: `If the offsets are still needed, start the consumers in time, or ${raise}`,
+    }),
+  ];
+}

@@ -1,0 +1,227 @@
+// The checks of what the logs hold: hanging transactions, state topics that are cleaned up wrongly, producer ids and
+// timestamps.
+
+import type { ClusterShape } from '../../contract/cluster-shape.ts';
+import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
+import type { Finding } from '../../contract/findings.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { partitionName } from '../../core/ids.ts';
+import { schemasTopic } from '../../core/internal-topics.ts';
+import { formatBytes, formatCount, formatDuration, plural } from '../../rehearsal/timeline/format.ts';
+import { producersPerPartitionMax, retentionOf, type Evidence } from './evidence.ts';
+import {
+  affectedBy,
+  counted,
+  finding,
+  fixWith,
+  kafkaCommand,
+  offsetsTopic,
+  partitionLines,
+  setTopicSettings,
+  topicsOf,
+  type Located,
+} from './finding.ts';
+
+const offsetsPartitionBytesMax = 1e9;
+/** Kafka 4 rejects timestamps that are further ahead than this by default. */
+const aheadMsMax = 3_600_000;
+/** As milliseconds, this is in 1973. As seconds, it is beyond the year 5000. */
+const secondsTimestampMax = 1e11;
+
+type Named = Located & { readonly name: string };
+
+export function checkLogs(evidence: Evidence): Finding[] {
+  const all = evidence.shape.topics.flatMap((topic) =>
+    topic.partitions.map((partition) => ({ topic, partition, name: partitionName(topic.name, partition.partition) })),
+  );
+  return [
+    ...checkTransactions(evidence, all),
+    ...checkStateTopics(evidence.shape, all),
+    ...checkProducerIds(evidence, all),
+    ...checkTimestamps(evidence, all),
+  ];
+}
+
+function checkTransactions({ shape, hangingTransactions }: Evidence, all: readonly Named[]): Finding[] {
+  const nameOf = ({ topic, partition }: HangingTransaction): string => partitionName(topic, partition);
+  const fields = (own: readonly HangingTransaction[]) => {
+    const names = new Set(own.map(nameOf));
+    const blocked = all.filter(({ name }) => names.has(name));
+    return {
+      consequence:
+        'The last stable offset cannot pass an open transaction. Consumers with isolation.level=read_committed stop ' +
+        'there, and so does compaction.',
+      affected: affectedBy(shape, blocked),
+      details: own.map(
+        (each) =>
+          `${nameOf(each)}: producer ${each.producerId}, open from offset ${each.firstOffset}, last written ` +
+          `${formatDuration(shape.readWallMs - each.lastWallMs)} ago${each.doubt === null ? '' : `; ${each.doubt}`}`,
+      ),
+    };
+  };
+  const hanging = hangingTransactions.filter(({ doubt }) => doubt === null);
+  const unconfirmed = hangingTransactions.filter(({ doubt }) => doubt !== null);
+  return [
+    ...finding('hanging-transaction', {
+      level: 'critical',
+      title: `${counted(hanging.length, 'transaction is', 'transactions are')} hanging`,
+      ...fields(hanging),
+      fix: {
+        text: 'No coordinator will ever end these transactions. Abort them, which discards their records.',
+        commands: hanging.map(({ topic, partition, firstOffset }) =>
+          kafkaCommand(
+            'transactions',
+            'abort',
+            '--topic',
+            topic,
+            '--partition',
+            partition,
+            '--start-offset',
+            firstOffset,
+          ),
+        ),
+        actions: hanging.map(({ topic, partition, producerId, producerEpoch, coordinatorEpoch }) => {
+          return { kind: 'abort-transaction', topic, partition, producerId, producerEpoch, coordinatorEpoch };
+        }),
+      },
+    }),
+    ...finding('hanging-transaction:unconfirmed', {
+      level: 'warning',
+      title: `${plural(unconfirmed.length, 'transaction')} may be hanging`,
+      ...fields(unconfirmed),
+      fix: 'Check again when every coordinator can be queried. Do not abort a transaction that may still be committed.',
+    }),
+  ];
+}
+
+const connectTopic =
+  /^(.*(?:^|[-_.])(?:connect|mm2)(?:[-_.].*)?[-_.]|(?:connect|mm2)[-_.])(config|offset|status)(?:e?s)?([-_.].*)?$/;
+
+/**
+ * Finds Kafka Connect's three topics by their names, because brokers do not know which topics a worker uses. One
+ * matching name could be an application's topic, so a topic counts only if it has a default name or a sibling.
+ */
+function connectTopics({ topics }: ClusterShape): readonly string[] {
+  const matches = topics.map(({ name }) => connectTopic.exec(name)).filter((match) => match !== null);
+  return [...groupBy(matches, ([, prefix, , suffix]) => `${prefix} ${suffix ?? ''}`)]
+    .filter(([family, own]) => family === 'connect- ' || own.length > 1)
+    .flatMap(([, own]) => own.map(([name]) => name));
+}
+
+function checkStateTopics(shape: ClusterShape, all: readonly Named[]): Finding[] {
+  const stateTopics = new Set([schemasTopic, offsetsTopic, '__transaction_state', ...connectTopics(shape)]);
+  const forgetful = shape.topics.filter((topic) => stateTopics.has(topic.name) && retentionOf(topic)?.deletes === true);
+  const large = all.filter(
+    ({ topic, partition }) => topic.name === offsetsTopic && (partition.sizeBytes ?? 0) > offsetsPartitionBytesMax,
+  );
+  return [
+    ...finding('state-topic-cleanup:policy', {
+      level: 'critical',
+      title: `Retention can delete the state in ${plural(forgetful.length, 'topic')}`,
+      consequence:
+        'These topics are the only store of schemas, connector state or offsets. The loss shows only at the next ' +
+        'restart, when the state is loaded from what remains.',
+      affected: { topics: forgetful.map(({ name }) => name) },
+      details: forgetful.map((topic) => `${topic.name}: cleanup.policy=${topic.effectiveSettings?.['cleanup.policy']}`),
+      fix: fixWith(
+        'Use compaction alone.',
+        forgetful.map(({ name }) => setTopicSettings(name, { 'cleanup.policy': 'compact' })),
+      ),
+    }),
+    ...finding('state-topic-cleanup:cleaner', {
+      level: 'warning',
+      title: `${plural(large.length, 'partition')} of ${offsetsTopic} exceeded ${formatBytes(offsetsPartitionBytesMax)}`,
+      consequence:
+        'The log cleaner has probably stopped. After a failover, the groups are unavailable until the new ' +
+        'coordinator has read the whole partition.',
+      affected: { ...affectedBy(shape, large), brokers: large.flatMap(({ partition }) => partition.replicas) },
+      details: large.map(({ name, partition }) => `${name}: ${formatBytes(partition.sizeBytes)}`),
+      fix: 'Look for errors in the brokers’ log-cleaner.log, and for a hanging transaction. A restart starts the cleaner again.',
+    }),
+  ];
+}
+
+function checkProducerIds({ producerCounts }: Evidence, all: readonly Named[]): Finding[] {
+  const crowded = all.flatMap((each) => {
+    const { first = 0, now = null } = producerCounts.get(each.name) ?? {};
+    const count = now ?? first;
+    return count >= producersPerPartitionMax ? [{ ...each, count, added: count - first }] : [];
+  });
+  const isGrowing = crowded.some(({ added }) => added > 0);
+  return finding('producer-ids', {
+    level: isGrowing ? 'warning' : 'info',
+    title: `Producer ids ${isGrowing ? 'are piling' : 'have piled'} up in ${plural(crowded.length, 'topic')}`,
+    consequence:
+      'Brokers keep every producer id in memory for producer.id.expiration.ms, a day by default. An application that ' +
+      'creates a producer for each request can exhaust their heap.',
+    affected: {
+      topics: crowded.map(({ topic }) => topic.name),
+      partitions: crowded.map(({ name }) => name),
+      brokers: crowded.flatMap(({ partition }) => partition.replicas),
+    },
+    details: crowded.map(
+      ({ name, count, added }) =>
+        `${name}: ${formatCount(count)} producer ids${added > 0 ? `, ${formatCount(added)} added during the check` : ''}`,
+    ),
+    fix: 'Make the application reuse one producer. Until then, a lower producer.id.expiration.ms frees the ids sooner.',
+  });
+}
+
+function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named[]): Finding[] {
+  const timed = all.flatMap((each) => {
+    const [retention, timestamp] = [retentionOf(each.topic), maxTimestamps.get(each.name)];
+    return retention?.deletes === true && retention.retentionMs >= 0 && timestamp !== undefined
+      ? [{ ...each, timestamp }]
+      : [];
+  });
+  const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + aheadMsMax);
+  // Kafka ignores a largest timestamp of 0, and uses the time of the segment's file instead.
+  const ancient = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
+  const limitFix = (
+    advice: string,
+    own: readonly Located[],
+    setting: string,
+    limitMs: (each: Located['topic']) => number,
+  ) =>
+    fixWith(
+      `${advice} After that, ${setting} (Kafka 3.6 and later) makes the brokers reject such records.`,
+      topicsOf(own)
+        .filter((topic) => Number(topic.effectiveSettings?.[setting]) > limitMs(topic))
+        .map((topic) => setTopicSettings(topic.name, { [setting]: String(limitMs(topic)) })),
+    );
+  const affected = (own: readonly Named[]) => ({
+    topics: own.map(({ topic }) => topic.name),
+    partitions: own.map(({ name }) => name),
+  });
+  return [
+    ...finding('timestamps-defeat-retention:future', {
+      level: 'warning',
+      title: `${counted(topicsOf(future).length, 'topic has', 'topics have')} timestamps in the future`,
+      consequence:
+        'Retention goes by the largest timestamp of a segment. That segment and all later ones are kept until this ' +
+        'time has passed, so the partition keeps growing.',
+      affected: affected(future),
+      details: partitionLines(future, ({ timestamp }) => `${formatDuration(timestamp - shape.readWallMs)} ahead`),
+      fix: limitFix(
+        'Correct the producer’s clock or time unit. Only retention.bytes or deleting records removes the existing segments.',
+        future,
+        'message.timestamp.after.max.ms',
+        () => aheadMsMax,
+      ),
+    }),
+    ...finding('timestamps-defeat-retention:past', {
+      level: 'critical',
+      title: `${counted(topicsOf(ancient).length, 'topic has', 'topics have')} timestamps that look like seconds`,
+      consequence:
+        'Kafka reads timestamps as milliseconds, so the next retention check deletes these records as decades old.',
+      affected: affected(ancient),
+      details: partitionLines(ancient, () => 'the largest timestamp is before 1974'),
+      fix: limitFix(
+        'Make the producer send milliseconds.',
+        ancient,
+        'message.timestamp.before.max.ms',
+        (topic) => retentionOf(topic)?.retentionMs ?? 0,
+      ),
+    }),
+  ];
+}

@@ -1,0 +1,237 @@
+// Reads everything that the checks need. Like the shape, it uses only read-only requests, and their number is bounded:
+// a request that cannot be batched is sent for a limited number of partitions.
+
+import type { ClusterShape } from '../../contract/cluster-shape.ts';
+import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
+import { findHangingTransactionsIn } from '../../cluster/admin/hanging-transactions.ts';
+import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { describeProducers } from '../../cluster/client/open-producers.ts';
+import type { TopicPartition } from '../../cluster/client/partition-leaders.ts';
+import { UnreadRecords } from '../../cluster/lag/unread-records.ts';
+import { offsetSpec, readOffsets } from '../../cluster/shape/read-offsets.ts';
+import { readCluster, resampleCluster } from '../../cluster/shape/read-shape.ts';
+import { refusalText, ShapeGaps } from '../../cluster/shape/shape-gaps.ts';
+import { chunksOf } from '../../core/chunks.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { partitionName } from '../../core/ids.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import {
+  brokerSetting,
+  listPositions,
+  positionKey,
+  producersPerPartitionMax,
+  retentionOf,
+  retentionShareMax,
+  waitingMsMax,
+  type Evidence,
+  type EvidencePart,
+  type Position,
+} from './evidence.ts';
+
+/** Slightly longer than the interval at which consumers commit by default. */
+const observeMsDefault = 5500;
+const transactionTimeoutMsDefault = 15 * 60_000;
+const readCommitted = 1;
+const openTransactionPartitionsMax = 2000;
+/** DescribeProducers lists every producer of a partition, so its response can be very large. */
+const producerPartitionsPerRequest = 20;
+const producerPartitionsMax = 200;
+/** A lag of up to this many offsets may consist only of transaction markers and aborted records. */
+const markerLagMax = 10;
+const recordLookupsMax = 20;
+
+export type EvidenceOptions = {
+  readonly clock: Clock;
+  /** The time between the two samples. By default, an idle cluster without lag is sampled only once. */
+  readonly observeMs?: number | undefined;
+  /** Waits for the given time. It may reject in order to cancel the check. */
+  pause(ms: number): Promise<void>;
+};
+
+type Reading = { readonly client: ClusterClient; readonly shape: ClusterShape; readonly gaps: ShapeGaps<EvidencePart> };
+
+/** Throws ClusterError if no broker responds. */
+export async function readEvidence(client: ClusterClient, options: EvidenceOptions): Promise<Evidence> {
+  const { clock } = options;
+  const first = await readCluster(client, clock);
+  const gaps = new ShapeGaps<EvidencePart>();
+  const reading = { client, shape: first.shape, gaps };
+  const nowMs = first.shape.readWallMs;
+  const lagging = listPositions(first.shape).filter(({ next, highWatermark }) => next < highWatermark);
+  const maxTimestamps = await readMaxTimestamps(reading);
+  const expiringBelow = await readOffsetsByAge(reading, lagging, ({ topic }) => {
+    const retention = retentionOf(topic);
+    return retention?.deletes === true && retention.retentionMs >= 0 ? retention.retentionMs * retentionShareMax : null;
+  });
+  const waitingBelow = await readOffsetsByAge(reading, lagging, () => waitingMsMax);
+  const nextRecords = await readNextRecords(new UnreadRecords(client, clock), lagging);
+  const hangingTransactions = await readHangingTransactions(reading);
+  const sampled = chooseProducerSample(reading, maxTimestamps);
+  const firstCounts = await countProducers(reading, sampled);
+
+  const crowded = sampled.filter((each) => (firstCounts.get(nameOf(each)) ?? 0) >= producersPerPartitionMax);
+  const isWritten = [...maxTimestamps.values()].some((timestamp) => timestamp > nowMs - waitingMsMax);
+  const isActive = isWritten || lagging.length > 0 || crowded.length > 0 || hasUnassignedPartitions(first.shape);
+  const { observeMs = isActive ? observeMsDefault : 0 } = options;
+  if (observeMs > 0) await options.pause(Math.min(observeMs, Math.max(0, nowMs + observeMs - clock.wallMs())));
+  else if (isActive) gaps.add('progress', 'only one sample was taken');
+  const second = observeMs > 0 ? await resampleCluster(client, clock, first.shape) : null;
+  const secondCounts = second === null ? null : await countProducers(reading, crowded);
+  // A group that the first sample could not read has no progress to judge, even if the second sample could read it.
+  for (const { part, reason, subjects } of second === null ? [] : first.shape.gaps) {
+    const isRepeated = second?.shape.gaps.some((gap) => gap.part === part && gap.reason === reason) === true;
+    if (!isRepeated) gaps.add('progress', reason, subjects);
+  }
+  return {
+    ...(second ?? first),
+    earlier: second === null ? null : first,
+    maxTimestamps,
+    expiringBelow,
+    waitingBelow,
+    nextRecords,
+    producerCounts: new Map(
+      [...firstCounts].map(([name, count]) => [name, { first: count, now: secondCounts?.get(name) ?? null }]),
+    ),
+    hangingTransactions,
+    gaps: gaps.list(),
+  };
+}
+
+const nameOf = ({ topic, partition }: TopicPartition): string => partitionName(topic, partition);
+
+function hasUnassignedPartitions({ groups, topics }: ClusterShape): boolean {
+  const counts = new Map(topics.map(({ name, partitions }) => [name, partitions.length]));
+  return groups.some(({ subscribedTopics, assignment }) => {
+    const assigned = assignment.reduce((sum, { partitions }) => sum + partitions.length, 0);
+    return assigned < subscribedTopics.reduce((sum, topic) => sum + (counts.get(topic) ?? 0), 0);
+  });
+}
+
+/** Lists the partitions that hold records, without those of Kafka's internal topics unless `withInternal` is set. */
+function nonEmptyPartitions({ topics }: ClusterShape, withInternal = false) {
+  return topics
+    .filter(({ isInternal }) => withInternal || !isInternal)
+    .flatMap(({ name: topic, partitions }) =>
+      partitions.flatMap(({ partition, logStartOffset, highWatermark }) =>
+        highWatermark !== null && highWatermark > (logStartOffset ?? 0) ? [{ topic, partition, highWatermark }] : [],
+      ),
+    );
+}
+
+async function readMaxTimestamps({ client, shape, gaps }: Reading): Promise<ReadonlyMap<string, number>> {
+  const queries = nonEmptyPartitions(shape).map((each) => ({ ...each, timestamp: offsetSpec.maxTimestamp }));
+  const found = await readOffsets(client, queries, { gaps, part: 'timestamps' });
+  return new Map([...found].flatMap(([name, { timestamp }]) => (timestamp < 0 ? [] : [[name, timestamp]])));
+}
+
+/**
+ * Returns, for the partitions of the given positions, the offset below which all records are older than `ageMsOf`. One
+ * lookup by time serves every group of a partition, and needs no permission to read records.
+ */
+async function readOffsetsByAge(
+  { client, shape, gaps }: Reading,
+  positions: readonly Position[],
+  ageMsOf: (position: Position) => number | null,
+): Promise<ReadonlyMap<string, number>> {
+  const distinct = new Map(positions.map((position) => [position.name, position]));
+  const queries = [...distinct.values()].flatMap((position) => {
+    const timestamp = Math.floor(shape.readWallMs - (ageMsOf(position) ?? Infinity));
+    return timestamp > 0 ? [{ topic: position.topic.name, partition: position.partition.partition, timestamp }] : [];
+  });
+  const found = await readOffsets(client, queries, { gaps, part: 'record-ages' });
+  return new Map(
+    [...found].map(([name, { offset }]) => [name, offset >= 0 ? offset : (distinct.get(name)?.highWatermark ?? 0)]),
+  );
+}
+
+/** A failed lookup is not a gap, because the offsets alone then decide. See `hasUnreadBelow`. */
+async function readNextRecords(unread: UnreadRecords, lagging: readonly Position[]): Promise<Evidence['nextRecords']> {
+  const small = lagging.filter(({ next, highWatermark }) => highWatermark - next <= markerLagMax);
+  const views = [...new Map(small.map((position) => [positionKey(position), position]))]
+    .slice(0, recordLookupsMax)
+    .map(([key, { topic, partition, next, highWatermark }]) => ({
+      key,
+      topic: topic.name,
+      partition: partition.partition,
+      committedOffset: next,
+      logEndOffset: highWatermark,
+      lag: highWatermark - next,
+      memberId: null,
+    }));
+  await unread.lookUp(views);
+  return new Map(
+    views.flatMap((view) => {
+      const result = unread.get(view);
+      if (result === null || result.kind === 'failed') return [];
+      return [[view.key, result.kind === 'record' ? result.offset : Infinity]];
+    }),
+  );
+}
+
+/** Only a partition whose last stable offset is below its high watermark can have an open transaction. */
+async function readHangingTransactions({ client, shape, gaps }: Reading): Promise<readonly HangingTransaction[]> {
+  const partitions = nonEmptyPartitions(shape, true);
+  const queries = partitions.map((each) => ({ ...each, timestamp: offsetSpec.latest }));
+  const stable = await readOffsets(client, queries, { gaps, part: 'transactions', isolationLevel: readCommitted });
+  const blocked = partitions
+    .map((each) => ({ ...each, unstable: each.highWatermark - (stable.get(nameOf(each))?.offset ?? Infinity) }))
+    .filter(({ unstable }) => unstable > 0)
+    .sort((a, b) => b.unstable - a.unstable);
+  const skipped = blocked.splice(openTransactionPartitionsMax).map(({ topic }) => topic);
+  if (skipped.length > 0) gaps.add('transactions', 'too many partitions have open transactions', skipped);
+  const timeoutMs = brokerSetting(shape, 'transaction.max.timeout.ms') ?? transactionTimeoutMsDefault;
+  const topics = blocked.map(({ topic }) => topic);
+  const search = findHangingTransactionsIn(client, blocked, shape.readWallMs - timeoutMs);
+  const result = await gaps.attempt('transactions', topics, search);
+  if (result !== null) noteProblems(gaps, 'transactions', blocked, result.problems);
+  return result?.found ?? [];
+}
+
+/**
+ * Chooses the partitions whose producers are counted: the fullest one of each topic, for the topics that were written
+ * last. A partition cannot have more producers than it has had records.
+ */
+function chooseProducerSample({ shape, gaps }: Reading, maxTimestamps: Evidence['maxTimestamps']): TopicPartition[] {
+  const candidates = shape.topics
+    .filter(({ isInternal }) => !isInternal)
+    .flatMap(({ name: topic, partitions }) => {
+      const [fullest] = partitions.toSorted((a, b) => (b.highWatermark ?? 0) - (a.highWatermark ?? 0));
+      if (fullest === undefined || (fullest.highWatermark ?? 0) < producersPerPartitionMax) return [];
+      return [{ topic, partition: fullest.partition }];
+    })
+    .sort((a, b) => (maxTimestamps.get(nameOf(b)) ?? 0) - (maxTimestamps.get(nameOf(a)) ?? 0));
+  const skipped = candidates.splice(producerPartitionsMax).map(({ topic }) => topic);
+  const reason = `only the ${producerPartitionsMax} topics that were written last are sampled`;
+  if (skipped.length > 0) gaps.add('producer-sample', reason, skipped);
+  return candidates;
+}
+
+async function countProducers(
+  { client, gaps }: Reading,
+  partitions: readonly TopicPartition[],
+): Promise<ReadonlyMap<string, number>> {
+  const counts = new Map<string, number>();
+  const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
+  await Promise.all(
+    [...byLeader.values()].map(async (led) => {
+      for (const chunk of chunksOf(led, producerPartitionsPerRequest)) {
+        const { producers, problems } = await describeProducers(client, chunk);
+        noteProblems(gaps, 'producers', chunk, problems);
+        for (const [name, own] of groupBy(producers, nameOf)) counts.set(name, own.length);
+      }
+    }),
+  );
+  return counts;
+}
+
+function noteProblems(
+  gaps: Reading['gaps'],
+  part: EvidencePart,
+  partitions: readonly TopicPartition[],
+  problems: ReadonlyMap<string, string>,
+): void {
+  for (const each of partitions) {
+    const problem = problems.get(nameOf(each));
+    if (problem !== undefined) gaps.add(part, refusalText(problem), [each.topic]);
+  }
+}

@@ -1,0 +1,118 @@
+// Plans the replica moves and settings after which a topic survives the loss of any one broker or rack, with every
+// acknowledged record on two replicas. All replication findings share one plan per topic, so that their fixes agree and
+// no fix causes another finding.
+
+import type { ClusterShape, ShapeBroker, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { Fix, ReplicaMove } from '../../contract/findings.ts';
+import { BrokerReplicaCounts } from '../../core/replica-spread.ts';
+import { formatList } from '../../rehearsal/timeline/format.ts';
+import { counted, distinct, fixWith, setTopicSettings, type ConfigOrMoveAction } from './finding.ts';
+
+type TopicRepair = { readonly moves: readonly ReplicaMove[]; readonly settings: Record<string, string> };
+
+/** Returns the replicas without those that a reassignment is still adding. */
+export function settledReplicas({ replicas, move }: ShapePartition): readonly number[] {
+  return move === null ? replicas : replicas.filter((id) => !move.adding.includes(id));
+}
+
+export class RepairPlanner {
+  readonly #brokers: ReadonlyMap<number, ShapeBroker>;
+  /** Racks are taken into account only if every broker has one and there are at least two. */
+  readonly #usesRacks: boolean;
+  readonly #loads: BrokerReplicaCounts;
+  readonly #repairs = new Map<string, TopicRepair>();
+
+  constructor({ brokers, topics }: ClusterShape) {
+    this.#brokers = new Map(brokers.map((broker) => [broker.id, broker]));
+    const racks = new Set(brokers.map(({ rack }) => rack));
+    this.#usesRacks = racks.size > 1 && !racks.has(null);
+    this.#loads = new BrokerReplicaCounts(
+      topics.flatMap(({ name, partitions }) => partitions.map((each) => ({ ...each, topic: name }))),
+    );
+  }
+
+  /** `advice` states the goal. The returned text adds what the actions do. */
+  fix(advice: string, topics: readonly ShapeTopic[]): Fix {
+    const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
+    const moves = repairs.flatMap((repair) => repair.moves);
+    const changed = repairs.filter(({ settings }) => Object.keys(settings).length > 0);
+    const actions: ConfigOrMoveAction[] = [
+      ...(moves.length === 0 ? [] : [{ kind: 'move-replicas', moves } as const]),
+      ...changed.map(({ topic, settings }) => setTopicSettings(topic, settings)),
+    ];
+    const sizes = distinct(moves.map(({ replicas }) => replicas.length)).sort((a, b) => a - b);
+    const settings = distinct(changed.flatMap((each) => Object.entries(each.settings).map((pair) => pair.join('='))));
+    const steps = [
+      ...(moves.length === 0
+        ? []
+        : [`reassigns ${counted(moves.length, 'partition', 'partitions')} to ${sizes.join(' or ')} replicas`]),
+      ...(changed.length === 0 ? [] : [`sets ${formatList(settings)}`]),
+    ];
+    const isMoving = topics.some(({ partitions }) => partitions.some(({ move }) => move !== null));
+    const sentences = [
+      advice,
+      ...(steps.length === 0 ? [] : [`The fix ${steps.join(', and then ')}.`]),
+      ...(this.#brokers.size < 3 ? ['Two in-sync copies and one spare replica need a third broker.'] : []),
+      ...(isMoving ? ['A reassignment is in progress. Check again when it has finished.'] : []),
+    ];
+    return fixWith(sentences.join(' '), actions);
+  }
+
+  #repair(topic: ShapeTopic): TopicRepair {
+    const repair = this.#repairs.get(topic.name) ?? this.#plan(topic);
+    this.#repairs.set(topic.name, repair);
+    return repair;
+  }
+
+  #plan({ name, partitions, minInSyncReplicas, allowsUncleanElection }: ShapeTopic): TopicRepair {
+    const factor = partitions.reduce((least, each) => Math.min(least, settledReplicas(each).length), Infinity);
+    const wanted = Math.max(2, Math.min(minInSyncReplicas ?? 2, factor - 1));
+    const placed = partitions.map((partition) => {
+      const replicas = partition.move === null ? this.#place(partition.replicas, wanted) : settledReplicas(partition);
+      const isMoved = partition.move === null && replicas.join() !== partition.replicas.join();
+      return { partition: partition.partition, replicas, isMoved };
+    });
+    const moves = placed
+      .filter(({ isMoved }) => isMoved)
+      .map(({ partition, replicas }) => ({ topic: name, partition, replicas }));
+    // Without a spare replica, raising the minimum would make every restart stop writes. Lowering it to 1 would weaken
+    // the topic's durability, so that is done only for a topic that had a single replica.
+    const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
+    const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
+    const settings: Record<string, string> = {};
+    if (minInSyncReplicas !== null && minimum !== minInSyncReplicas) settings['min.insync.replicas'] = String(minimum);
+    if (allowsUncleanElection === true && minInSyncReplicas === 1) settings['unclean.leader.election.enable'] = 'false';
+    return { moves, settings };
+  }
+
+  /** Returns the smallest placement that keeps `minimum` replicas after any one loss, or else the best possible one. */
+  #place(current: readonly number[], minimum: number): readonly number[] {
+    const sizeMin = Math.max(current.length, minimum + 1);
+    // On two racks, each rack needs `minimum` replicas. More replicas than that never help.
+    const sizeMax = this.#usesRacks ? Math.max(sizeMin, 2 * minimum) : 0;
+    let replicas: readonly number[] | null = null;
+    for (let size = sizeMin; size <= sizeMax && replicas === null; size++) {
+      const candidate = this.#fill(current, size, size - minimum);
+      if (candidate.length === size) replicas = candidate;
+    }
+    replicas ??= this.#fill(current, sizeMin, Infinity);
+    for (const [place, id] of replicas.entries()) if (!current.includes(id)) this.#loads.add(id, place);
+    return replicas;
+  }
+
+  /** Keeps the current replicas that fit, and adds live brokers from the least used racks, the least loaded first. */
+  #fill(current: readonly number[], size: number, perRackMax: number): readonly number[] {
+    const replicas: number[] = [];
+    const rackOf = (id: number) => this.#brokers.get(id)?.rack;
+    const inSameRack = (id: number): number => replicas.filter((each) => rackOf(each) === rackOf(id)).length;
+    for (const id of current) if (inSameRack(id) < perRackMax) replicas.push(id);
+    while (replicas.length < size) {
+      const [best] = [...this.#brokers.values()]
+        .filter(({ id, isFenced }) => !isFenced && !replicas.includes(id) && inSameRack(id) < perRackMax)
+        .sort((a, b) => inSameRack(a.id) - inSameRack(b.id) || this.#loads.compare(a.id, b.id, 1));
+      if (best === undefined) break;
+      replicas.push(best.id);
+    }
+    return replicas;
+  }
+}

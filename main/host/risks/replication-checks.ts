@@ -1,0 +1,309 @@
+// The checks of replica placement and `min.insync.replicas`. They all use Kafka's effective minimum, which is the
+// setting capped by the replication factor: a topic with one replica and a minimum of 2 does accept acks=all.
+
+import type { ClusterShape, ShapeBroker } from '../../contract/cluster-shape.ts';
+import type { Finding } from '../../contract/findings.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { formatList, plural } from '../../rehearsal/timeline/format.ts';
+import { affectedBy, counted, distinct, finding, partitionLines, topicsOf, type Located } from './finding.ts';
+import { RepairPlanner, settledReplicas } from './replica-repair.ts';
+
+type Placed = Located & {
+  /** Without the replicas that a reassignment is adding. */
+  readonly replicas: readonly number[];
+  /** The effective minimum, or null if the topic's settings are unknown. */
+  readonly minimum: number | null;
+};
+type Context = { readonly shape: ClusterShape; readonly planner: RepairPlanner };
+
+const isSingle = ({ replicas }: Placed): boolean => replicas.length === 1;
+const hasNoSpare = ({ replicas, minimum }: Placed): boolean => replicas.length > 1 && minimum === replicas.length;
+
+export function checkReplication(shape: ClusterShape): Finding[] {
+  const context = { shape, planner: new RepairPlanner(shape) };
+  const all = shape.topics.flatMap((topic) =>
+    topic.partitions.map((partition): Placed => {
+      const replicas = settledReplicas(partition);
+      const minimum = topic.minInSyncReplicas === null ? null : Math.min(topic.minInSyncReplicas, replicas.length);
+      return { topic, partition, replicas, minimum };
+    }),
+  );
+  // A cluster of one broker cannot have more replicas, so none of its placements is a finding.
+  if (shape.brokers.length === 1) return checkCurrentState(shape, all);
+  const ordinary = all.filter(({ topic }) => !topic.isInternal);
+  const weakInternal = all.filter((each) => each.topic.isInternal && (isSingle(each) || hasNoSpare(each)));
+  // A partition that cannot lose any one replica is already reported, and is not reported again for each rack.
+  const redundant = all.filter((each) => !isSingle(each) && !hasNoSpare(each));
+  return [
+    ...checkCurrentState(shape, all),
+    ...singleReplica(context, ordinary.filter(isSingle)),
+    ...singleReplicaDefaults(shape),
+    ...restartStopsWrites(context, ordinary.filter(hasNoSpare)),
+    ...[...groupBy(weakInternal, ({ topic }) => topic.name)].flatMap(([name, own]) => weakTopic(context, name, own)),
+    ...weakInternalDefaults(shape),
+    ...rackLoss(context, redundant),
+    ...singleCopyAcks(context, redundant),
+  ];
+}
+
+const brokersText = (ids: readonly number[]): string => `broker${ids.length === 1 ? '' : 's'} ${formatList(ids)}`;
+
+const placementText = ({ replicas, topic }: Placed): string =>
+  replicas.length === 1
+    ? `only on ${brokersText(replicas)}`
+    : `${replicas.length} replicas, min.insync.replicas=${topic.minInSyncReplicas ?? 'unknown'}`;
+
+/** Returns the outage of the live broker that appears most often in `ids`. */
+function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): Finding['outage'] {
+  const live = new Set(brokers.filter(({ isFenced }) => !isFenced).map(({ id }) => id));
+  const [worst] = [...groupBy(ids, (id) => id)]
+    .filter(([id]) => live.has(id))
+    .sort(([a, ofA], [b, ofB]) => ofB.length - ofA.length || a - b);
+  return worst === undefined ? null : { brokers: [worst[0]], rack: null };
+}
+
+/** The fields that the findings about the loss of any one replica have in common. */
+function replicaFields(shape: ClusterShape, placed: readonly Placed[]) {
+  const brokers = placed.flatMap(({ replicas }) => replicas);
+  return {
+    affected: { ...affectedBy(shape, placed), brokers },
+    details: partitionLines(placed, placementText),
+    outage: worstOutage(shape, brokers),
+  };
+}
+
+function singleReplica({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+  const topics = topicsOf(placed);
+  return finding('single-replica', {
+    level: 'critical',
+    title: `${counted(topics.length, 'topic has', 'topics have')} only one replica`,
+    consequence: 'Each partition is offline while its broker is down, and its records are lost if that disk fails.',
+    ...replicaFields(shape, placed),
+    fix: planner.fix('Add replicas.', topics),
+  });
+}
+
+function singleReplicaDefaults({ brokers }: ClusterShape): Finding[] {
+  const risky = brokers.filter(
+    ({ settings }) =>
+      settings?.['default.replication.factor'] === '1' && settings['auto.create.topics.enable'] === 'true',
+  );
+  return finding('single-replica:defaults', {
+    level: 'info',
+    title: 'Topics that are created automatically get one replica',
+    consequence: 'A client that uses a topic that does not exist yet creates it with a single copy of its records.',
+    affected: { brokers: risky.map(({ id }) => id) },
+    details: risky.map(({ id }) => `broker ${id}: default.replication.factor=1, auto.create.topics.enable=true`),
+    fix:
+      `Set default.replication.factor=${Math.min(3, brokers.length)} on the brokers and controllers, or set ` +
+      'auto.create.topics.enable=false. Both settings need a restart.',
+  });
+}
+
+function restartStopsWrites({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+  const topics = topicsOf(placed);
+  return finding('restart-stops-writes', {
+    level: 'warning',
+    title: `Any restart stops writes to ${plural(topics.length, 'topic')}`,
+    consequence:
+      'Every replica must be in sync. While one is down, writes with acks=all fail with NOT_ENOUGH_REPLICAS. Writes ' +
+      'with acks=1 are acknowledged, but no consumer sees them until the replica is back.',
+    ...replicaFields(shape, placed),
+    fix: planner.fix('Keep more replicas than min.insync.replicas.', topics),
+  });
+}
+
+const internalTopicEffects: Readonly<Record<string, string>> = {
+  __consumer_offsets: 'the groups that are stored in its partitions can neither commit offsets nor accept members',
+  __transaction_state: 'the producers that are stored in its partitions can neither begin nor end transactions',
+  __share_group_state: 'share groups cannot store acknowledgements, and stop receiving records',
+};
+
+function weakTopic({ shape, planner }: Context, name: string, placed: readonly Placed[]): Finding[] {
+  const effect = internalTopicEffects[name] ?? 'its partitions accept no writes';
+  return finding(`weak-internal-topic:${name}`, {
+    level: 'critical',
+    title: placed.some(isSingle) ? `${name} has only one replica` : `Any restart stops writes to ${name}`,
+    consequence: `While a broker with one of its replicas is down, ${effect}.`,
+    ...replicaFields(shape, placed),
+    fix: planner.fix(
+      'Change the topic itself: the brokers’ replication setting applies only when the topic is created.',
+      topicsOf(placed),
+    ),
+  });
+}
+
+const creationSettings = {
+  __consumer_offsets: 'offsets.topic.replication.factor',
+  __transaction_state: 'transaction.state.log.replication.factor',
+};
+
+/** The replication settings of internal topics matter only until the topic exists. */
+function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[] {
+  if (gaps.some(({ part }) => part === 'topics')) return [];
+  const risky = Object.entries(creationSettings)
+    .filter(([topic]) => !topics.some(({ name }) => name === topic))
+    .map(([topic, setting]) => {
+      const ids = brokers.filter(({ settings }) => settings?.[setting] === '1').map(({ id }) => id);
+      return { topic, setting, ids };
+    })
+    .filter(({ ids }) => ids.length > 0);
+  return finding('weak-internal-topic:defaults', {
+    level: 'info',
+    title: `${plural(risky.length, 'internal topic')} will be created with one replica`,
+    consequence: 'The first group or transaction creates the topic, and then depends on a single broker.',
+    affected: { brokers: risky.flatMap(({ ids }) => ids) },
+    details: risky.map(({ topic, setting, ids }) => `${topic}: ${setting}=1 on ${brokersText(ids)}`),
+    fix: `Set ${formatList(risky.map(({ setting }) => setting))} to ${Math.min(3, brokers.length)} and restart the brokers.`,
+  });
+}
+
+/** Reports the partitions that have lost replicas. A healthy partition without a spare replica has its own finding. */
+function checkCurrentState(shape: ClusterShape, all: readonly Placed[]): Finding[] {
+  const inSync = ({ partition }: Placed) => partition.inSyncReplicas;
+  const missing = (each: Placed) => each.replicas.filter((id) => !inSync(each).includes(id));
+  // Kafka caps the minimum by all assigned replicas, including those that a reassignment is adding.
+  const margin = ({ topic, partition }: Placed): number =>
+    partition.inSyncReplicas.length - Math.min(topic.minInSyncReplicas ?? 1, partition.replicas.length);
+  const offline = all.filter(({ partition }) => partition.leader < 0);
+  const online = all.filter(({ partition }) => partition.leader >= 0);
+  const below = online.filter((each) => margin(each) < 0);
+  const atMinimum = online.filter((each) => margin(each) === 0 && missing(each).length > 0);
+  const fenced = new Set(shape.brokers.filter(({ isFenced }) => isFenced).map(({ id }) => id));
+  const recovery = (placed: readonly Placed[]): string => {
+    const absent = distinct(placed.flatMap(missing)).sort((a, b) => a - b);
+    const down = absent.filter((id) => fenced.has(id));
+    if (down.length > 0) return `Start ${brokersText(down)}, and wait until all replicas are in sync.`;
+    if (absent.length === 0) return 'Wait until the reassignment has finished.';
+    return `Wait until the replicas on ${brokersText(absent)} are in sync. If they stay behind, check disks, network and replication throttles there.`;
+  };
+  const stateText = (each: Placed): string =>
+    `${inSync(each).length} of ${each.replicas.length} in sync, min.insync.replicas=${each.topic.minInSyncReplicas ?? 'unknown'}`;
+  const holders = (placed: readonly Placed[]) => placed.flatMap(({ replicas }) => replicas);
+  const needed = atMinimum.flatMap(inSync);
+  const neededIds = distinct(needed).sort((a, b) => a - b);
+  return [
+    ...finding('unsafe-to-stop:offline', {
+      level: 'critical',
+      title: `${counted(offline.length, 'partition is', 'partitions are')} offline`,
+      consequence: 'A partition without a leader can be neither read nor written.',
+      affected: { ...affectedBy(shape, offline), brokers: holders(offline) },
+      details: partitionLines(offline, ({ replicas }) => `no leader, replicas on ${brokersText(replicas)}`),
+      fix: `${recovery(offline)} Do not remove these brokers or their disks: they hold the only copies.`,
+    }),
+    ...finding('unsafe-to-stop:below-minimum', {
+      level: 'critical',
+      title: `${counted(below.length, 'partition has', 'partitions have')} too few in-sync replicas`,
+      consequence:
+        'Writes with acks=all fail now. Writes with acks=1 are acknowledged, but no consumer sees them, so lag looks ' +
+        'normal. No broker with one of these replicas is safe to stop.',
+      affected: { ...affectedBy(shape, below), brokers: holders(below).filter((id) => !fenced.has(id)) },
+      details: partitionLines(below, stateText),
+      outage: worstOutage(shape, below.flatMap(inSync)),
+      fix: recovery(below),
+    }),
+    ...finding('unsafe-to-stop:at-minimum', {
+      level: 'warning',
+      title: `It is not safe to stop ${brokersText(neededIds)} now`,
+      consequence:
+        `${counted(atMinimum.length, 'partition has', 'partitions have')} no in-sync replica to spare. If one more ` +
+        'stops, writes with acks=all fail, and a partition that loses its last one goes offline.',
+      affected: { ...affectedBy(shape, atMinimum), brokers: needed },
+      details: partitionLines(atMinimum, stateText),
+      outage: worstOutage(shape, needed),
+      fix: recovery(atMinimum),
+    }),
+  ];
+}
+
+function rackLoss({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+  const racks = groupBy(
+    shape.brokers.filter(({ isRackKnown }) => isRackKnown),
+    ({ rack }) => rack,
+  );
+  const rackless = racks.get(null) ?? [];
+  const named = [...racks].flatMap(([rack, brokers]) => (rack === null ? [] : [{ rack, brokers }]));
+  const [first] = named;
+  if (first === undefined) return [];
+  if (first.brokers.length === shape.brokers.length) return singleRack(first.rack, first.brokers);
+  const ofRack = ({ rack, brokers }: (typeof named)[number]): Finding[] => {
+    const ids = brokers.map(({ id }) => id);
+    const outside = ({ replicas }: Placed): number => replicas.filter((id) => !ids.includes(id)).length;
+    const offline = placed.filter((each) => outside(each) === 0);
+    const refused = placed.filter((each) => outside(each) > 0 && outside(each) < (each.minimum ?? 1));
+    const fields = (lost: readonly Placed[]) => ({
+      affected: { ...affectedBy(shape, lost), brokers: ids },
+      details: partitionLines(lost, (each) => `${placementText(each)}, ${outside(each)} outside rack ${rack}`),
+      outage: { brokers: ids, rack },
+      fix: planner.fix(
+        'Keep at least min.insync.replicas replicas outside every rack, which takes four replicas or more on two ' +
+          'racks. Kafka never corrects a placement by itself.',
+        topicsOf(lost),
+      ),
+    });
+    return [
+      ...finding(`rack-loss:offline:${rack}`, {
+        level: 'critical',
+        title: `Losing rack ${rack} takes ${plural(offline.length, 'partition')} offline`,
+        consequence: `All replicas are in rack ${rack}. While it is down, they can be neither read nor written.`,
+        ...fields(offline),
+      }),
+      ...finding(`rack-loss:writes:${rack}`, {
+        level: refused.some(({ topic }) => topic.isInternal) ? 'critical' : 'warning',
+        title: `Losing rack ${rack} stops writes to ${plural(refused.length, 'partition')}`,
+        consequence: `Too few replicas are outside rack ${rack}. While it is down, writes with acks=all fail.`,
+        ...fields(refused),
+      }),
+    ];
+  };
+  return [
+    ...named.flatMap(ofRack),
+    ...finding('rack-loss:no-rack', {
+      level: 'warning',
+      title: `${counted(rackless.length, 'broker has', 'brokers have')} no rack, although others do`,
+      consequence: 'Kafka cannot keep replicas apart from a rack that it does not know, and neither can this check.',
+      affected: { brokers: rackless.map(({ id }) => id) },
+      details: rackless.map(({ id }) => `broker ${id}: broker.rack is not set`),
+      fix: 'Set broker.rack on these brokers, restart them one at a time, and check again.',
+    }),
+  ];
+}
+
+function singleRack(rack: string, brokers: readonly ShapeBroker[]): Finding[] {
+  const ids = brokers.map(({ id }) => id);
+  return finding('rack-loss:single-rack', {
+    level: 'warning',
+    title: `All brokers are in rack ${rack}`,
+    consequence: 'Losing that rack takes the whole cluster offline.',
+    affected: { brokers: ids },
+    details: [`rack ${rack}: ${brokersText(ids)}`],
+    outage: { brokers: ids, rack },
+    fix: 'Spread the brokers over three racks, and then reassign the replicas.',
+  });
+}
+
+function singleCopyAcks({ shape, planner }: Context, placed: readonly Placed[]): Finding[] {
+  const weak = placed.filter(({ minimum }) => minimum === 1);
+  const unclean = weak.filter(({ topic }) => topic.allowsUncleanElection === true);
+  const clean = weak.filter(({ topic }) => topic.allowsUncleanElection !== true);
+  const fields = (own: readonly Placed[]) => ({
+    affected: affectedBy(shape, own),
+    details: partitionLines(own, placementText),
+    fix: planner.fix('Require two in-sync replicas, and keep a third so that a broker can restart.', topicsOf(own)),
+  });
+  const shrinks = 'The ISR can shrink to the leader alone, and acks=all then means one disk.';
+  return [
+    ...finding('single-copy-acks:unclean', {
+      level: 'critical',
+      title: `${plural(topicsOf(unclean).length, 'topic')} can discard acknowledged records`,
+      consequence: `${shrinks} If that leader stops, an unclean election picks a replica that lacks those records.`,
+      ...fields(unclean),
+    }),
+    ...finding('single-copy-acks', {
+      level: 'warning',
+      title: `${plural(topicsOf(clean).length, 'topic')} can acknowledge records that have only one copy`,
+      consequence: `${shrinks} If that disk fails, acknowledged records are lost.`,
+      ...fields(clean),
+    }),
+  ];
+}
