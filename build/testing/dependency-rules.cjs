@@ -23,11 +23,11 @@ const layers = {
     'client inspection security view admin groups messages copy lag quorum requests faults topics external shape supervisor',
   'main/registry': 'formats client server',
   'main/registry/server': 'state log operations http',
-  'main/rehearsal': 'delivery-checks timeline incidents clients presets program drills labs probe',
+  'main/rehearsal': 'delivery-checks timeline incidents clients outage presets program drills labs probe',
   app: 'browser cli electron',
   renderer: 'theme engine text ui state features views dev',
   'renderer/features': `stage shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
-    drills generate groups connect topics transactions brokers events partition labs learn matrix palette`,
+    drills rehearsal generate groups connect topics transactions brokers events partition labs learn matrix palette`,
 };
 
 const layerRules = Object.entries(layers).flatMap(([parent, list]) => {

@@ -102,6 +102,11 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'connect.resetOffsets': 'loss',
   'quorum.describe': 'none',
   'quorum.events': 'none',
+  // A rehearsal changes only its own temporary clone.
+  'rehearsal.start': 'none',
+  'rehearsal.cancel': 'none',
+  'rehearsal.get': 'none',
+  'rehearsal.report': 'none',
   'samples.broker': 'none',
   'samples.group': 'none',
   'producers.presets': 'none',

@@ -25,6 +25,7 @@ import { probeInputs, type ProbeOutputs } from './endpoints/probes.ts';
 import { moveInputs, type MoveOutputs } from './endpoints/moves.ts';
 import { producerInputs, type ProducerOutputs } from './endpoints/producers.ts';
 import { quorumInputs, type QuorumOutputs } from './endpoints/quorum.ts';
+import { rehearsalInputs, type RehearsalOutputs } from './endpoints/rehearsals.ts';
 import { requestInputs, type RequestOutputs } from './endpoints/requests.ts';
 import { sampleInputs, type SampleOutputs } from './endpoints/samples.ts';
 import { schemaInputs, type SchemaOutputs } from './endpoints/schemas.ts';
@@ -36,6 +37,7 @@ import type { DrillProgress } from './drill-views.ts';
 import type { KeyLabRunView } from './lab-views.ts';
 import type { ProbeView } from './probe-views.ts';
 import type { PresetBenchmarkView } from './producer-views.ts';
+import type { RehearsalProgress } from './rehearsal-views.ts';
 import type { RequestsPush } from './request-views.ts';
 import type { GroupAlert } from './lag-views.ts';
 import type { ClusterSample } from './sample-views.ts';
@@ -58,6 +60,7 @@ export const endpointInputSchemas = {
   ...probeInputs,
   ...producerInputs,
   ...quorumInputs,
+  ...rehearsalInputs,
   ...requestInputs,
   ...sampleInputs,
   ...faultInputs,
@@ -85,6 +88,7 @@ export type EndpointOutputs = AccessOutputs &
   ProbeOutputs &
   ProducerOutputs &
   QuorumOutputs &
+  RehearsalOutputs &
   RequestOutputs &
   SampleOutputs &
   FaultOutputs &
@@ -113,6 +117,7 @@ export type PushPayloads = {
   readonly 'labs.keys': KeyLabRunView;
   readonly 'probe.progress': ProbeView;
   readonly 'producers.measurement': PresetBenchmarkView;
+  readonly 'rehearsal.progress': RehearsalProgress;
   /** Requests from clients to brokers. Brokers report them only while this channel has a subscriber. */
   readonly 'requests.clients': RequestsPush;
   /** Requests between brokers. */
@@ -130,6 +135,7 @@ export const pushChannelNames = [
   'labs.keys',
   'probe.progress',
   'producers.measurement',
+  'rehearsal.progress',
   'requests.clients',
   'requests.brokers',
   'workspaces.changed',

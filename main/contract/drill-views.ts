@@ -3,6 +3,7 @@
 
 import type { JournalEvent } from '../core/journal.ts';
 import type { IncidentReport, OnCallView } from './incident-views.ts';
+import type { RehearsalResult } from './rehearsal-result.ts';
 import type { ClusterDelta, ClusterView } from './views.ts';
 
 /** A drill in the library, as shown on its card. */
@@ -316,6 +317,8 @@ export type DrillVerdict = {
   readonly shortTimeouts?: readonly ShortTimeout[];
   /** Null unless the drill is an incident. Absent in runs saved by earlier Highwater versions. */
   readonly incident?: IncidentReport | null;
+  /** Present only if the run rehearses a predicted outage on a clone. */
+  readonly rehearsal?: RehearsalResult;
 };
 
 export type RunState = 'preparing' | 'running' | 'settling' | 'passed' | 'failed' | 'aborted';

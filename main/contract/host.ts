@@ -174,7 +174,7 @@ function isEndpoint(name: string): name is Endpoint {
   return Object.hasOwn(endpointInputSchemas, name);
 }
 
-function refusalOf(error: unknown): Refusal {
+export function refusalOf(error: unknown): Refusal {
   if (!(error instanceof Error)) return { code: 'FAILED', message: String(error), advice: null };
   const { code, advice } = error as { code?: unknown; advice?: unknown };
   return {

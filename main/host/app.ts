@@ -45,7 +45,14 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
     },
     open: ({ path, settings }, secrets) =>
       settings.kind === 'external'
-        ? ExternalCluster.open({ runtime: nodeRuntime(), settings, secrets, path, keepsLagHistory: true })
+        ? ExternalCluster.open({
+            runtime: nodeRuntime(),
+            settings,
+            secrets,
+            path,
+            keepsLagHistory: true,
+            rehearsals: Engine.rehearsalServices(brokerScript),
+          })
         : prepareWorkspaceCluster(path, settings, brokerScript),
     checkConfigs: checkBrokerConfigs,
   });

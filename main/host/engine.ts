@@ -42,6 +42,7 @@ import { createStartupTopics, type StartupTopics } from '../cluster/topics/first
 import type { ProjectStart } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
 import type { ProjectRun } from './project/project-run.ts';
+import { RehearsalHost, type RehearsalServices } from './rehearse/rehearsal-host.ts';
 import { runAllSteps } from './run-all-steps.ts';
 import { ClusterEndpointServices } from './cluster-endpoint-services.ts';
 import { ClusterPublisher } from './cluster-publisher.ts';
@@ -66,6 +67,9 @@ const sharedDrillPrefix = 'drill-';
  */
 const electionWaitMs = 250;
 
+/** The build puts the drill files next to the broker bundle's folder. */
+const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirname(brokerScript)), 'drills');
+
 export class Engine implements HostedCluster {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
@@ -75,6 +79,7 @@ export class Engine implements HostedCluster {
   readonly #fleet: BrokerFleet;
   readonly #drills: DrillHost;
   readonly #probes: ProbeHost;
+  readonly #rehearsals: RehearsalHost;
   readonly #keyLab: KeyLab;
   readonly #connect: ConnectHandlers;
   readonly #pushes = new PushDispatcher();
@@ -156,8 +161,7 @@ export class Engine implements HostedCluster {
       Engine.openFresh(needs, { dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript });
     this.#drills = new DrillHost({
       runtime,
-      // The build puts the drill files next to the broker bundle's folder.
-      catalogDirectory: join(dirname(dirname(brokerScript)), 'drills'),
+      catalogDirectory: catalogDirectoryOf(brokerScript),
       runsDirectory: this.directory.file('drills'),
       world: () => this.drillWorld(sharedDrillPrefix),
       probesDirectory: this.directory.file('probes'),
@@ -169,6 +173,12 @@ export class Engine implements HostedCluster {
       directory: this.directory.file('probes'),
       openCluster,
       push: (view) => this.#pushes.push('probe.progress', view),
+    });
+    this.#rehearsals = new RehearsalHost({
+      runtime,
+      ...Engine.rehearsalServices(brokerScript),
+      check: () => this.api().handlers['health.check']({ observeMs: 0 }),
+      push: (progress) => this.#pushes.push('rehearsal.progress', progress),
     });
     this.#connect = createConnectHandlers(() => readConnectAccess(runtime.disk, this.directory.path), {
       clock: runtime.clock,
@@ -201,12 +211,23 @@ export class Engine implements HostedCluster {
   }
 
   /** Starts an ephemeral cluster for one drill or probe. Throws ClusterError if it cannot start. */
-  static async openFresh(
+  static openFresh(
     { brokers, profile, configs, schemaRegistry }: ClusterRequirements,
     place: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
   ): Promise<TemporaryCluster> {
-    const needs = { brokers, profile, configs, schemaRegistry };
-    const engine = await Engine.prepare({ ...place, ...needs, ephemeral: true, port: 0 });
+    return Engine.#openEphemeral({ ...place, brokers, profile, configs, schemaRegistry });
+  }
+
+  static rehearsalServices(brokerScript: string): RehearsalServices {
+    return {
+      startClone: (launch) =>
+        Engine.#openEphemeral({ ...launch, dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript }),
+      catalogDirectory: catalogDirectoryOf(brokerScript),
+    };
+  }
+
+  static async #openEphemeral(options: EngineOptions): Promise<TemporaryCluster> {
+    const engine = await Engine.prepare({ ...options, ephemeral: true, port: 0 });
     try {
       await engine.start();
     } catch (error) {
@@ -239,7 +260,7 @@ export class Engine implements HostedCluster {
   stop(): Promise<void> {
     return runAllSteps([
       () => this.#projectRun?.stop(),
-      () => Promise.all([this.#drills.stop(), this.#probes.stop()]),
+      () => Promise.all([this.#drills.stop(), this.#probes.stop(), this.#rehearsals.stop()]),
       () => this.#keyLab.stop(),
       () => this.#screens.stop(),
       () => this.#fleet.close(),
@@ -361,6 +382,7 @@ export class Engine implements HostedCluster {
         ...this.#fleet.handlers(),
         ...this.#drills.handlers(),
         ...this.#probes.handlers(),
+        ...this.#rehearsals.handlers(),
         ...this.#keyLab.handlers(),
         ...this.#connect,
         ...delegatingSchemaHandlers(() => this.#schemaRegistry?.handlers ?? null),

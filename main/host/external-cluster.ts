@@ -35,6 +35,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { LoginGate } from '../wire/net/login-gate.ts';
 import { listPresetViews } from '../rehearsal/presets/preset-measurements.ts';
 import { HealthHandlers } from './risks/health-handlers.ts';
+import { RehearsalHost, type RehearsalServices } from './rehearse/rehearsal-host.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
 export type ExternalClusterOptions = {
@@ -49,6 +50,8 @@ export type ExternalClusterOptions = {
   readonly needsView?: boolean | undefined;
   /** Serves the `schemas.*` endpoints instead of the registry in `settings`. */
   readonly schemas?: SchemaHandlers | undefined;
+  /** Set by the app only. Without it, the `rehearsal.*` endpoints are not served. */
+  readonly rehearsals?: RehearsalServices;
 };
 
 export class ExternalCluster implements HostedCluster {
@@ -69,6 +72,7 @@ export class ExternalCluster implements HostedCluster {
   readonly #groups: GroupAdmin;
   readonly #lag: LagMonitor;
   readonly #health: HealthHandlers;
+  readonly #rehearsals: RehearsalHost | null;
   readonly #pushes = new PushDispatcher();
   readonly #handlers: EndpointHandlers;
 
@@ -144,6 +148,15 @@ export class ExternalCluster implements HostedCluster {
       this.#client.requireSameCluster();
       return clientOf('highwater-check');
     });
+    this.#rehearsals =
+      options.rehearsals === undefined
+        ? null
+        : new RehearsalHost({
+            runtime,
+            ...options.rehearsals,
+            check: () => this.#handlers['health.check']({ observeMs: 0 }),
+            push: (progress) => this.#pushes.push('rehearsal.progress', progress),
+          });
     const readConnect = () => (path === null ? null : readConnectAccess(runtime.disk, path));
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls });
     this.#handlers = guarded({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watch.pollNow());
@@ -184,7 +197,7 @@ export class ExternalCluster implements HostedCluster {
     this.#readingClient.close();
     this.#pulseClient.close();
     this.#controllerClient.close();
-    return Promise.resolve();
+    return this.#rehearsals?.stop() ?? Promise.resolve();
   }
 
   api(): EngineApi {
@@ -232,6 +245,7 @@ export class ExternalCluster implements HostedCluster {
       ...this.#groups.handlers(),
       ...this.#lag.handlers(),
       ...this.#health.handlers(),
+      ...this.#rehearsals?.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),
       ...new AccessAdmin(client, this.#runtime).handlers(),
       ...delegatingSchemaHandlers(() => this.#schemas, 'name it in the settings of the connection'),

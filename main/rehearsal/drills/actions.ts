@@ -16,7 +16,7 @@ import { runTrial } from '../program/trial.ts';
 export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
 /** Actions that do not wait for a condition or a duration. */
-export type ImmediateAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' }>;
+export type ImmediateAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' | 'measure' }>;
 
 export type ActionContext = {
   readonly world: RunEnvironment;
@@ -198,7 +198,7 @@ export async function createDrillTopics(
   onMade: (topicId: string) => void,
 ): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>();
-  for (const topic of plan.topics) {
+  for (const topic of plan.topics.filter(({ exists }) => exists !== true)) {
     const first = topic.leadBy === null ? null : resolve(topic.leadBy);
     const without = topic.without === null ? null : resolve(topic.without);
     const isPlaced = first !== null || without !== null || topic.rotateLeaders === true;

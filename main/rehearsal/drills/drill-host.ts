@@ -1,7 +1,6 @@
 // Implements the drill endpoints: the library, running one drill at a time, saved runs and reports.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { mergeClientMarks } from '../timeline/drill-marks.ts';
 import type { DrillProgress, DrillRunRecord, DrillSummary } from '../../contract/drill-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -10,6 +9,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { ChangedQuotas } from './changed-quotas.ts';
 import { DrillLibrary, summarizeDrillPlan } from './drill-library.ts';
 import type { DrillPlan } from './drill-plan.ts';
+import { limitToTopics, mergeDrillProgress } from './drill-progress.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { EarlierRuns } from './earlier-run.ts';
@@ -19,7 +19,6 @@ import { CreatedTopics } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
-import type { ClusterView } from '../../contract/views.ts';
 import { readReportPlayer } from './report/replay.ts';
 import { renderHtmlReport } from './report/html-report.ts';
 import { renderJunitReport } from './report/junit-report.ts';
@@ -198,7 +197,7 @@ export class DrillHost {
       onProgress: (told) => {
         const shown = own === null || isSecret ? {} : { ownCluster: limitToTopics(own.world.view(), told.topics) };
         const progress = { ...told, ...shown, isOnOwnCluster };
-        this.#progress = joined(this.#progress, progress);
+        this.#progress = mergeDrillProgress(this.#progress, progress);
         // The final progress update is pushed by `#onEnd`, once the saved run can be read.
         if (!progress.isOver) this.#options.push(progress);
       },
@@ -255,27 +254,6 @@ type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
 /** The prefix of an incident's run id. The id omits the drill's name, which would reveal the cause. */
 const incidentRun = 'incident-';
-
-/** The number of a dedicated cluster's latest events that each progress update carries. */
-const ownEventsMax = 300;
-
-function limitToTopics(view: ClusterView, topics: readonly string[]): ClusterView {
-  const partitions = view.partitions.filter(({ topic }) => topics.includes(topic));
-  const events = view.events.filter(({ entry }) => !('topic' in entry) || topics.includes(entry.topic));
-  return { ...view, partitions, events: events.slice(-ownEventsMax) };
-}
-
-/** Merges a progress update into the accumulated progress. */
-function joined(known: DrillProgress | null, added: DrillProgress): DrillProgress {
-  if (known?.runId !== added.runId) return added;
-  const from = added.steps[0]?.index ?? known.steps.length;
-  return {
-    ...added,
-    steps: [...known.steps.slice(0, from), ...added.steps],
-    samples: [...known.samples, ...added.samples],
-    marks: mergeClientMarks(known.marks, added.marks),
-  };
-}
 
 /**
  * Whether the drill needs a temporary cluster. Throws ClusterError if the current cluster meets the drill's

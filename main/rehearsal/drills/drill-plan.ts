@@ -60,6 +60,8 @@ export type DrillAction =
       /** The fault's parameters, in the fault's own names and units. */
       readonly amounts: Readonly<Record<string, unknown>>;
     }
+  /** Runs a measurement that the caller supplies, and records the description that it returns. Files cannot use it. */
+  | { readonly kind: 'measure'; readonly text: string; run(): Promise<string> }
   | { readonly kind: 'dropMessages' }
   | { readonly kind: 'heal'; readonly who: BrokerRole | null }
   | { readonly kind: 'startProducer' | 'stopProducer'; readonly producer: string }
@@ -97,6 +99,8 @@ export type TopicPlan = {
   /** A broker that gets no replica. */
   readonly without: BrokerRole | null;
   readonly configs: Readonly<Record<string, string>>;
+  /** True if the caller has created the topic, so that the run uses it as it is. */
+  readonly exists?: boolean;
 };
 
 export type IncidentSignal = {

@@ -47,6 +47,8 @@ export type DrillRunOptions = {
   readonly earlier?: EarlierRuns;
   /** Tracks the run's quota changes on a persistent cluster, so that they can be undone. */
   readonly quotas?: ChangedQuotas;
+  /** If true, an aborted run neither restores the cluster nor reads its logs. For a cluster that is about to be removed. */
+  readonly skipsSettlingOnAbort?: boolean;
   /** Called with the id of each created topic. */
   readonly onTopicMade?: (topicId: string) => void;
 };
@@ -90,6 +92,8 @@ export class DrillRun {
   readonly #narrator: RunNarrator;
   readonly #progress = new RunProgress();
   #isAborted = false;
+  /** Set once the run only stops its clients and computes the verdict, which an abort must not interrupt. */
+  #isEnding = false;
   #nextSampleMs = 0;
 
   constructor(options: DrillRunOptions) {
@@ -152,6 +156,7 @@ export class DrillRun {
       failure = errorMessage(error);
     }
     try {
+      if (this.#options.skipsSettlingOnAbort === true) this.#checkAborted();
       const outcome = failure === null ? 'All steps are done. ' : '';
       this.#enterState('settling', `${outcome}Ending faults, waiting for the clients and reading the logs.`);
       world.incidentFilter.lift();
@@ -159,10 +164,12 @@ export class DrillRun {
       logs = await finishRunAndReadLogs({ plan, world, client: this.#client, clients, clock: this.#clock });
     } catch (error) {
       failure ??= errorMessage(error);
+      this.#isEnding = true;
       let isOver = false;
       void this.#clients.end().then(() => (isOver = true));
       await this.#clock.until(() => isOver, endingMs);
     }
+    this.#isEnding = true;
     await this.#clock.pause(telemetryDelayMs);
     end();
     this.#client.close();
@@ -284,7 +291,8 @@ export class DrillRun {
   }
 
   #checkAborted(): void {
-    if (this.#isAborted && this.#progress.state !== 'settling') throw new Aborted('the run was stopped');
+    const mustSettle = this.#progress.state === 'settling' && this.#options.skipsSettlingOnAbort !== true;
+    if (this.#isAborted && !mustSettle && !this.#isEnding) throw new Aborted('the run was stopped');
   }
 
   #judge(failure: string | null, logs: readonly FinalLog[]): DrillVerdict {

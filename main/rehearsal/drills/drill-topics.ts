@@ -25,10 +25,11 @@ export function areTopicsReady(
   return plan.topics.every((topic) => {
     const name = prefix + topic.name;
     // The view may still show an earlier run's topic of the same name.
-    if (topics.find((each) => each.topic === name)?.topicId !== ids.get(topic.name)) return false;
+    const topicId = topics.find((each) => each.topic === name)?.topicId;
+    if (topic.exists !== true && topicId !== ids.get(topic.name)) return false;
     const mine = partitions.filter((each) => each.topic === name);
     const isWhole = (each: (typeof mine)[number]) =>
-      each.leader >= 0 && each.inSyncReplicas.length === topic.replicationFactor && each.highWatermark !== null;
+      each.leader >= 0 && each.inSyncReplicas.length >= topic.replicationFactor && each.highWatermark !== null;
     return mine.length === topic.partitions && mine.every(isWhole);
   });
 }

@@ -56,6 +56,8 @@ export class StepRunner {
       case 'pause':
         await clock.pause(action.forMs);
         return { detail: '', brokerId: null };
+      case 'measure':
+        return { detail: await clock.meanwhile(action.run()), brokerId: null };
       case 'rollingRestart':
         return this.#rollingRestart(action.between);
       default: {
@@ -142,6 +144,7 @@ export function stepKindOf(action: DrillAction): DrillStepKind {
   switch (action.kind) {
     case 'wait':
     case 'pause':
+    case 'measure':
       return 'wait';
     case 'broker':
       return action.verb === 'start' || action.verb === 'resume' ? 'repair' : 'fault';

@@ -15,6 +15,8 @@ export function stepText(action: DrillAction): string {
       return `Wait until ${waitText(action)}`;
     case 'pause':
       return `Wait ${faultDurationText(action.forMs)}`;
+    case 'measure':
+      return action.text;
     case 'broker':
       return `${brokerVerbs[action.verb]} ${roleText(action.who)}`;
     case 'rollingRestart':

@@ -13,11 +13,12 @@ import { describeWriteOutage } from './client-gaps.ts';
 import { formatDuration, plural } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 import { measureLabel, measureText } from './measure-words.ts';
+import { describeOutcome } from './rehearsal-words.ts';
 
 type Clause = { readonly text: string; readonly tone: StateTone };
 
 export type VerdictHeadline = {
-  /** `Passed`, `Failed`, or an incident's outcome. */
+  /** `Passed`, `Failed`, or the outcome of an incident or a rehearsal. */
   readonly status: string;
   /** The pieces of the sentence, including its punctuation. */
   readonly parts: readonly Clause[];
@@ -46,6 +47,14 @@ export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
     return {
       status: describeIncidentOutcome(incident),
       parts: toSentence([...describeIncident(incident), ...harms]),
+      unmet,
+    };
+  }
+  if (verdict.rehearsal?.observed) {
+    const { observed, differences } = verdict.rehearsal;
+    return {
+      status: differences.length > 0 ? 'Not as predicted' : passed ? 'As predicted' : 'Failed',
+      parts: toSentence([...describeOutcome(observed), ...harms]),
       unmet,
     };
   }

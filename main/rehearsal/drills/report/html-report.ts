@@ -14,6 +14,7 @@ import { chartHtml, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentCss, incidentHtml } from './incident-html.ts';
 import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
+import { rehearsalCss, rehearsalHtml } from './rehearsal-report.ts';
 import { replayHtml, type ReportPlayer } from './replay.ts';
 import { detailsHtml, headlineHtml, ledgerChartHtml, nextStepHtml, verdictCss } from './verdict-html.ts';
 import { runLogText } from './verdict-text.ts';
@@ -24,7 +25,7 @@ th{color:var(--soft);font-weight:500}th:first-child,td:first-child{text-align:le
 .ok{color:var(--ok)}.bad{color:var(--bad)}.wide>svg{display:block;width:100%;height:auto;margin:4px 0}
 svg text{font:11px system-ui,sans-serif;fill:var(--soft)}svg .bar-label{fill:var(--fg);stroke:color-mix(in srgb,var(--tone) 25%,var(--bg));stroke-width:3;stroke-linejoin:round;paint-order:stroke}svg .outage{fill:var(--bad)}.legend b{color:var(--fg)}pre{background:var(--panel);padding:12px;white-space:pre-wrap;overflow-wrap:anywhere;font-size:12px;border-radius:4px}.wide{overflow-x:auto}.wide>svg{min-width:760px}.legend svg{display:inline-block;width:14px;margin:0 6px 0 0;vertical-align:-2px}.story{max-width:72ch}summary{font-size:15px;font-weight:700;margin:24px 0 8px;cursor:pointer}
 .course{margin:0;padding:0;list-style:none;font-variant-numeric:tabular-nums}.course li{display:flex;gap:12px;padding:2px 0}.course time{flex:none;width:56px;text-align:right;color:var(--soft)}
-${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}`;
+${verdictCss}${incidentCss}${clientOutagesCss}${rebalancesCss}${rehearsalCss}`;
 
 /** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
 type Head = string | { readonly words: string };
@@ -41,6 +42,7 @@ export function renderHtmlReport(run: DrillRunRecord, player: ReportPlayer | nul
     charts.map((chart) => ((chart.kind === mainKind) === isMain ? chartHtml(run, chart, isMain) : '')).join('');
   const body = `<p class="soft">${text(run.drill)} · ${formatReportTime(run.startedWallMs)} · ${text(run.brokers)} brokers · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
 ${verdict === null ? '<p>No verdict.</p>' : headlineHtml(verdict)}
+${verdict?.rehearsal ? rehearsalHtml(verdict.rehearsal) : ''}
 ${replayHtml(run, player)}
 ${mainKind === 'records' && verdict !== null ? ledgerChartHtml(verdict) : chartsHtml(true)}
 ${verdict?.incident ? incidentHtml(verdict.incident) : ''}
@@ -54,9 +56,14 @@ ${clientOutagesHtml(run)}
 ${rebalancesHtml(run)}
 <h2>Steps</h2>${stepsTable(run)}
 <details><summary>Full log</summary><pre>${text(runLogText(run))}</pre></details>
-<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
-${nextStepHtml(run)}`;
+${verdict?.rehearsal ? '' : repeatHtml(run)}`;
   return renderReportPage({ title: run.title, kind: 'drill report', style, body, scriptSha256: player?.sha256 });
+}
+
+/** A rehearsal has neither a drill file nor a place in the course, so its report leaves this out. */
+function repeatHtml(run: DrillRunRecord): string {
+  return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
+${nextStepHtml(run)}`;
 }
 
 /** Renders the drill's description, or nothing if this version cannot parse the drill file. */

@@ -1,0 +1,30 @@
+// Endpoints that rehearse an outage on a temporary clone. They only read the cluster that they are sent to. One
+// rehearsal runs at a time, and the runs of the latest subject are kept in memory.
+
+import * as v from 'valibot';
+import type { RehearsalView } from '../rehearsal-views.ts';
+
+const name = v.pipe(v.string(), v.minLength(1), v.maxLength(1024));
+
+export const rehearsalInputs = {
+  /** Returns at once. The `rehearsal.progress` channel reports the rest. */
+  'rehearsal.start': v.object({
+    subject: v.union([
+      v.strictObject({ findingId: name }),
+      v.strictObject({ without: v.pipe(v.array(name), v.minLength(1), v.maxLength(1000), v.readonly()) }),
+    ]),
+    appliesFix: v.boolean(),
+  }),
+  /** Resolves when the clone has been removed. */
+  'rehearsal.cancel': v.object({}),
+  'rehearsal.get': v.object({}),
+  'rehearsal.report': v.object({ run: v.picklist(['original', 'fixed']) }),
+} as const;
+
+export type RehearsalOutputs = {
+  'rehearsal.start': null;
+  'rehearsal.cancel': null;
+  /** Null if no rehearsal has been started. */
+  'rehearsal.get': RehearsalView | null;
+  'rehearsal.report': { readonly fileName: string; readonly text: string };
+};

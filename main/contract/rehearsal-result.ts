@@ -1,0 +1,43 @@
+// The result of a rehearsal: an outage that was predicted for a cluster and then carried out on a clone of it.
+
+import type { CloneNote } from './clone-views.ts';
+
+/** What an outage stops. Partitions are named `topic-partition`, and every list is sorted. */
+export type OutageOutcome = {
+  readonly offline: readonly string[];
+  readonly writesRefused: readonly string[];
+  readonly groupsStopped: readonly string[];
+  /** Null if the prediction could not tell. */
+  readonly quorumLost: boolean | null;
+};
+
+export type OutcomeList = Exclude<keyof OutageOutcome, 'quorumLost'>;
+
+export type RehearsalDifference = {
+  readonly field: keyof OutageOutcome;
+  /** The partition or group, or `quorum`. */
+  readonly subject: string;
+  /** Whether the failure was only predicted or only observed. */
+  readonly only: 'predicted' | 'observed';
+};
+
+export type RehearsalResult = {
+  /** The outage, as `broker:2` or `rack:a`. */
+  readonly without: readonly string[];
+  /** The prediction for the source, limited to the partitions and groups that the clone has. */
+  readonly predicted: OutageOutcome;
+  /** Measured with requests to the clone. Null if the run ended before the measurement. */
+  readonly observed: OutageOutcome | null;
+  /** The reason that the clone gave for each observed failure, such as NOT_ENOUGH_REPLICAS. */
+  readonly responses: Readonly<Record<OutcomeList, Readonly<Record<string, string>>>>;
+  /** Where the observation contradicts the prediction. An outcome that was predicted as unknown contradicts nothing. */
+  readonly differences: readonly RehearsalDifference[];
+  /** The numbers of partitions and groups that were tested. */
+  readonly tested: { readonly partitions: number; readonly groups: number };
+  /** The fixes that the clone was built with. Empty for a rehearsal of the cluster as it is. */
+  readonly appliedFixes: readonly string[];
+  /** The fixes that another rehearsal of the same outage can apply. */
+  readonly availableFixes: readonly string[];
+  /** The ways in which the clone differs from the source. */
+  readonly notes: readonly CloneNote[];
+};

@@ -1,0 +1,90 @@
+// Builds a rehearsal's result from its plan and from what was observed on the clone. Pure.
+
+import type {
+  OutageOutcome,
+  OutcomeList,
+  RehearsalDifference,
+  RehearsalResult,
+} from '../../contract/rehearsal-result.ts';
+import { canProbeWrites, type Observation } from '../../rehearsal/outage/outage-observer.ts';
+import type { RehearsalPlan } from './plan-rehearsal.ts';
+
+const sorted = (names: Iterable<string>): string[] =>
+  [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+
+/** `observation` is null if the run ended before the measurement. */
+export function compareOutcomes(plan: RehearsalPlan, observation: Observation | null): RehearsalResult {
+  const { prediction, clone } = plan;
+  const untestable = clone.topics.map(({ name }) => name).filter((name) => !canProbeWrites(name));
+  const predicted: OutageOutcome = {
+    offline: sorted(prediction.offline),
+    writesRefused: sorted(prediction.writesRefused.filter((name) => !untestable.includes(name.replace(/-\d+$/, '')))),
+    groupsStopped: sorted(prediction.groupsStopped),
+    quorumLost: prediction.quorumLost,
+  };
+  const responses = {
+    offline: Object.fromEntries(observation?.unreadable ?? []),
+    writesRefused: Object.fromEntries(observation?.unwritable ?? []),
+    groupsStopped: Object.fromEntries(observation === null ? [] : findStoppedGroups(plan.groups, observation)),
+  };
+  const observed = observation && {
+    offline: sorted(Object.keys(responses.offline)),
+    writesRefused: sorted(Object.keys(responses.writesRefused)),
+    groupsStopped: sorted(Object.keys(responses.groupsStopped)),
+    quorumLost: observation.isQuorumLost,
+  };
+  const untestableNote = { kind: 'left-out', text: 'Writes that no client can test', subjects: untestable } as const;
+  return {
+    without: plan.without,
+    predicted,
+    observed,
+    responses,
+    differences: observed === null ? [] : findDifferences(predicted, observed, prediction.unknown),
+    tested: {
+      partitions: clone.topics.reduce((sum, { replicaAssignment }) => sum + replicaAssignment.length, 0),
+      groups: plan.groups.length,
+    },
+    appliedFixes: plan.appliedFixes,
+    availableFixes: plan.availableFixes,
+    notes: [
+      ...plan.notes,
+      ...(untestable.length === 0 ? [] : [untestableNote]),
+      ...prediction.unknown.reasons.map((text) => ({ kind: 'not-read', text, subjects: [] }) as const),
+    ],
+  };
+}
+
+/** A group is stopped if its commit failed, or if a partition that it reads could not be read. */
+function findStoppedGroups(groups: RehearsalPlan['groups'], observation: Observation): [string, string][] {
+  return groups.flatMap(({ groupId, partitions }): [string, string][] => {
+    const response = observation.cannotCommit.get(groupId);
+    if (response !== undefined) return [[groupId, `commit failed with ${response}`]];
+    const isUnreadable = partitions?.some(({ topic, partition }) =>
+      observation.unreadable.has(`${topic}-${partition}`),
+    );
+    return isUnreadable === true ? [[groupId, 'reads an offline partition']] : [];
+  });
+}
+
+function findDifferences(
+  predicted: OutageOutcome,
+  observed: OutageOutcome,
+  unknown: RehearsalPlan['prediction']['unknown'],
+): RehearsalDifference[] {
+  const ofList = (field: OutcomeList, undecided: readonly string[]): RehearsalDifference[] => {
+    const only = (side: RehearsalDifference['only'], names: readonly string[], others: ReadonlySet<string>) =>
+      names.filter((name) => !others.has(name)).map((subject) => ({ field, subject, only: side }));
+    return [
+      ...only('predicted', predicted[field], new Set(observed[field])),
+      ...only('observed', observed[field], new Set([...predicted[field], ...undecided])),
+    ];
+  };
+  const isQuorumDifferent = predicted.quorumLost !== null && predicted.quorumLost !== observed.quorumLost;
+  const side = predicted.quorumLost === true ? 'predicted' : 'observed';
+  return [
+    ...ofList('offline', unknown.partitions),
+    ...ofList('writesRefused', unknown.partitions),
+    ...ofList('groupsStopped', unknown.groups),
+    ...(isQuorumDifferent ? [{ field: 'quorumLost', subject: 'quorum', only: side } as const] : []),
+  ];
+}

@@ -1,0 +1,116 @@
+import { describe, expect, it } from 'vitest';
+import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import type { ClusterShape } from '../../contract/cluster-shape.ts';
+import type { CheckReport, Finding } from '../../contract/findings.ts';
+import type { Observation } from '../../rehearsal/outage/outage-observer.ts';
+import { buildComparisonRows } from '../../rehearsal/timeline/rehearsal-words.ts';
+import { compareOutcomes } from './compare-outcomes.ts';
+import { planRehearsal } from './plan-rehearsal.ts';
+import { planRehearsalLoad } from './rehearsal-drill.ts';
+
+const orders = topicShape('orders', [[2]]);
+const weakShape = clusterShape({ topics: [orders, topicShape('sound')], groups: [groupShape('billing', [orders])] });
+const singleReplica: Finding = {
+  id: 'single-replica',
+  check: 'single-replica',
+  level: 'critical',
+  title: '1 topic has only one replica',
+  consequence: '',
+  affected: { topics: ['orders'], partitions: ['orders-0'], groups: ['billing'], brokers: [2] },
+  details: [],
+  outage: { brokers: [2], rack: null },
+  fix: {
+    text: 'Add replicas.',
+    commands: [],
+    actions: [{ kind: 'move-replicas', moves: [{ topic: 'orders', partition: 0, replicas: [2, 1, 3] }] }],
+  },
+};
+const withoutBroker2 = { without: ['broker:2'] };
+const nothingFails: Observation = {
+  isQuorumLost: false,
+  unreadable: new Map(),
+  unwritable: new Map(),
+  cannotCommit: new Map(),
+};
+
+function reportOf(shape: ClusterShape, ...findings: Finding[]): CheckReport {
+  return { shape, findings, notChecked: [], passed: [] };
+}
+
+describe('planRehearsal', () => {
+  it('stops the brokers of a finding, and runs clients on its topics first', () => {
+    const plan = planRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
+    expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
+    expect(plan.prediction).toMatchObject({ offline: ['orders-0'], groupsStopped: ['billing'] });
+    const { producers, groups } = planRehearsalLoad(plan);
+    expect(producers.map(({ topic }) => topic)).toEqual(['orders', 'sound']);
+    expect(groups).toMatchObject([{ name: 'billing', topic: 'orders' }]);
+  });
+
+  it('builds the clone of a what-if with the fixes of the related findings', () => {
+    const plan = planRehearsal(reportOf(weakShape, singleReplica), withoutBroker2, true);
+    expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 1, 3]]);
+    expect(plan.prediction).toMatchObject({ offline: [], writesRefused: [], groupsStopped: [] });
+    expect(plan.appliedFixes).toEqual(['Add replicas.']);
+  });
+
+  it('rejects subjects that cannot be rehearsed', () => {
+    const report = reportOf(weakShape, { ...singleReplica, id: 'disk', outage: null });
+    expect(() => planRehearsal(report, { findingId: 'disk' }, false)).toThrow('cannot be rehearsed');
+    expect(() => planRehearsal(report, { findingId: 'other' }, false)).toThrow('no finding "other"');
+    expect(() => planRehearsal(report, { without: ['rack:z'] }, false)).toThrow('no rack:z');
+    expect(() => planRehearsal(report, withoutBroker2, true)).toThrow('no suggested fix');
+  });
+
+  it('reproduces brokers that are down, replicas that lag and leaders that are not preferred', () => {
+    const shape = clusterShape({
+      brokers: [brokerShape(1, 'a'), brokerShape(2, 'b'), brokerShape(3, 'c'), brokerShape(4, 'c', { isFenced: true })],
+      topics: [topicShape('orders', [{ replicas: [1, 4, 3, 2], inSyncReplicas: [2, 3] }])],
+    });
+    const plan = planRehearsal(reportOf(shape), { without: ['rack:c'] }, false);
+    expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 6, 4, 3]]);
+    expect(plan).toMatchObject({ downIds: [4, 6], stoppedIds: [3] });
+  });
+
+  it('gives a cluster with an unknown quorum a controller that stays up', () => {
+    const plan = planRehearsal(reportOf({ ...weakShape, quorum: null }), { without: ['broker:1', 'broker:2'] }, false);
+    expect(plan.clone.brokers.filter(({ isVoter }) => isVoter).map(({ id }) => id)).toEqual([4]);
+  });
+
+  it('limits the prediction for a large cluster to the partitions and groups that it tests', () => {
+    const topics = Array.from({ length: 1000 }, (_, index) => topicShape(`topic-${index}`, [[2]]));
+    const groups = topics.map((topic) => groupShape(`reads-${topic.name}`, [topic]));
+    const plan = planRehearsal(reportOf(clusterShape({ topics, groups })), withoutBroker2, false);
+    const cloned = plan.clone.topics.filter(({ name }) => name.startsWith('topic-'));
+    expect(cloned.length).toBeLessThan(1000);
+    expect(plan.prediction.offline).toEqual(cloned.map(({ name }) => `${name}-0`));
+    expect(plan.prediction.groupsStopped).toEqual(cloned.map(({ name }) => `reads-${name}`));
+  });
+});
+
+describe('compareOutcomes', () => {
+  const plan = planRehearsal(reportOf(weakShape), withoutBroker2, false);
+
+  it('counts a group as stopped when a partition that it reads could not be read', () => {
+    const unreadable = new Map([['orders-0', 'LEADER_NOT_AVAILABLE']]);
+    const result = compareOutcomes(plan, { ...nothingFails, unreadable });
+    expect(result.observed).toEqual(result.predicted);
+    expect(result.differences).toEqual([]);
+  });
+
+  it('reports disagreements in both directions', () => {
+    const unwritable = new Map([['sound-1', 'NOT_ENOUGH_REPLICAS']]);
+    const result = compareOutcomes(plan, { ...nothingFails, unwritable, isQuorumLost: true });
+    expect(buildComparisonRows(result).map(({ differences }) => differences)).toEqual([
+      ['Predicted but not observed: orders-0'],
+      ['Observed but not predicted: sound-1'],
+      ['Predicted but not observed: billing'],
+      ['Observed but not predicted: the loss of the quorum'],
+    ]);
+  });
+
+  it('shows a run without a measurement as not measured', () => {
+    const rows = buildComparisonRows(compareOutcomes(plan, null));
+    expect(new Set(rows.map(({ observed }) => observed))).toEqual(new Set(['not measured']));
+  });
+});

@@ -1,0 +1,164 @@
+// Decides what a rehearsal clones, which brokers it stops, and what the prediction for them is. Pure.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { CloneNote, ClonePlan } from '../../contract/clone-views.ts';
+import type { ClusterShape, ShapeGroup } from '../../contract/cluster-shape.ts';
+import type { CheckReport, Finding } from '../../contract/findings.ts';
+import { toOutageCluster } from '../../contract/outage/from-shape.ts';
+import type { OutageGroup } from '../../contract/outage/outage-cluster.ts';
+import { formatOutageTarget, parseOutageTarget, type OutageTarget } from '../../contract/outage/outage-targets.ts';
+import { predictOutage, type OutagePrediction } from '../../contract/outage/predict-outage.ts';
+import { whyNotRehearsable, type RehearsalSubject } from '../../contract/rehearsal-views.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { planClone } from '../clone/plan-clone.ts';
+import { applyFixActions, isFixApplicable } from './apply-fix.ts';
+import { reproduceState } from './reproduce-state.ts';
+
+export type RehearsalPlan = {
+  readonly without: readonly string[];
+  readonly clone: ClonePlan;
+  /** The clone's nodes that are stopped first, to match the source's present state. */
+  readonly downIds: readonly number[];
+  /** The clone's nodes that the outage stops. */
+  readonly stoppedIds: readonly number[];
+  /** The groups to test, with the partitions of the clone that each reads. */
+  readonly groups: readonly OutageGroup[];
+  /** The prediction for the source, limited to the clone's partitions and to `groups`. */
+  readonly prediction: OutagePrediction;
+  /** The topics that the subject is about, which get the drill's producers first. */
+  readonly affectedTopics: readonly string[];
+  readonly appliedFixes: readonly string[];
+  readonly availableFixes: readonly string[];
+  readonly notes: readonly CloneNote[];
+};
+
+/** These limits keep a rehearsal at about a minute on a laptop. */
+const replicasMax = 600;
+const groupsMax = 64;
+const nodesMax = 24;
+
+/** Throws ClusterError if the subject does not exist, cannot be rehearsed, or has no fix although one is requested. */
+export function planRehearsal(report: CheckReport, subject: RehearsalSubject, appliesFix: boolean): RehearsalPlan {
+  if (report.shape.isQuorumUnreachable === true) {
+    const message = 'the cluster has no active controller, so its metadata may be outdated and cannot be rehearsed';
+    throw new ClusterError('NOT_REHEARSABLE', message, 'restore the quorum first');
+  }
+  const finding = 'findingId' in subject ? requireRehearsable(report, subject.findingId) : null;
+  const texts = 'without' in subject ? subject.without : outageOf(finding);
+  const targets = [...new Set(texts)].map((text) => requireTarget(report.shape, text));
+  const harmed = listHarmedTopics(predictOutage(toOutageCluster(report.shape), targets));
+  const affectedTopics = finding === null || finding.affected.topics.length === 0 ? harmed : finding.affected.topics;
+  const fixes = (finding === null ? findRelatedFindings(report, harmed) : [finding]).filter(isFixApplicable);
+  if (appliesFix && fixes.length === 0) {
+    throw new ClusterError('NO_FIX', 'no suggested fix can be applied to the clone', finding?.fix.text ?? null);
+  }
+  const actions = appliesFix ? fixes.flatMap(({ fix }) => fix.actions) : [];
+  const source = applyFixActions(report.shape, actions);
+  const state = reproduceState(source);
+  const brokerIds = targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : []));
+  const clone = planFittingClone(state.shape, [...brokerIds, ...state.downIds], affectedTopics);
+  const racks = targets.flatMap((target) => (target.kind === 'rack' ? [target.name] : []));
+  const isStopped = ({ id, rack }: ClonePlan['brokers'][number]) =>
+    !state.downIds.includes(id) && (brokerIds.includes(id) || (rack !== null && racks.includes(rack)));
+  const cloned = limitToClone(source, clone);
+  const groups = chooseGroups(cloned, targets);
+  const tested = toOutageCluster({ ...cloned, groups });
+  const fixTexts = [...new Set(fixes.map(({ fix }) => fix.text))];
+  const untested = source.groups.filter((group) => !groups.includes(group)).map(({ groupId }) => groupId);
+  const untestedNote: CloneNote = { kind: 'left-out', text: 'Groups that were not tested', subjects: untested };
+  return {
+    without: targets.map(formatOutageTarget),
+    clone,
+    downIds: state.downIds,
+    stoppedIds: clone.brokers.filter(isStopped).map(({ id }) => id),
+    groups: tested.groups,
+    prediction: predictOutage(tested, targets),
+    affectedTopics,
+    appliedFixes: appliesFix ? fixTexts : [],
+    availableFixes: appliesFix ? [] : fixTexts,
+    notes: [...state.notes, ...clone.notes, ...(untested.length === 0 ? [] : [untestedNote])],
+  };
+}
+
+function requireRehearsable({ findings }: CheckReport, findingId: string): Finding {
+  const finding = findings.find(({ id }) => id === findingId);
+  if (finding === undefined) {
+    const ids = findings.filter((each) => whyNotRehearsable(each) === null).map(({ id }) => id);
+    const advice = ids.length === 0 ? null : `these findings can be rehearsed: ${ids.join(', ')}`;
+    throw new ClusterError('UNKNOWN_FINDING', `the cluster has no finding "${findingId}"`, advice);
+  }
+  const reason = whyNotRehearsable(finding);
+  if (reason !== null) throw new ClusterError('NOT_REHEARSABLE', reason);
+  return finding;
+}
+
+function outageOf(finding: Finding | null): string[] {
+  const { rack = null, brokers = [] } = finding?.outage ?? {};
+  return rack === null ? brokers.map((id) => `broker:${id}`) : [`rack:${rack}`];
+}
+
+function requireTarget({ brokers, quorum }: ClusterShape, text: string): OutageTarget {
+  const target = parseOutageTarget(text);
+  const isKnown =
+    target?.kind === 'broker'
+      ? [...brokers, ...(quorum?.voters ?? [])].some(({ id }) => id === target.id)
+      : brokers.some(({ rack }) => rack === target?.name);
+  if (target !== null && isKnown) return target;
+  throw new ClusterError('UNKNOWN_TARGET', `the cluster has no ${text}`, 'name a broker:ID or a rack:NAME');
+}
+
+function listHarmedTopics({ offline, writesRefused }: OutagePrediction): string[] {
+  return [...new Set([...offline, ...writesRefused].map((name) => name.slice(0, name.lastIndexOf('-'))))];
+}
+
+/** Returns the findings about outages that concern any of the topics. */
+function findRelatedFindings({ findings }: CheckReport, topics: readonly string[]): Finding[] {
+  const harmed = new Set(topics);
+  return findings.filter(({ outage, affected }) => outage !== null && affected.topics.some((name) => harmed.has(name)));
+}
+
+/**
+ * Clones every topic if they fit, because only then can the rehearsal find a failure that was not predicted. Otherwise
+ * it clones the affected topics.
+ */
+function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[], affected: readonly string[]) {
+  const replicas = shape.topics
+    .flatMap(({ isInternal, partitions }) => (isInternal ? [] : partitions))
+    .reduce((sum, partition) => sum + partition.replicas.length, 0);
+  const wanted = new Set(affected);
+  const includesAll =
+    replicas <= replicasMax || !shape.topics.some((each) => !each.isInternal && wanted.has(each.name));
+  // The rehearsal runs groups of its own, so the clone needs none of the source's offsets.
+  const clone = planClone(
+    { ...shape, groups: [] },
+    { includesTopic: (name) => includesAll || wanted.has(name), replicasMax, keptBrokerIds, addsControllers: true },
+  );
+  if (clone.brokers.length <= nodesMax) return clone;
+  const message = `this rehearsal needs ${clone.brokers.length} brokers, and at most ${nodesMax} fit on one machine`;
+  throw new ClusterError('CLONE_TOO_LARGE', message, 'name fewer brokers, or name their rack');
+}
+
+/** Removes the topics and partitions that the clone lacks. The others keep their state in the source. */
+function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
+  const counts = new Map(clone.topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));
+  const topics = shape.topics
+    .filter(({ name }) => counts.has(name))
+    .map((topic) => ({ ...topic, partitions: topic.partitions.slice(0, counts.get(topic.name)) }));
+  return { ...shape, topics };
+}
+
+/**
+ * Chooses the groups to test, taking turns among the predicted outcomes so that each is represented. Share groups are
+ * left out, because they also depend on `__share_group_state`, which no client can write to directly.
+ */
+function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ShapeGroup[] {
+  if (!shape.topics.some(({ name }) => name === '__consumer_offsets')) return [];
+  const { groupCauses } = predictOutage(toOutageCluster(shape), targets);
+  const causes = new Map(groupCauses.map(({ groupId, cause }) => [groupId, cause]));
+  const candidates = shape.groups.filter(({ type }) => type !== 'share');
+  return [...groupBy(candidates, ({ groupId }) => causes.get(groupId)).values()]
+    .flatMap((groups) => groups.map((group, rank) => ({ group, rank })))
+    .toSorted((a, b) => a.rank - b.rank)
+    .slice(0, groupsMax)
+    .map(({ group }) => group);
+}

@@ -1,0 +1,135 @@
+// Builds the drill of a rehearsal: producers and groups on the affected topics, and the steps of the outage. Pure.
+
+import { countsAsInternal } from '../../core/internal-topics.ts';
+import { present } from '../../core/assert.ts';
+import type { GroupPlan, ProducerPlan } from '../../rehearsal/clients/client-plans.ts';
+import { findProducerPreset } from '../../rehearsal/clients/producer-presets.ts';
+import type { DrillAction, DrillPlan, PlannedStep, TopicPlan } from '../../rehearsal/drills/drill-plan.ts';
+import { stepText } from '../../rehearsal/drills/step-text.ts';
+import { describeTargets } from '../../rehearsal/timeline/rehearsal-words.ts';
+import type { RehearsalPlan } from './plan-rehearsal.ts';
+
+/** The steps that need the running clone. Each resolves with a description of what it saw. */
+export type RehearsalMeasurements = {
+  checkBaseline(): Promise<string>;
+  waitForReaction(downIds: readonly number[]): Promise<string>;
+  observe(): Promise<string>;
+};
+
+type RehearsalLoad = Pick<DrillPlan, 'topics' | 'producers' | 'groups'>;
+
+/** The stage shows continuous traffic for this many topics and groups. All the others are probed. */
+const topicsMax = 4;
+const groupsMax = 4;
+const recordsPerSecond = 50;
+const warmUpMs = 60_000;
+
+export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }: RehearsalPlan): RehearsalLoad {
+  const stopped = new Set(prediction.groupsStopped);
+  const ordered = groups.toSorted((a, b) => Number(stopped.has(b.groupId)) - Number(stopped.has(a.groupId)));
+  const ordinary = new Map(clone.topics.filter(({ name }) => !countsAsInternal(name)).map((each) => [each.name, each]));
+  const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
+  // One place is kept for a topic of the first group, which may be affected only through its coordinator.
+  const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);
+  const preferred = [...affected, ...ordered.flatMap(topicsOf), ...affectedTopics, ...ordinary.keys()];
+  const shown = [...new Set(preferred)].flatMap((name) => ordinary.get(name) ?? []).slice(0, topicsMax);
+  const readers = ordered.flatMap((group) => {
+    const topic = shown.find(({ name }) => topicsOf(group).includes(name));
+    return topic === undefined ? [] : [planGroup(group.groupId, topic.name)];
+  });
+  return {
+    topics: shown.map(({ name, replicaAssignment, configs }): TopicPlan => ({
+      name,
+      partitions: replicaAssignment.length,
+      replicationFactor: Math.min(...replicaAssignment.map(({ length }) => length)),
+      leadBy: null,
+      without: null,
+      configs,
+      exists: true,
+    })),
+    producers: shown.map(({ name }, index) => planProducer(`producer-${index + 1}`, name)),
+    groups: readers.slice(0, groupsMax),
+  };
+}
+
+export function planRehearsalDrill(
+  plan: RehearsalPlan,
+  load: RehearsalLoad,
+  measurements: RehearsalMeasurements,
+): DrillPlan {
+  const { downIds, stoppedIds, without, appliedFixes } = plan;
+  const step = (action: DrillAction): PlannedStep => ({ action, as: null, text: stepText(action) });
+  const measure = (text: string, run: () => Promise<string>) => step({ kind: 'measure', text, run });
+  const kill = (id: number) => step({ kind: 'broker', verb: 'kill', who: { kind: 'id', id } });
+  const react = (ids: readonly number[]) =>
+    measure('Wait until the controller reacts', () => measurements.waitForReaction(ids));
+  const warmUp = (kind: 'acknowledged' | 'consumed', by: string): PlannedStep => ({
+    ...step({ kind: 'wait', wait: { kind, by, more: 1 }, withinMs: warmUpMs }),
+    text: kind === 'consumed' ? `Wait until group ${by} reads` : `Wait until ${by} writes`,
+  });
+  const reproduce = downIds.map((id) => ({ ...kill(id), text: `Kill broker ${id} to match the source’s state` }));
+  const outage = without.length === 0 ? 'The cluster as it is now' : `Without ${describeTargets(without)}`;
+  return {
+    ...load,
+    name: 'rehearsal',
+    title: `${outage}${appliedFixes.length === 0 ? '' : ', with the fix'}`,
+    teaches: '',
+    situation: null,
+    story: '',
+    chart: load.producers.length === 0 ? undefined : 'writes',
+    level: 'basic',
+    tags: [],
+    brokers: plan.clone.brokers.length,
+    profile: 'laptop',
+    schemaRegistry: false,
+    configs: plan.clone.settings,
+    copiers: [],
+    programs: [],
+    registrars: [],
+    questions: [],
+    steps: [
+      measure('Check that every partition and group works', () => measurements.checkBaseline()),
+      ...load.producers.map(({ name }) => warmUp('acknowledged', name)),
+      ...load.groups.map(({ name }) => warmUp('consumed', name)),
+      ...(downIds.length === 0 ? [] : [...reproduce, react(downIds)]),
+      ...(stoppedIds.length === 0 ? [] : [...stoppedIds.map(kill), react([...downIds, ...stoppedIds])]),
+      measure('Read and write every partition, and commit for every group', () => measurements.observe()),
+    ],
+    incident: null,
+    expectations: [],
+    source: '',
+  };
+}
+
+function planProducer(name: string, topic: string): ProducerPlan {
+  const { name: preset, settings } = present(findProducerPreset('durable'), 'the durable preset');
+  return {
+    name,
+    topic,
+    preset,
+    // The producers keep retrying until the brokers are back, so that the verdict can account for every record.
+    settings: { ...settings, requestTimeoutMs: 3000, deliveryTimeoutMs: 600_000 },
+    rate: recordsPerSecond,
+    // Keys practically never repeat, so compaction removes no record that the verdict would count as lost.
+    keys: 2 ** 31,
+    valueBytes: 0,
+    atStart: true,
+  };
+}
+
+function planGroup(name: string, topic: string): GroupPlan {
+  return {
+    name,
+    topic,
+    members: 1,
+    protocol: 'classic',
+    assignor: 'range',
+    sessionTimeoutMs: 10_000,
+    workPerRecordMs: 0,
+    isolation: 'read_uncommitted',
+    offsetReset: 'earliest',
+    worksInBackground: false,
+    maxPollIntervalMs: null,
+    deadLetters: null,
+  };
+}

@@ -1,0 +1,116 @@
+// Implements the rehearsal endpoints of one cluster, local or external. The cluster itself is only read.
+//
+// Every command loads this file, so the code that plans, runs and reports a rehearsal is loaded on demand.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { InputOf } from '../../contract/contract.ts';
+import type { RehearsalOutputs } from '../../contract/endpoints/rehearsals.ts';
+import type { CheckReport } from '../../contract/findings.ts';
+import { refusalOf, type EndpointHandlers } from '../../contract/host.ts';
+import type { RehearsalProgress, RehearsalView } from '../../contract/rehearsal-views.ts';
+import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import type { StartClone } from './run-rehearsal.ts';
+
+/** What a rehearsal needs from the installation. */
+export type RehearsalServices = {
+  readonly startClone: StartClone;
+  /** The directory of the built-in drills, which also holds the script that replays a run in a report. */
+  readonly catalogDirectory: string;
+};
+
+export type RehearsalHostOptions = RehearsalServices & {
+  readonly runtime: Runtime;
+  check(): Promise<CheckReport> | CheckReport;
+  push(progress: RehearsalProgress): void;
+};
+
+/** Every update carries the whole progress, so its history is limited. The finished run has all of it. */
+const liveSamplesMax = 20;
+const liveMarksMax = 100;
+
+export class RehearsalHost {
+  readonly #options: RehearsalHostOptions;
+  #view: RehearsalView | null = null;
+  #running: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
+
+  constructor(options: RehearsalHostOptions) {
+    this.#options = options;
+  }
+
+  handlers(): Pick<EndpointHandlers, keyof RehearsalOutputs> {
+    return {
+      'rehearsal.start': (input) => this.#start(input),
+      'rehearsal.cancel': () => this.stop().then(() => null),
+      'rehearsal.get': () => this.#view,
+      'rehearsal.report': ({ run }) => this.#report(run),
+    };
+  }
+
+  /** Cancels the running rehearsal, and resolves when its clone has been removed. */
+  async stop(): Promise<void> {
+    this.#running?.controller.abort();
+    await this.#running?.done;
+  }
+
+  #start({ subject, appliesFix }: InputOf<'rehearsal.start'>): null {
+    if (this.#running !== null) {
+      throw new ClusterError('REHEARSAL_RUNNING', 'a rehearsal is already running', 'wait until it ends, or cancel it');
+    }
+    const isSameSubject = JSON.stringify(this.#view?.progress.subject) === JSON.stringify(subject);
+    const progress = { subject, appliesFix, activity: 'Reading the cluster.', drill: null, isOver: false };
+    const original = appliesFix && isSameSubject ? (this.#view?.original ?? null) : null;
+    const controller = new AbortController();
+    const done = this.#run({ progress, original, fixed: null, problem: null }, controller.signal);
+    this.#running = { controller, done };
+    return null;
+  }
+
+  async #run(initial: RehearsalView, signal: AbortSignal): Promise<void> {
+    let view = initial;
+    const publish = (change: Partial<RehearsalProgress>): void => {
+      view = { ...view, progress: { ...view.progress, ...change } };
+      this.#view = view;
+      this.#options.push(view.progress);
+    };
+    const { subject, appliesFix } = view.progress;
+    publish({});
+    try {
+      const { planRehearsal } = await import('./plan-rehearsal.ts');
+      const { runRehearsal } = await import('./run-rehearsal.ts');
+      const record = await runRehearsal(planRehearsal(await this.#check(signal), subject, appliesFix), {
+        ...this.#options,
+        signal,
+        onActivity: (activity) => publish({ activity }),
+        onProgress: (update) => {
+          const drill = mergeDrillProgress(view.progress.drill, update);
+          const [samples, marks] = [drill.samples.slice(-liveSamplesMax), drill.marks.slice(-liveMarksMax)];
+          publish({ drill: { ...drill, samples, marks } });
+        },
+      });
+      view = appliesFix ? { ...view, fixed: record } : { ...view, original: record };
+    } catch (error) {
+      view = { ...view, problem: refusalOf(error) };
+    }
+    this.#running = null;
+    publish({ drill: null, isOver: true });
+  }
+
+  /** A cancellation does not wait for the source, which may take long to respond. */
+  async #check(signal: AbortSignal): Promise<CheckReport> {
+    const cancelled = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null)));
+    const report = signal.aborted ? null : await Promise.race([this.#options.check(), cancelled]);
+    if (report === null) throw new ClusterError('CANCELLED', 'the rehearsal was cancelled');
+    return report;
+  }
+
+  async #report(run: 'original' | 'fixed'): Promise<RehearsalOutputs['rehearsal.report']> {
+    const record = this.#view?.[run] ?? null;
+    if (record === null) throw new ClusterError('UNKNOWN_RUN', 'there is no such rehearsal', 'run it again');
+    const { renderHtmlReport } = await import('../../rehearsal/drills/report/html-report.ts');
+    const { readReportPlayer } = await import('../../rehearsal/drills/report/replay.ts');
+    const { runtime, catalogDirectory } = this.#options;
+    const text = renderHtmlReport(record, readReportPlayer(runtime.disk, catalogDirectory));
+    return { fileName: `${record.runId}.html`, text };
+  }
+}

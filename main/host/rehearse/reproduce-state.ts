@@ -1,0 +1,64 @@
+// Prepares a shape so that its clone can be put into the source's present state. Pure.
+//
+// A new clone has every broker up, every replica in sync and every preferred leader leading. The outcome of an outage
+// depends on all three, so a rehearsal first stops the nodes that are down in the source. A replica that is out of sync
+// although its broker is up moves to an additional placeholder broker, which is stopped as well.
+
+import type { CloneNote } from '../../contract/clone-views.ts';
+import type { ClusterShape, ShapeBroker, ShapePartition } from '../../contract/cluster-shape.ts';
+
+export type ReproducedState = {
+  readonly shape: ClusterShape;
+  /** The nodes to stop before the outage begins. */
+  readonly downIds: readonly number[];
+  readonly notes: readonly CloneNote[];
+};
+
+export function reproduceState(source: ClusterShape): ReproducedState {
+  const voters = source.quorum?.voters ?? [];
+  const fenced = source.brokers.filter(({ isFenced }) => isFenced).map(({ id }) => id);
+  const isBroker = (id: number): boolean => source.brokers.some((broker) => broker.id === id);
+  const downControllers = voters.filter(({ id, isCaughtUp }) => !isCaughtUp && !isBroker(id)).map(({ id }) => id);
+  const controllerId = Math.max(0, ...[...source.brokers, ...voters].map(({ id }) => id)) + 1;
+  const placeholders = new Set<number>();
+  const laggingTopics = new Set<string>();
+  const place = (topic: string, partition: ShapePartition): ShapePartition => {
+    const { leader, inSyncReplicas } = partition;
+    let nextId = controllerId + 1;
+    // The first replica leads in the clone. Without a quorum no leader changes, so the present leader matters.
+    const ordered = partition.replicas.toSorted((a, b) => Number(b === leader) - Number(a === leader));
+    const replicas = ordered.map((id) => {
+      if (fenced.includes(id) || (leader >= 0 && inSyncReplicas.includes(id))) return id;
+      laggingTopics.add(topic);
+      placeholders.add(nextId);
+      return nextId++;
+    });
+    return { ...partition, replicas, inSyncReplicas: replicas, move: null };
+  };
+  const topics = source.topics.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.map((partition) => place(topic.name, partition)),
+  }));
+  const brokers = [
+    ...source.brokers.map((broker) => ({ ...broker, isFenced: false })),
+    ...[...placeholders].map((id): ShapeBroker => {
+      return { id, rack: null, isRackKnown: true, isFenced: false, settings: null, logDirs: null };
+    }),
+  ];
+  // The prediction assumes that an unknown quorum survives, so the clone gets a controller that no outage stops.
+  const quorum = source.quorum ?? { leaderId: controllerId, voters: [{ id: controllerId, isCaughtUp: true }] };
+  const notes: CloneNote[] = [];
+  if (source.quorum === null) {
+    const text = `The source's quorum is unknown, so node ${controllerId} is the only controller and stays up`;
+    notes.push({ kind: 'changed', text, subjects: [] });
+  }
+  if (placeholders.size > 0) {
+    const text = 'Topics whose out-of-sync replicas are on an extra, stopped broker, where they cannot be elected';
+    notes.push({ kind: 'changed', text, subjects: [...laggingTopics] });
+  }
+  return {
+    shape: { ...source, brokers, quorum, topics },
+    downIds: [...fenced, ...downControllers, ...placeholders],
+    notes,
+  };
+}

@@ -1,0 +1,129 @@
+// Runs a rehearsal: starts a temporary clone, runs the outage on it as a drill, and removes the clone. It receives only
+// a plan, and therefore has no connection to the source.
+
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { DrillProgress, DrillRunRecord } from '../../contract/drill-views.ts';
+import type { RehearsalResult } from '../../contract/rehearsal-result.ts';
+import type { DrillEnvironment } from '../../rehearsal/drill-environment.ts';
+import { limitToTopics } from '../../rehearsal/drills/drill-progress.ts';
+import { DrillRun } from '../../rehearsal/drills/drill-run.ts';
+import type { TemporaryCluster } from '../../rehearsal/drills/fresh-cluster.ts';
+import { OutageObserver, type Observation } from '../../rehearsal/outage/outage-observer.ts';
+import { plural } from '../../rehearsal/timeline/format.ts';
+import { describeOutcome } from '../../rehearsal/timeline/rehearsal-words.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import { cloneLaunchOptions, createCloneTopics } from '../clone/apply-plan.ts';
+import { compareOutcomes } from './compare-outcomes.ts';
+import type { RehearsalPlan } from './plan-rehearsal.ts';
+import { planRehearsalDrill, planRehearsalLoad } from './rehearsal-drill.ts';
+
+/** Starts an ephemeral cluster. Throws ClusterError if it cannot start. */
+export type StartClone = (launch: ReturnType<typeof cloneLaunchOptions>) => Promise<TemporaryCluster>;
+
+export type RehearsalOptions = {
+  readonly runtime: Runtime;
+  readonly startClone: StartClone;
+  /** Aborting it cancels the rehearsal. */
+  readonly signal: AbortSignal;
+  /** Receives a sentence for each phase before the drill. */
+  readonly onActivity: (text: string) => void;
+  readonly onProgress: (progress: DrillProgress) => void;
+};
+
+/**
+ * The laptop profile fences a broker after one second. On a busy machine, that would fence brokers that the outage does
+ * not include, so a rehearsal uses longer timeouts.
+ */
+const timeouts = {
+  'broker.session.timeout.ms': '4000',
+  'controller.quorum.election.timeout.ms': '1000',
+  'controller.quorum.fetch.timeout.ms': '2000',
+  'controller.quorum.request.timeout.ms': '2000',
+  'replica.lag.time.max.ms': '30000',
+};
+
+/**
+ * Resolves with the run once the clone has been removed. Throws ClusterError if the clone cannot be built or the
+ * rehearsal is cancelled. A failure during the drill is reported in the verdict.
+ */
+export async function runRehearsal(plan: RehearsalPlan, options: RehearsalOptions): Promise<DrillRunRecord> {
+  const { runtime, signal, onActivity } = options;
+  const requireWanted = (): void => {
+    if (signal.aborted) throw new ClusterError('CANCELLED', 'the rehearsal was cancelled');
+  };
+  requireWanted();
+  onActivity(`Starting a clone with ${plural(plan.clone.brokers.length, 'broker')}.`);
+  const launch = cloneLaunchOptions(plan.clone);
+  const { world, close } = await options.startClone({ ...launch, configs: { ...launch.configs, ...timeouts } });
+  const client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-rehearsal' });
+  try {
+    requireWanted();
+    onActivity(`Creating ${plural(plan.clone.topics.length, 'topic')}.`);
+    await createCloneTopics(
+      { runtime, bootstrap: world.bootstrap, client, onProgress: requireWanted },
+      plan.clone.topics,
+    );
+    requireWanted();
+    const record = await runOutage(plan, world, options);
+    requireWanted();
+    return record;
+  } finally {
+    client.close();
+    await close();
+  }
+}
+
+async function runOutage(plan: RehearsalPlan, world: DrillEnvironment, options: RehearsalOptions) {
+  const { runtime, signal, onProgress } = options;
+  const load = planRehearsalLoad(plan);
+  const observer = new OutageObserver({
+    runtime,
+    bootstrap: world.bootstrap,
+    topics: plan.clone.topics.map(({ name, replicaAssignment }) => ({ name, partitions: replicaAssignment.length })),
+    groups: plan.groups.map(({ groupId }) => ({
+      groupId,
+      hasMembers: load.groups.some(({ name }) => name === groupId),
+    })),
+  });
+  let observation: Observation | null = null;
+  const drill = planRehearsalDrill(plan, load, {
+    checkBaseline: () => observer.requireAvailable().then(() => 'all requests succeeded'),
+    waitForReaction: async (downIds) =>
+      (await observer.waitForReaction(downIds)) === 'fenced' ? 'fenced' : 'the quorum has no leader',
+    observe: async () => {
+      observation = await observer.observe([...plan.downIds, ...plan.stoppedIds]);
+      return summarize(compareOutcomes(plan, observation));
+    },
+  });
+  const run = new DrillRun({
+    plan: drill,
+    world,
+    runId: `rehearsal-${runtime.clock.wallMs().toString(36)}`,
+    seed: 0,
+    skipsSettlingOnAbort: true,
+    onProgress: (progress) =>
+      onProgress({ ...progress, isOnOwnCluster: true, ownCluster: limitToTopics(world.view(), progress.topics) }),
+  });
+  const abort = (): void => run.abort();
+  signal.addEventListener('abort', abort);
+  try {
+    const record = await run.run();
+    return withResult(record, compareOutcomes(plan, observation));
+  } finally {
+    signal.removeEventListener('abort', abort);
+    observer.close();
+  }
+}
+
+function summarize({ observed }: RehearsalResult): string {
+  return (observed === null ? [] : describeOutcome(observed)).map(({ text }) => text).join(', ');
+}
+
+/** A rehearsal passes if the drill finished and the observation agrees with the prediction. */
+function withResult(record: DrillRunRecord, rehearsal: RehearsalResult): DrillRunRecord {
+  if (record.verdict === null) return record;
+  const { teaches: _, ...verdict } = record.verdict;
+  const passed = verdict.passed && rehearsal.observed !== null && rehearsal.differences.length === 0;
+  return { ...record, state: passed ? 'passed' : 'failed', verdict: { ...verdict, passed, rehearsal } };
+}

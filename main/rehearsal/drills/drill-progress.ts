@@ -1,0 +1,26 @@
+// Prepares a run's progress updates for the page. Pure.
+
+import type { DrillProgress } from '../../contract/drill-views.ts';
+import type { ClusterView } from '../../contract/views.ts';
+import { mergeClientMarks } from '../timeline/drill-marks.ts';
+
+/** The number of a dedicated cluster's latest events that each progress update carries. */
+const ownEventsMax = 300;
+
+export function limitToTopics(view: ClusterView, topics: readonly string[]): ClusterView {
+  const partitions = view.partitions.filter(({ topic }) => topics.includes(topic));
+  const events = view.events.filter(({ entry }) => !('topic' in entry) || topics.includes(entry.topic));
+  return { ...view, partitions, events: events.slice(-ownEventsMax) };
+}
+
+/** Merges a progress update into the accumulated progress. */
+export function mergeDrillProgress(known: DrillProgress | null, added: DrillProgress): DrillProgress {
+  if (known?.runId !== added.runId) return added;
+  const from = added.steps[0]?.index ?? known.steps.length;
+  return {
+    ...added,
+    steps: [...known.steps.slice(0, from), ...added.steps],
+    samples: [...known.samples, ...added.samples],
+    marks: mergeClientMarks(known.marks, added.marks),
+  };
+}

@@ -1,0 +1,47 @@
+// Renders a rehearsal's prediction beside its observation, for the HTML report and for the terminal.
+
+import type { DrillVerdict } from '../../../contract/drill-views.ts';
+import type { RehearsalResult } from '../../../contract/rehearsal-result.ts';
+import { escapeMarkup as text } from '../../escape-markup.ts';
+import { buildComparisonRows, carryOverText, describeNotes, describeScope } from '../../timeline/rehearsal-words.ts';
+import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
+
+export const rehearsalCss = `.comparison{table-layout:fixed}.comparison th,.comparison td{text-align:left;vertical-align:top;overflow-wrap:anywhere}.comparison th:first-child{width:140px}`;
+
+export function rehearsalHtml(result: RehearsalResult): string {
+  const rows = buildComparisonRows(result).map(({ label, predicted, observed, responses, differences }) => {
+    const remarks = [
+      ...(responses === '' ? [] : [`<div class="soft">${text(responses)}</div>`]),
+      ...differences.map((each) => `<div class="bad">${text(each)}</div>`),
+    ];
+    return `<tr><th>${label}</th><td>${text(predicted)}</td><td>${text(observed)}${remarks.join('')}</td></tr>`;
+  });
+  const list = (title: string, items: readonly string[]): string =>
+    items.length === 0 ? '' : `<h2>${title}</h2><ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
+  return `<table class="comparison"><tr><th></th><th>Predicted</th><th>Observed on the clone</th></tr>${rows.join('')}</table>
+<p class="soft">${text(describeScope(result))} ${text(carryOverText)}</p>
+${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences from the source', describeNotes(result))}`;
+}
+
+export function rehearsalText(verdict: DrillVerdict, result: RehearsalResult): string {
+  const { status, parts, unmet } = buildVerdictHeadline(verdict);
+  const rows = buildComparisonRows(result).flatMap(({ label, predicted, observed, responses, differences }) => [
+    label,
+    `  predicted  ${predicted}`,
+    `  observed   ${observed}${responses === '' ? '' : ` (${responses})`}`,
+    ...differences.map((each) => `  ✗ ${each}`),
+  ]);
+  const list = (title: string, items: readonly string[]): string[] =>
+    items.length === 0 ? [] : ['', `${title}:`, ...items.map((item) => `  ${item}`)];
+  return [
+    `${status}: ${parts.map((part) => part.text).join('')}`,
+    ...unmet,
+    '',
+    ...rows,
+    ...list('Fixes applied to the clone', result.appliedFixes),
+    ...list('Differences from the source', describeNotes(result)),
+    '',
+    describeScope(result),
+    carryOverText,
+  ].join('\n');
+}

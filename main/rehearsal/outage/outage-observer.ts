@@ -1,0 +1,304 @@
+// Measures what a cluster still does while some of its nodes are down. It uses only the Kafka protocol and knows
+// nothing about replicas, settings or the prediction, so its result is independent evidence.
+//
+// The observer first waits until the cluster has reacted to the outage. After that, one success shows that a partition
+// or group works. A failure counts only if it is repeated, because a failover also causes errors for a moment.
+
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { describeQuorum } from '../../cluster/quorum/quorum-admin.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { isInternalTopic } from '../../core/internal-topics.ts';
+import { pause } from '../../runtime/pause.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
+import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
+import {
+  findIdForPartition,
+  probeCommit,
+  probeReads,
+  probeTransaction,
+  probeWrites,
+  type LeaderPartitions,
+  type ProbeResponse,
+} from './availability-probes.ts';
+
+export type ObserverOptions = {
+  readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
+  readonly bootstrap: readonly NodeEndpoint[];
+  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
+  /**
+   * The coordinator rejects an outsider's commit for a group that has members. For such a group, the observer commits
+   * under another id that is stored in the same partition of `__consumer_offsets`.
+   */
+  readonly groups: readonly { readonly groupId: string; readonly hasMembers: boolean }[];
+};
+
+export type Observation = {
+  readonly isQuorumLost: boolean;
+  /** The partitions that cannot be read, by `topic-partition`, with the response to the attempt. */
+  readonly unreadable: ReadonlyMap<string, ProbeResponse>;
+  /** The partitions that can be read but not written with acks=all. */
+  readonly unwritable: ReadonlyMap<string, ProbeResponse>;
+  /** The groups that cannot commit. */
+  readonly cannotCommit: ReadonlyMap<string, ProbeResponse>;
+};
+
+type Partition = LeaderPartitions['partitions'][number];
+type Responses = Map<string, ProbeResponse>;
+
+const offsetsTopic = '__consumer_offsets';
+const transactionsTopic = '__transaction_state';
+/** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
+const quorumPatienceMs = 10_000;
+/** The time limit for the cluster's reaction to an outage, and again for the probes to reach a stable result. */
+const settleMsMax = 90_000;
+const roundPauseMs = 700;
+/** A failure counts when this many consecutive rounds had it. */
+const confirmingRounds = 3;
+/** Each commit needs a connection of its own, because a broker handles one request per connection at a time. */
+const connectionsMax = 64;
+/** These responses occur only during a failover, so they never count as a result. */
+const transientResponses: ReadonlySet<ProbeResponse> = new Set([
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'NOT_LEADER_OR_FOLLOWER',
+  'OFFSET_NOT_AVAILABLE',
+]);
+
+const nameOf = ({ topic, partition }: Partition): string => `${topic}-${partition}`;
+
+/** Whether the observer can test writes to the topic. Only brokers write to `__share_group_state`. */
+export function canProbeWrites(topic: string): boolean {
+  return !isInternalTopic(topic) || topic === offsetsTopic || topic === transactionsTopic;
+}
+
+export class OutageObserver {
+  readonly #options: ObserverOptions;
+  readonly #clients = new Set<ClusterClient>();
+  #isClosed = false;
+
+  constructor(options: ObserverOptions) {
+    this.#options = options;
+  }
+
+  /** Ends a running observation, which then throws. */
+  close(): void {
+    this.#isClosed = true;
+    for (const client of this.#clients) client.close();
+  }
+
+  /**
+   * Waits until every partition and group works. Without this baseline, a later failure could have a cause other than
+   * the outage. Throws ClusterError if something keeps failing.
+   */
+  async requireAvailable(): Promise<void> {
+    const deadlineMs = this.#nowMs + settleMsMax;
+    for (;;) {
+      const { unreadable, unwritable, cannotCommit } = await this.#probeAll(null);
+      const [failure] = [...unreadable, ...unwritable, ...cannotCommit];
+      if (failure === undefined) return;
+      if (this.#nowMs >= deadlineMs) {
+        throw new ClusterError('CLONE_UNHEALTHY', `${failure[0]} fails with ${failure[1]} although no broker is down`);
+      }
+      await this.#pause();
+    }
+  }
+
+  /**
+   * Resolves when the controller has fenced the brokers, or when the quorum counts as lost. Throws ClusterError if
+   * neither happens in time.
+   */
+  async waitForReaction(down: readonly number[], patienceMs = quorumPatienceMs): Promise<'fenced' | 'leaderless'> {
+    const deadlineMs = this.#nowMs + settleMsMax;
+    let ledMs = this.#nowMs;
+    while (this.#nowMs < deadlineMs) {
+      const state = await this.#withClient((client) => readQuorumState(client, down));
+      if (state === 'fenced') return state;
+      if (state === 'led') ledMs = this.#nowMs;
+      else if (this.#nowMs - ledMs >= patienceMs) return state;
+      await this.#pause();
+    }
+    throw new ClusterError('OUTAGE_UNSETTLED', `the controller did not fence the brokers in ${settleMsMax / 1000} s`);
+  }
+
+  /** Call this after `waitForReaction`. Throws ClusterError if the results keep changing. */
+  async observe(down: readonly number[]): Promise<Observation> {
+    const isLost = async () => (await this.waitForReaction(down, 0)) === 'leaderless';
+    if (await isLost()) {
+      const failures = await this.#probeUntilStable();
+      // On an overloaded machine, an election may end only now. The failures are then outdated.
+      if (await isLost()) return { isQuorumLost: true, ...failures };
+    }
+    return { isQuorumLost: false, ...(await this.#probeUntilStable()) };
+  }
+
+  async #probeUntilStable(): Promise<Failures> {
+    const deadlineMs = this.#nowMs + settleMsMax;
+    let failures = await this.#probeAll(null);
+    for (let equalRounds = 1; equalRounds < confirmingRounds && failedNames(failures).length > 0;) {
+      if (this.#nowMs >= deadlineMs) {
+        const last = [...new Set(listResponses(failures))].join(', ');
+        throw new ClusterError(
+          'OUTAGE_UNSETTLED',
+          `no stable result after ${settleMsMax / 1000} s; last seen: ${last}`,
+        );
+      }
+      await this.#pause();
+      const next = await this.#probeAll(failures);
+      const isTransient = listResponses(next).some((response) => transientResponses.has(response));
+      const isSame = !isTransient && failedNames(next).join() === failedNames(failures).join();
+      equalRounds = isSame ? equalRounds + 1 : 1;
+      failures = next;
+    }
+    return failures;
+  }
+
+  /** Probes everything, or only what failed in the previous round. */
+  async #probeAll(previous: Failures | null): Promise<Failures> {
+    const { topics, groups } = this.#options;
+    const partitions = topics
+      .flatMap(({ name, partitions: length }) => Array.from({ length }, (_, partition) => ({ topic: name, partition })))
+      .filter(
+        (each) => previous === null || previous.unreadable.has(nameOf(each)) || previous.unwritable.has(nameOf(each)),
+      );
+    const unreadable = await this.#toLeaders(partitions, probeReads);
+    const readable = partitions.filter((each) => !unreadable.has(nameOf(each)) && canProbeWrites(each.topic));
+    const { clock } = this.#options.runtime;
+    const [produced, coordinated, cannotCommit] = await Promise.all([
+      this.#toLeaders(
+        readable.filter(({ topic }) => !isInternalTopic(topic)),
+        (client, led) => probeWrites(client, led, clock.wallMs()),
+      ),
+      this.#each(
+        readable.filter(({ topic }) => isInternalTopic(topic)),
+        nameOf,
+        (client, each) => this.#probeCoordinator(client, each),
+      ),
+      this.#each(
+        groups.filter(({ groupId }) => previous?.cannotCommit.has(groupId) ?? true),
+        ({ groupId }) => groupId,
+        (client, { groupId, hasMembers }) =>
+          hasMembers
+            ? this.#probeCoordinator(client, this.#partitionOfGroup(groupId))
+            : probeCommit(client, groupId, offsetsTopic),
+      ),
+    ]);
+    this.#requireOpen();
+    return { unreadable, unwritable: new Map([...produced, ...coordinated]), cannotCommit };
+  }
+
+  #partitionOfGroup(groupId: string): Partition {
+    return { topic: offsetsTopic, partition: coordinatorPartition(groupId, this.#partitionCount(offsetsTopic)) };
+  }
+
+  #partitionCount(topic: string): number {
+    return this.#options.topics.find(({ name }) => name === topic)?.partitions ?? 1;
+  }
+
+  /** Clients cannot produce to an internal topic, so this makes the partition's coordinator write to it. */
+  #probeCoordinator(client: ClusterClient, { topic, partition }: Partition): Promise<ProbeResponse> {
+    const id = findIdForPartition(partition, this.#partitionCount(topic));
+    return topic === offsetsTopic ? probeCommit(client, id, offsetsTopic) : probeTransaction(client, id);
+  }
+
+  /** Sends one request to each leader, and returns the failures. */
+  #toLeaders(
+    partitions: readonly Partition[],
+    probe: (client: ClusterClient, led: LeaderPartitions) => Promise<Responses>,
+  ): Promise<Responses> {
+    return this.#withClient(async (client) => {
+      if (!(await refreshMetadata(client))) return new Map(partitions.map((each) => [nameOf(each), 'UNREACHABLE']));
+      const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
+      const responses = await Promise.all(
+        [...byLeader].map(([leader, led]) => probe(client, { leader, partitions: led })),
+      );
+      return new Map(responses.flatMap((each) => [...each]).filter(([, response]) => response !== 'NONE'));
+    });
+  }
+
+  /** Runs one probe for each item, and returns the failures. */
+  async #each<Item>(
+    items: readonly Item[],
+    keyOf: (item: Item) => string,
+    probe: (client: ClusterClient, item: Item) => Promise<ProbeResponse>,
+  ): Promise<Responses> {
+    const failures: Responses = new Map();
+    const queue = items.values();
+    const work = async (): Promise<void> => {
+      for (const item of queue) {
+        const response = await this.#withClient((client) => probe(client, item));
+        if (response !== 'NONE') failures.set(keyOf(item), response);
+      }
+    };
+    await Promise.all(items.slice(0, connectionsMax).map(work));
+    return failures;
+  }
+
+  /** Each use gets a new client, so that neither cached metadata nor a blocked connection affects the result. */
+  async #withClient<Result>(use: (client: ClusterClient) => Promise<Result>): Promise<Result> {
+    this.#requireOpen();
+    const { runtime, bootstrap } = this.#options;
+    const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-observer' });
+    this.#clients.add(client);
+    try {
+      return await use(client);
+    } finally {
+      this.#clients.delete(client);
+      client.close();
+    }
+  }
+
+  #requireOpen(): void {
+    if (this.#isClosed) throw new ClusterError('CANCELLED', 'the observation was cancelled');
+  }
+
+  #pause(): Promise<void> {
+    return pause(this.#options.runtime.clock, roundPauseMs);
+  }
+
+  get #nowMs(): number {
+    return this.#options.runtime.clock.monotonicMs();
+  }
+}
+
+type Failures = Omit<Observation, 'isQuorumLost'>;
+
+function listResponses({ unreadable, unwritable, cannotCommit }: Failures): ProbeResponse[] {
+  return [...unreadable.values(), ...unwritable.values(), ...cannotCommit.values()];
+}
+
+function failedNames({ unreadable, unwritable, cannotCommit }: Failures): string[] {
+  return [unreadable, unwritable, cannotCommit].flatMap((failures, kind) =>
+    [...failures.keys()].sort().map((name) => `${kind} ${name}`),
+  );
+}
+
+/** Returns false if no broker responds. */
+async function refreshMetadata(client: ClusterClient): Promise<boolean> {
+  try {
+    await client.refresh(null);
+    return true;
+  } catch (error) {
+    if (error instanceof ClusterError) return false;
+    throw error;
+  }
+}
+
+/**
+ * `fenced` means that the brokers are missing from Metadata. Fencing is a committed metadata change, so it proves that
+ * a majority of the voters works. `led` means that the quorum has a leader, which may not have noticed the outage yet.
+ */
+async function readQuorumState(
+  client: ClusterClient,
+  down: readonly number[],
+): Promise<'fenced' | 'led' | 'leaderless'> {
+  try {
+    const { leaderId } = await describeQuorum(client);
+    if (leaderId < 0 || down.includes(leaderId)) return 'leaderless';
+    await client.refresh([]);
+    return client.nodeIds.some((id) => down.includes(id)) ? 'led' : 'fenced';
+  } catch (error) {
+    if (error instanceof ClusterError) return 'leaderless';
+    throw error;
+  }
+}

@@ -1,0 +1,87 @@
+// Describes a rehearsal's result, for the page, the terminal and the HTML report.
+
+import type { OutageOutcome, OutcomeList, RehearsalResult } from '../../contract/rehearsal-result.ts';
+import { formatCount, formatList, plural } from './format.ts';
+import type { StateTone } from './lane-types.ts';
+
+export const carryOverText =
+  'The outcomes carry over to production, because they follow from the placement and settings that were cloned. ' +
+  'The timings do not: the clone runs on one machine, with short timeouts and little data.';
+
+const rowLabels: Readonly<Record<OutcomeList, string>> = {
+  offline: 'Offline partitions',
+  writesRefused: 'Writes refused',
+  groupsStopped: 'Groups stopped',
+};
+const lists: readonly OutcomeList[] = ['offline', 'writesRefused', 'groupsStopped'];
+const namesMax = 12;
+
+export type ComparisonRow = {
+  readonly label: string;
+  readonly predicted: string;
+  readonly observed: string;
+  /** The distinct reasons that the clone gave. */
+  readonly responses: string;
+  /** One sentence for each direction in which the observation contradicts the prediction. */
+  readonly differences: readonly string[];
+};
+
+/** Lists the first names, and counts the others. */
+export function listNames(names: readonly string[]): string {
+  if (names.length <= namesMax) return names.join(', ') || 'none';
+  return `${names.slice(0, namesMax).join(', ')} and ${formatCount(names.length - namesMax)} more`;
+}
+
+/** Turns `['broker:2', 'rack:a']` into `broker 2 and rack a`. */
+export function describeTargets(without: readonly string[]): string {
+  return formatList(without.map((target) => target.replace(':', ' ')));
+}
+
+export function buildComparisonRows({ predicted, observed, responses, differences }: RehearsalResult): ComparisonRow[] {
+  const describeDifferences = (field: keyof OutageOutcome): string[] =>
+    (['predicted', 'observed'] as const).flatMap((side) => {
+      const subjects = differences.filter((each) => each.field === field && each.only === side);
+      const label = side === 'predicted' ? 'Predicted but not observed' : 'Observed but not predicted';
+      const names = field === 'quorumLost' ? 'the loss of the quorum' : listNames(subjects.map((each) => each.subject));
+      return subjects.length === 0 ? [] : [`${label}: ${names}`];
+    });
+  const quorumText = ({ quorumLost }: OutageOutcome) =>
+    quorumLost === null ? 'unknown' : quorumLost ? 'lost' : 'kept';
+  return [
+    ...lists.map((list) => ({
+      label: rowLabels[list],
+      predicted: listNames(predicted[list]),
+      observed: observed === null ? 'not measured' : listNames(observed[list]),
+      responses: listNames([...new Set(Object.values(responses[list]))].sort()).replace(/^none$/, ''),
+      differences: describeDifferences(list),
+    })),
+    {
+      label: 'Quorum',
+      predicted: quorumText(predicted),
+      observed: observed === null ? 'not measured' : quorumText(observed),
+      responses: '',
+      differences: describeDifferences('quorumLost'),
+    },
+  ];
+}
+
+/** Returns the clauses of the sentence that a rehearsal's verdict leads with. */
+export function describeOutcome(outcome: OutageOutcome): { readonly text: string; readonly tone: StateTone }[] {
+  const { offline, writesRefused, groupsStopped, quorumLost } = outcome;
+  const clauses: readonly (readonly [applies: boolean, text: string, tone: StateTone])[] = [
+    [quorumLost === true, 'the quorum was lost', 'lost'],
+    [offline.length > 0, `${plural(offline.length, 'partition')} went offline`, 'lost'],
+    [writesRefused.length > 0, `${plural(writesRefused.length, 'partition')} refused writes`, 'degraded'],
+    [groupsStopped.length > 0, `${plural(groupsStopped.length, 'group')} stopped`, 'lost'],
+  ];
+  const harms = clauses.filter(([applies]) => applies).map(([, text, tone]) => ({ text, tone }));
+  return harms.length > 0 ? harms : [{ text: 'every tested partition and group kept working', tone: 'ok' }];
+}
+
+export function describeScope({ tested }: RehearsalResult): string {
+  return `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
+}
+
+export function describeNotes({ notes }: RehearsalResult): string[] {
+  return notes.map(({ text, subjects }) => (subjects.length === 0 ? text : `${text}: ${listNames(subjects)}`));
+}

@@ -1,0 +1,130 @@
+// `npm run check-campaign` kills every broker and every rack of an Apache Kafka cluster in turn. Each time, it compares
+// three results: the prediction of `highwater check`, its rehearsal on a clone, and what Kafka's Java clients observe.
+
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { isDeepStrictEqual, parseArgs } from 'node:util';
+import type { OutageOutcome, RehearsalResult } from '../../main/contract/rehearsal-result.ts';
+import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
+import { runCommand } from '../compatibility/clients.ts';
+import { resolveCliPath } from '../compatibility/kafka-opens/nodes.ts';
+import { runJava } from '../compatibility/programs/jvm.ts';
+import { brokerIds, groups, partitionCounts, racks, WeakCluster } from './weak-cluster.ts';
+
+type Outage = {
+  readonly without: string;
+  readonly killed: readonly number[];
+  /** Brokers that are already down when the prediction is made. */
+  readonly downBefore: readonly number[];
+};
+
+type CheckOutput = OutageOutcome & { readonly rehearsal: RehearsalResult };
+
+const outages: readonly Outage[] = [
+  ...brokerIds.map((id) => ({ without: `broker:${id}`, killed: [id], downBefore: [] })),
+  ...Object.entries(racks).map(([rack, killed]) => ({ without: `rack:${rack}`, killed, downBefore: [] })),
+  { without: 'broker:3', killed: [3], downBefore: [4] },
+];
+const stepTimeoutMs = 600_000;
+
+const nameOf = ({ without, downBefore }: Outage): string =>
+  downBefore.length === 0 ? without : `${without} after broker:${downBefore.join()}`;
+
+/** Sorts the lists, and leaves out the groups that the witness uses to write to `__consumer_offsets`. */
+function normalize({ offline, writesRefused, groupsStopped, quorumLost }: OutageOutcome): OutageOutcome {
+  return {
+    offline: offline.toSorted(),
+    writesRefused: writesRefused.toSorted(),
+    groupsStopped: groupsStopped.filter((groupId) => !groupId.startsWith('witness-')).toSorted(),
+    quorumLost,
+  };
+}
+
+/** Runs OutageWitness.java, which also creates the groups when it runs for the first time. */
+async function observeKafka(classPath: string, bootstrap: string, down: readonly number[]): Promise<OutageOutcome> {
+  const args = [
+    bootstrap,
+    down.join(),
+    [...partitionCounts].map(([topic, count]) => `${topic}=${count}`).join(),
+    groups.map(({ groupId, protocol, topics }) => `${groupId}:${protocol}:${topics.join('+')}`).join(),
+  ];
+  const { out } = await runJava(classPath, 'OutageWitness', args, { timeoutMs: stepTimeoutMs });
+  const namesOf = (kind: string) =>
+    out.split('\n').flatMap((line) => (line.startsWith(`RESULT ${kind} `) ? line.split(' ').slice(2) : []));
+  if (namesOf('done').length === 0) throw new Error(`the witness did not finish: ${out}`);
+  const offline = namesOf('unreadable');
+  const offlineTopics = offline.map((name) => name.replace(/-\d+$/, ''));
+  const isStopped = ({ groupId, topics }: (typeof groups)[number]) =>
+    namesOf('cannotCommit').includes(groupId) || topics.some((topic) => offlineTopics.includes(topic));
+  return normalize({
+    offline,
+    writesRefused: namesOf('unwritable').filter((name) => !offline.includes(name)),
+    groupsStopped: groups.filter(isStopped).map(({ groupId }) => groupId),
+    quorumLost: namesOf('quorumLost').length > 0,
+  });
+}
+
+/** The exit code is ignored, because the weak cluster has findings by design. */
+function checkAndRehearse(bootstrap: string, without: string): Promise<CheckOutput> {
+  const args = [resolveCliPath(), 'check', '--bootstrap', bootstrap, '--without', without, '--rehearse', '--json'];
+  return new Promise((done, fail) => {
+    execFile(process.execPath, args, { timeout: stepTimeoutMs, maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
+      if (stdout.includes('"rehearsal"')) done(JSON.parse(stdout) as CheckOutput);
+      else fail(new Error(`highwater check failed: ${stdout}${stderr}`, { cause: error }));
+    });
+  });
+}
+
+/** Prints one row of the report, and returns whether all three results are equal. */
+async function runOutage(kafka: WeakCluster, classPath: string, outage: Outage): Promise<boolean> {
+  const { without, killed, downBefore } = outage;
+  await kafka.kill(downBefore);
+  await kafka.waitUntilFenced(downBefore);
+  const output = await checkAndRehearse(kafka.bootstrap, without);
+  await kafka.kill(killed);
+  const actual = await observeKafka(classPath, kafka.bootstrap, [...downBefore, ...killed]);
+  const { observed } = output.rehearsal;
+  const results = { prediction: normalize(output), rehearsal: observed && normalize(observed) };
+  const verdicts = Object.values(results).map((each) => (isDeepStrictEqual(each, actual) ? 'equal' : 'DIFFERENT'));
+  const counts = [actual.offline, actual.writesRefused, actual.groupsStopped].map(({ length }) => length);
+  console.log(`| ${[nameOf(outage), ...counts, actual.quorumLost ? 'lost' : 'kept', ...verdicts].join(' | ')} |`);
+  const isEqual = verdicts.every((verdict) => verdict === 'equal');
+  if (!isEqual) console.dir({ kafka: actual, ...results }, { depth: null });
+  return isEqual;
+}
+
+async function main(jars: string, chosen: readonly Outage[]): Promise<boolean> {
+  const directory = mkdtempSync(join(tmpdir(), 'check-campaign-'));
+  const source = join(findProjectRoot(), 'tests/check-campaign/OutageWitness.java');
+  const classPath = `${jars}/*:${directory}`;
+  let kafka: WeakCluster | null = null;
+  try {
+    await runCommand('javac', ['-cp', `${jars}/*`, '-d', directory, source]);
+    kafka = await WeakCluster.start(jars, directory);
+    const baseline = await observeKafka(classPath, kafka.bootstrap, []);
+    if (!isDeepStrictEqual(baseline, { offline: [], writesRefused: [], groupsStopped: [], quorumLost: false })) {
+      throw new Error(`the clients fail although no broker is down: ${JSON.stringify(baseline)}`);
+    }
+    console.log('| without | offline | writes refused | groups stopped | quorum | prediction | rehearsal |');
+    let isEqual = true;
+    for (const outage of chosen) {
+      await kafka.restore();
+      isEqual = (await runOutage(kafka, classPath, outage)) && isEqual;
+    }
+    return isEqual;
+  } finally {
+    await kafka?.kill(brokerIds);
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+const options = { 'kafka-libs': { type: 'string' }, only: { type: 'string', multiple: true } } as const;
+const { 'kafka-libs': jars, only } = parseArgs({ options }).values;
+const chosen = outages.filter((outage) => only?.includes(nameOf(outage)) ?? true);
+if (jars === undefined || chosen.length === 0) {
+  console.error('usage: npm run check-campaign -- --kafka-libs DIR [--only OUTAGE]…');
+  console.error(`DIR holds the jars of Apache Kafka 4.3.1. The outages are: ${outages.map(nameOf).join(', ')}`);
+  process.exitCode = 2;
+} else process.exitCode = (await main(resolve(jars), chosen)) ? 0 : 1;

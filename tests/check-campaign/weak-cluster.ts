@@ -1,0 +1,181 @@
+// An Apache Kafka cluster of five brokers in three racks, with deliberately weak topics, groups and voters.
+
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
+import { findFreePorts } from '../benchmarks/clusters/cluster.ts';
+import { KafkaNode, spawnJava, writeProperties, type BrokerProperties } from '../compatibility/kafka-opens/nodes.ts';
+import { retry, RetryingClient, throwOnError } from '../compatibility/kafka-opens/wire.ts';
+
+export const racks: Readonly<Record<string, readonly number[]>> = { a: [1, 2], b: [3, 4], c: [5] };
+export const brokerIds = Object.values(racks).flat();
+/** Rack a holds a majority of the voters, so the campaign covers the loss of a rack both with and without a quorum. */
+const voterIds = [1, 2, 5];
+
+type WeakTopic = {
+  /** One digit per replica, and one word per partition. */
+  readonly replicas: string;
+  readonly configs?: BrokerProperties;
+};
+
+/** The cluster's default `min.insync.replicas` is 2. */
+const topics: Readonly<Record<string, WeakTopic>> = {
+  sound: { replicas: '135 452 514' },
+  'one-replica': { replicas: '1 3 5' },
+  'two-replicas': { replicas: '13 45' },
+  'minimum-three': { replicas: '245 531', configs: { 'min.insync.replicas': '3' } },
+  'minimum-above-replicas': { replicas: '24', configs: { 'min.insync.replicas': '3' } },
+  'minimum-one': { replicas: '32 54', configs: { 'min.insync.replicas': '1' } },
+  'one-rack': { replicas: '12 34', configs: { 'min.insync.replicas': '1' } },
+  'two-racks': { replicas: '312 534' },
+  unclean: { replicas: '43', configs: { 'min.insync.replicas': '1', 'unclean.leader.election.enable': 'true' } },
+  compacted: { replicas: '325', configs: { 'cleanup.policy': 'compact' } },
+  __consumer_offsets: { replicas: '135 24 345 5 412', configs: { 'cleanup.policy': 'compact' } },
+  __transaction_state: { replicas: '325 41', configs: { 'cleanup.policy': 'compact', 'min.insync.replicas': '2' } },
+};
+
+export const partitionCounts = new Map(
+  Object.entries(topics).map(([name, { replicas }]) => [name, replicas.split(' ').length]),
+);
+
+/** The ids of `group-0` to `group-4` hash to five different partitions of `__consumer_offsets`. */
+export const groups = [
+  { groupId: 'group-0', protocol: 'classic', topics: ['sound'] },
+  { groupId: 'group-1', protocol: 'consumer', topics: ['sound'] },
+  { groupId: 'group-2', protocol: 'classic', topics: ['sound'] },
+  { groupId: 'group-3', protocol: 'consumer', topics: ['sound'] },
+  { groupId: 'group-4', protocol: 'classic', topics: ['sound'] },
+  { groupId: 'reads-one-replica', protocol: 'classic', topics: ['one-replica', 'sound'] },
+  { groupId: 'reads-one-rack', protocol: 'consumer', topics: ['one-rack'] },
+  { groupId: 'reads-two-replicas', protocol: 'classic', topics: ['two-replicas'] },
+] as const;
+
+const host = '127.0.0.1';
+const readyTimeoutMs = 300_000;
+
+export class WeakCluster {
+  readonly bootstrap: string;
+  readonly #jars: string;
+  readonly #directory: string;
+  readonly #ports: readonly number[];
+  readonly #nodes = new Map<number, KafkaNode>();
+
+  private constructor(jars: string, directory: string, ports: readonly number[]) {
+    this.#jars = jars;
+    this.#directory = directory;
+    this.#ports = ports;
+    this.bootstrap = brokerIds.map((id) => this.#address(id)).join(',');
+  }
+
+  /** The nodes are killed when this process exits. */
+  static async start(jars: string, directory: string): Promise<WeakCluster> {
+    const cluster = new WeakCluster(jars, directory, await findFreePorts(2 * brokerIds.length));
+    try {
+      for (const id of brokerIds) await cluster.#format(id);
+      await cluster.restore();
+      await cluster.#createTopics();
+      await cluster.restore();
+      return cluster;
+    } catch (error) {
+      await cluster.kill(brokerIds);
+      throw error;
+    }
+  }
+
+  /** Kills the brokers with SIGKILL, all at once. */
+  async kill(ids: readonly number[]): Promise<void> {
+    await Promise.all(ids.flatMap((id) => this.#nodes.get(id)?.kill() ?? []));
+    for (const id of ids) this.#nodes.delete(id);
+  }
+
+  /** Waits until no running broker lists the given ones. */
+  async waitUntilFenced(ids: readonly number[]): Promise<void> {
+    const wire = new RetryingClient(this.bootstrap);
+    await retry('the fencing of the brokers', async () => {
+      for (const id of this.#nodes.keys()) {
+        const { brokers } = await wire.metadata([], this.#address(id));
+        if (brokers.some(({ nodeId }) => ids.includes(nodeId))) throw new Error(`broker ${id} still lists them`);
+      }
+    });
+  }
+
+  /** Starts the brokers that are down, and waits until every broker reports every replica as in sync. */
+  async restore(): Promise<void> {
+    for (const id of brokerIds.filter((each) => !this.#nodes.has(each))) {
+      this.#nodes.set(id, KafkaNode.start(this.#jars, this.#directory, this.#properties(id)));
+    }
+    const wire = new RetryingClient(this.bootstrap);
+    const requireInSync = async (): Promise<void> => {
+      for (const node of this.#nodes.values()) node.check();
+      for (const address of wire.addresses) {
+        const metadata = await wire.metadata(null, address);
+        if (metadata.brokers.length < brokerIds.length) throw new Error(`${address} does not list all brokers`);
+        const behind = metadata.topics.find(({ partitions }) =>
+          partitions.some(({ replicaNodes, isrNodes }) => isrNodes.length < replicaNodes.length),
+        );
+        if (behind !== undefined) throw new Error(`${behind.name} is not in sync`);
+      }
+    };
+    await retry('all replicas in sync', requireInSync, readyTimeoutMs);
+  }
+
+  async #createTopics(): Promise<void> {
+    const wanted = Object.entries(topics).map(([name, { replicas, configs = {} }]) => ({
+      name,
+      numPartitions: -1,
+      replicationFactor: -1,
+      assignments: replicas
+        .split(' ')
+        .map((digits, partitionIndex) => ({ partitionIndex, brokerIds: digits.split('').map(Number) })),
+      configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
+    }));
+    const body = { topics: wanted, timeoutMs: 60_000 };
+    const response = await new RetryingClient(this.bootstrap).askAny(createTopicsApi, 7, body);
+    for (const { name, errorCode } of response.topics) throwOnError(`CreateTopics ${name}`, errorCode);
+  }
+
+  async #format(id: number): Promise<void> {
+    const file = join(this.#directory, `format-${id}.properties`);
+    writeProperties(file, this.#properties(id));
+    const tool = ['kafka.tools.StorageTool', 'format', '-t', 'highwaterCheckCampaign', '-c', file];
+    const child = spawnJava(this.#jars, join(this.#directory, 'format.log'), ['-XX:TieredStopAtLevel=1', ...tool]);
+    await once(child, 'exit');
+    if (child.exitCode !== 0) throw new Error(`kafka-storage failed for node ${id}`);
+  }
+
+  #address(id: number, isController = false): string {
+    return `${host}:${this.#ports[brokerIds.indexOf(id) + (isController ? brokerIds.length : 0)]}`;
+  }
+
+  #properties(id: number): BrokerProperties {
+    const isVoter = voterIds.includes(id);
+    const listener = `PLAINTEXT://${this.#address(id)}`;
+    return {
+      'process.roles': isVoter ? 'broker,controller' : 'broker',
+      'node.id': String(id),
+      'broker.rack': Object.keys(racks).find((rack) => racks[rack]?.includes(id)) ?? '',
+      'controller.quorum.voters': voterIds.map((each) => `${each}@${this.#address(each, true)}`).join(','),
+      listeners: isVoter ? `${listener},CONTROLLER://${this.#address(id, true)}` : listener,
+      'advertised.listeners': listener,
+      'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
+      'controller.listener.names': 'CONTROLLER',
+      'log.dirs': join(this.#directory, `node-${id}`),
+      'min.insync.replicas': '2',
+      'auto.create.topics.enable': 'false',
+      'offsets.topic.num.partitions': String(partitionCounts.get('__consumer_offsets')),
+      'transaction.state.log.num.partitions': String(partitionCounts.get('__transaction_state')),
+      // Leaders must not move between the prediction and the kill, because without a quorum the outcome depends on them.
+      'auto.leader.rebalance.enable': 'false',
+      // The remaining settings suit five JVMs on a small machine.
+      'controller.quorum.election.timeout.ms': '2000',
+      'controller.quorum.fetch.timeout.ms': '6000',
+      'controller.quorum.request.timeout.ms': '6000',
+      'initial.broker.registration.timeout.ms': String(readyTimeoutMs),
+      'group.initial.rebalance.delay.ms': '0',
+      'group.consumer.min.session.timeout.ms': '10000',
+      'group.consumer.session.timeout.ms': '10000',
+      'log.cleaner.dedupe.buffer.size': '4194304',
+      'log.index.size.max.bytes': '65536',
+    };
+  }
+}
