@@ -37,8 +37,6 @@ const rememberedMax = 1000;
 const noRegistry = 'no-registry';
 
 export class SchemaTranslator {
-  /** Whether a record with a schema id was passed on although the target has no registry that could confirm the id. */
-  hasUncheckedIds = false;
   readonly #options: TranslatorOptions;
   readonly #sourceSchemas = new Map<string, SchemaForReading | null>();
   readonly #translations = new Map<string, Translation>();
@@ -58,18 +56,17 @@ export class SchemaTranslator {
       const { source } = this.#options;
       const key = `${part} ${reference}`;
       // The source's registry is not needed for a target without one, so it may be unavailable then.
-      if (this.#hasTargetRegistry && !this.#translations.has(key) && !this.#sourceSchemas.has(key)) {
+      if (this.#hasTargetRegistry && this.#sourceSchemas.size === 0) {
         this.#hasTargetRegistry = (await resolve(this.#options.target, part, reference)) !== noRegistry;
       }
+      if (!this.#hasTargetRegistry) return record;
       const schema = await remembered(this.#sourceSchemas, key, async () => {
-        const found = this.#hasTargetRegistry ? await resolve(source, part, reference) : null;
+        const found = await resolve(source, part, reference);
         return found === noRegistry ? null : found;
       });
       const lookup =
         schema === null ? ({ status: 'unknown', reason: '' } as const) : ({ status: 'found', schema } as const);
       if (isLongKey({ topic: source.topic, part, bytes, header }, lookup)) continue;
-      this.hasUncheckedIds ||= !this.#hasTargetRegistry;
-      if (!this.#hasTargetRegistry) continue;
       const id = await remembered(this.#translations, key, () => this.#translateReference(part, reference, schema));
       if (typeof id === 'string') return `the ${part} ${id}`;
       if (id !== null) result = withSchemaId(result, part, id);

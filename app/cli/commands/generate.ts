@@ -21,7 +21,7 @@ import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { choiceOption, positiveIntegerOption, rejectCombination, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
-import { listSubjects } from '../records/topic-schemas.ts';
+import { listSubjects } from '../../../main/contract/schema-id-check.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 

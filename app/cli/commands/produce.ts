@@ -7,11 +7,9 @@ import { countsAsInternal, internalTopicWarning } from '../../../main/core/inter
 import { formatCount, formatList, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import type { FileAnalysis, ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
 import { isRecordFieldName, wholeLineColumn, wholeRowColumn } from '../../../main/serde/import/import-format.ts';
-import { toRecord } from '../../../main/serde/import/import-records.ts';
-import type { Row } from '../../../main/serde/import/rows.ts';
+import { decodedJsonOf, type DecodedJson, toRecord } from '../../../main/serde/import/import-records.ts';
 import { UnreadableFile } from '../../../main/serde/import/unreadable-file.ts';
 import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
-import { decodedOfJson } from '../../../main/serde/records/record-text.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
@@ -21,7 +19,7 @@ import { withInputRows, type InputRows } from '../records/input-rows.ts';
 import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
 import { RecordWriter, type WriteResult } from '../records/record-writer.ts';
 import { retentionWarning } from '../records/retention-check.ts';
-import { TopicSchemas, type DecodedJson } from '../records/topic-schemas.ts';
+import { TopicSchemas } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
@@ -108,7 +106,7 @@ async function writeRows(
     for (const row of rows) {
       if (writer.result.stoppedBy !== null) return;
       const record = toRecord(row, plan);
-      if (record.problem === null) await write(record, record.line, decodedJson(row, plan));
+      if (record.problem === null) await write(record, record.line, decodedJsonOf(row, plan));
       else writer.reject(record.line, record.problem);
     }
     writer.send();
@@ -116,12 +114,6 @@ async function writeRows(
     if (sizeBytes !== null || !io.isInputTerminal)
       io.progress(`${plural(writer.result.written, 'record')} written${share}`);
   }
-}
-
-function decodedJson({ cells }: Row, { form, mapping }: FileAnalysis): DecodedJson {
-  const decodedIn = (column: string | null): string | null =>
-    column === null || form.kind !== 'json' ? null : decodedOfJson(cells.get(column) ?? '');
-  return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }
 
 /** Returns the columns whose data reaches no part of the record, except for metadata such as the offset. */

@@ -2,7 +2,8 @@
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { listSubjects, loadSchemaEncoder } from '../records/topic-schemas.ts';
+import { listSubjects } from '../../../main/contract/schema-id-check.ts';
+import { loadSchemaEncoder } from '../records/topic-schemas.ts';
 
 type TextRecord = {
   readonly topic: string;

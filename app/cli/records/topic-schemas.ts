@@ -1,35 +1,23 @@
 // Encodes keys and values with a topic's schemas, as a producer with a registry would.
 
-import { isDeepStrictEqual } from 'node:util';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
-import type { SchemaForReading } from '../../../main/contract/endpoints/schemas.ts';
+import { listSubjects, SchemaIdCheck } from '../../../main/contract/schema-id-check.ts';
 import { utf8Of } from '../../../main/core/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { decodeFramed, type FramedKeyOrValue } from '../../../main/serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   schemaHeaders,
   schemaReferenceOf,
   type RecordPart,
-  type SchemaReference,
 } from '../../../main/serde/decoders/schema-reference.ts';
+import type { DecodedJson } from '../../../main/serde/import/import-records.ts';
 import { isJson } from '../../../main/serde/json/exact-json.ts';
 import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
 import { createMessageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 
 type SchemaEncoder = (text: string) => Uint8Array;
-
-/** Returns the registry's subjects, or none if the cluster has no registry. Throws if the registry is unavailable. */
-export async function listSubjects(request: Bridge['request']): Promise<readonly string[]> {
-  try {
-    return (await request('schemas.list', {})).subjects.map(({ subject }) => subject);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'NO_SCHEMA_REGISTRY') return [];
-    throw error;
-  }
-}
 
 /** `message` is the Protobuf message type, or null for the first. The encoder throws if the text does not match. */
 export async function loadSchemaEncoder(
@@ -46,12 +34,6 @@ export async function loadSchemaEncoder(
   };
 }
 
-/** The number of schema lookups that are remembered. */
-const referencesMax = 1000;
-
-/** The JSON text that an export gives as `decoded` next to the bytes of each part, or null. */
-export type DecodedJson = Readonly<Record<RecordPart, string | null>>;
-
 type EncodeOptions = {
   /** The Protobuf message type of values, or null for the first. */
   readonly message: string | null;
@@ -65,19 +47,18 @@ const passThroughAdvice = '--no-schema writes the bytes unchanged';
 export class TopicSchemas {
   /** The subjects with which at least one key or value has been encoded. */
   readonly usedSubjects = new Set<string>();
-  readonly #request: Bridge['request'];
+  readonly #check: SchemaIdCheck;
   readonly #topic: string;
   readonly #encoders: ReadonlyMap<RecordPart, SchemaEncoder>;
   readonly #reencodes: boolean;
-  readonly #schemas = new Map<string, SchemaForReading | null>();
 
   private constructor(
-    request: Bridge['request'],
+    check: SchemaIdCheck,
     topic: string,
     encoders: ReadonlyMap<RecordPart, SchemaEncoder>,
     reencodes: boolean,
   ) {
-    this.#request = request;
+    this.#check = check;
     this.#topic = topic;
     this.#encoders = encoders;
     this.#reencodes = reencodes;
@@ -102,7 +83,8 @@ export class TopicSchemas {
       const text = `nothing was written, because --reencode needs the subject ${topic}-value or ${topic}-key`;
       throw new ClusterError('NO_SCHEMA', text, 'add one with: highwater schema register SUBJECT FILE');
     }
-    return subjects.length === 0 ? null : new TopicSchemas(request, topic, encoders, options.reencodes);
+    if (subjects.length === 0) return null;
+    return new TopicSchemas(new SchemaIdCheck(request, topic, subjects), topic, encoders, options.reencodes);
   }
 
   get subjects(): readonly string[] {
@@ -120,9 +102,10 @@ export class TopicSchemas {
       const reference = schemaReferenceOf(bytes, header);
       const isReencoded = this.#reencodes && encode !== undefined;
       if (reference !== null && !isReencoded) {
-        const problem = await this.#checkEncoded({ topic: this.#topic, part, bytes, header }, reference, json);
-        if (problem !== null) return problem;
-        continue;
+        const problem = await this.#check.problemOf(record, part, json);
+        if (problem === null) continue;
+        const advice = `--reencode encodes "decoded" with ${subject}; ${passThroughAdvice}`;
+        return json === null ? problem : `${problem}. ${advice}`;
       }
       if (encode === undefined) continue;
       if (reference !== null && json === null) return `its ${part} has no "decoded" form, which --reencode needs`;
@@ -139,42 +122,4 @@ export class TopicSchemas {
     }
     return result;
   }
-
-  /**
-   * Returns the reason why encoded bytes cannot be written unchanged, or null. A schema id is valid only in its own
-   * registry, and another schema with that id may read the same bytes without an error, as different data.
-   */
-  async #checkEncoded(
-    framed: FramedKeyOrValue,
-    reference: SchemaReference,
-    json: string | null,
-  ): Promise<string | null> {
-    const { part } = framed;
-    const subject = `${this.#topic}-${part}`;
-    const schema = await this.#resolve(subject, reference);
-    const advice = `--reencode encodes "decoded" with ${subject}; ${passThroughAdvice}`;
-    if (schema === null) {
-      if (!this.#encoders.has(part)) return null;
-      const problem = `its ${part} was encoded with schema ${reference}, which this registry does not have`;
-      return json === null ? problem : `${problem}. ${advice}`;
-    }
-    if (json === null || readsAs(framed, schema, json)) return null;
-    return `its ${part} differs from "decoded" when read with schema ${reference} of this registry (${schema.subject}). ${advice}`;
-  }
-
-  async #resolve(subject: string, reference: SchemaReference): Promise<SchemaForReading | null> {
-    const key = `${reference} ${subject}`;
-    const known = this.#schemas.get(key);
-    if (known !== undefined) return known;
-    const schema = await this.#request('schemas.resolve', { subject, reference });
-    if (this.#schemas.size < referencesMax) this.#schemas.set(key, schema);
-    return schema;
-  }
-}
-
-function readsAs(framed: FramedKeyOrValue, schema: SchemaForReading, json: string): boolean {
-  const { text, problem } = decodeFramed(framed, { status: 'found', schema });
-  if (problem !== null) return false;
-  // Compare parsed values, because a tool such as jq may have reformatted the JSON and rounded its long numbers.
-  return text === json || isDeepStrictEqual(isJson(text) ? JSON.parse(text) : text, JSON.parse(json));
 }

@@ -6,7 +6,7 @@ import { findSchemaHeader, type RecordPart, schemaReferenceOf } from '../decoder
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import { EncodingError } from './decode-file.ts';
-import { toRecord, type ImportRecord } from './import-records.ts';
+import { decodedJsonOf, toRecord, type DecodedJson, type ImportRecord } from './import-records.ts';
 import { inspectFile, readRows, type FileChoices, type InspectedFile, type ImportSource } from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
@@ -109,6 +109,10 @@ function isUnframed(record: ImportRecord, part: RecordPart): boolean {
   return bytes !== null && schemaReferenceOf(bytes, findSchemaHeader(part, record.headers)) === null;
 }
 
+function isFramed(record: ImportRecord, part: RecordPart): boolean {
+  return record[part] !== null && !isUnframed(record, part);
+}
+
 function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, index: number): PreviewRecord {
   return { index, line, key: previewText(key), value: previewText(value), timestamp, problem };
 }
@@ -129,6 +133,8 @@ export type ImportBatch = {
   readonly records: string;
   readonly indexes: Float64Array;
   readonly lines: Float64Array;
+  /** The records that refer to a registry schema, by their position in the batch. */
+  readonly framed: ReadonlyMap<number, DecodedJson>;
 };
 
 export type BatchLimits = { readonly records: number; readonly bytes: number };
@@ -150,9 +156,13 @@ export async function* readBatches(
   const packer = new RecordPacker();
   const indexes = new Float64Array(limits.records);
   const lines = new Float64Array(limits.records);
+  const framed = new Map<number, DecodedJson>();
   const portion = (): ImportBatch => {
     const { count } = packer;
-    return { records: base64Of(packer.take()), indexes: indexes.slice(0, count), lines: lines.slice(0, count) };
+    const records = base64Of(packer.take());
+    const batch = { records, indexes: indexes.slice(0, count), lines: lines.slice(0, count), framed: new Map(framed) };
+    framed.clear();
+    return batch;
   };
   let [index, keyless] = [-1, 0];
   for await (const { rows } of readRows(source, view)) {
@@ -167,6 +177,7 @@ export async function* readBatches(
       const isFree = record.key === null && record.partition === null && partitionCount > 0;
       indexes[packer.count] = index;
       lines[packer.count] = record.line;
+      if (isFramed(record, 'key') || isFramed(record, 'value')) framed.set(packer.count, decodedJsonOf(row, view));
       packer.add(isFree ? { ...record, partition: keyless++ % partitionCount } : record);
     }
   }

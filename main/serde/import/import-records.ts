@@ -4,6 +4,7 @@
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
 import {
+  decodedOfJson,
   bytesOfCell,
   bytesOfJson,
   bytesOfLegacyCell,
@@ -221,4 +222,13 @@ function headersOf(text: string | null): readonly RecordHeader[] {
     if (colon < 0) throw new RecordTextError(`"${pair}" is not a header: name:value is expected`);
     return { key: pair.slice(0, colon), value: bytesOfUtf8(pair.slice(colon + 1)) };
   });
+}
+
+/** The JSON text that an export gives as `decoded` next to the bytes of each part, or null. */
+export type DecodedJson = Readonly<Record<'key' | 'value', string | null>>;
+
+export function decodedJsonOf({ cells }: Row, { form, mapping }: RecordPlan): DecodedJson {
+  const decodedIn = (column: string | null): string | null =>
+    column === null || form.kind !== 'json' ? null : decodedOfJson(cells.get(column) ?? '');
+  return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }

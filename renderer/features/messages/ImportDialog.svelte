@@ -10,6 +10,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
+  import FormConsent from '../../ui/FormConsent.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import { FileImport } from './import/file-import.svelte.ts';
   import type { PreviewRecord } from '../../../main/serde/import/import-job.ts';
@@ -175,6 +176,12 @@
       source={job.source}
       bind:isChecking={isCheckingSchema}
     />
+    {#if job.schemaProblem !== null}
+      <FormConsent
+        warning="{job.schemaProblem} The file may come from another registry, and consumers could then read wrong data. highwater produce --reencode encodes such a file again."
+        label="Write the bytes unchanged"
+      />
+    {/if}
     <RetentionWarning {topic} oldestTimestamp={found?.oldestTimestamp ?? null} />
     <div class="preview">
       <DataTable {rows} {columns} rowHeight={26} keyOf={(row) => row.index} label="Lines to import">

@@ -1,18 +1,26 @@
 <!-- Warns before records are written with timestamps that are already past the topic's retention. -->
 <script lang="ts">
+  import type { Bridge } from '../../../main/contract/contract.ts';
   import type { TopicOutputs } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
   import { retentionWarning } from './retention-warning.ts';
 
-  /** `oldestTimestamp` is null if the records are written with the current time. */
-  const { topic, oldestTimestamp }: { topic: string; oldestTimestamp: number | null } = $props();
+  type Props = {
+    topic: string;
+    /** Null if the records are written with the current time. */
+    oldestTimestamp: number | null;
+    /** The topic's cluster, unless it is the displayed one. */
+    other?: Pick<Bridge, 'request'> | null;
+  };
+  const { topic, oldestTimestamp, other = null }: Props = $props();
   const { cluster } = getPage();
   const described = new RequestState<TopicOutputs['topic.configs']>();
   const hasTimestamps = $derived(oldestTimestamp !== null);
   $effect(() => {
-    if (hasTimestamps) void described.load(cluster.bridge.request('topic.configs', { topic }), { forget: true });
+    if (hasTimestamps)
+      void described.load((other ?? cluster.bridge).request('topic.configs', { topic }), { forget: true });
   });
 
   const warning = $derived.by(() => {

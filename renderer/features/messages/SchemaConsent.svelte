@@ -3,6 +3,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Bridge } from '../../../main/contract/contract.ts';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -19,13 +20,15 @@
     source: unknown;
     /** True until it is known whether to ask. The form must not be submitted in the meantime. */
     isChecking: boolean;
+    /** The topic's cluster, unless it is the displayed one. It must not change while the component exists. */
+    other?: { readonly request: Bridge['request']; readonly hasRegistry: boolean } | null;
   };
-  let { topic, unframed, source, isChecking = $bindable() }: Props = $props();
+  let { topic, unframed, source, isChecking = $bindable(), other = null }: Props = $props();
   const { cluster } = getPage();
   const model = getModel();
-  const hasRegistry = $derived(Boolean(model.current.facts.schemaRegistryUrl));
+  const hasRegistry = $derived(other?.hasRegistry ?? Boolean(model.current.facts.schemaRegistryUrl));
   const list = new RequestState<{ readonly subjects: readonly SubjectView[] }>();
-  const load = () => list.load(cluster.bridge.request('schemas.list', {}));
+  const load = () => list.load((other ?? cluster.bridge).request('schemas.list', {}));
   $effect(() => {
     if (hasRegistry) void untrack(load);
   });

@@ -1,39 +1,65 @@
 <!--
-  Copies the selected messages to another topic, optionally with origin headers, for example to replay a dead-letter
-  queue.
+  Copies the selected messages to a topic of this or another cluster, optionally masked or with origin headers, for
+  example to replay a dead-letter queue.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import {
-    copiedRecordsMax,
-    type MessageView,
-    type ProducedRecord,
-  } from '../../../main/contract/endpoints/messages.ts';
+  import type { OutputOf } from '../../../main/contract/contract.ts';
+  import type { MessageView, ProducedRecord } from '../../../main/contract/endpoints/messages.ts';
+  import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { bytesOfBase64 } from '../../../main/core/bytes.ts';
+  import { groupBy } from '../../../main/core/group-by.ts';
   import {
     findSchemaHeader,
     type RecordPart,
     schemaReferenceOf,
   } from '../../../main/serde/decoders/schema-reference.ts';
+  import type { Masking } from '../../../main/serde/masking/mask-rules.ts';
+  import { linkForWorkspace } from '../../engine/scoped-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
+  import FormConsent from '../../ui/FormConsent.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { inLogOrder } from './log-order.ts';
+  import MaskEditor from './masking/MaskEditor.svelte';
   import RetentionWarning from './RetentionWarning.svelte';
   import SchemaConsent from './SchemaConsent.svelte';
+  import { sendMessages } from './send-messages.ts';
 
   type Props = { open: boolean; topic: string; messages: readonly MessageView[] };
   let { open = $bindable(), topic, messages }: Props = $props();
-  const { cluster, notices, router } = getPage();
-  const portionBytesMax = 4 * 1024 * 1024;
+  const { cluster, link, notices, router, workspaces } = getPage();
   const model = getModel();
 
-  const targets = $derived(model.current.topics.filter((one) => !one.internal));
+  const ownId = $derived(workspaces.find(router.route.workspace)?.id);
+  const otherWorkspaces = $derived(
+    (workspaces.list?.workspaces ?? []).filter(({ id, state }) => id !== ownId && state === 'running'),
+  );
+  /** The workspace id of the target cluster, or '' for the displayed cluster. */
+  let clusterId = $state('');
+  const otherWorkspace = $derived(clusterId === '' ? null : workspaces.find(clusterId));
+  const isProduction = $derived(
+    otherWorkspace?.settings.kind === 'external' && otherWorkspace.settings.environment === 'production',
+  );
+  const snapshot = new RequestState<OutputOf<'cluster.snapshot'>>();
+  const other = $derived.by(() => {
+    if (clusterId === '') return null;
+    const { request } = linkForWorkspace(link, clusterId).bridge;
+    return { request, hasRegistry: Boolean(snapshot.value?.view.schemaRegistryUrl) };
+  });
+  let registersSchemas = $state(false);
+  let masking = $state.raw<Masking | null>(null);
+  let isMaskingValid = $state(true);
+
+  const allTargets = $derived(other === null ? model.current.topics : (snapshot.value?.view.topics ?? []));
+  const targets = $derived(allTargets.filter((one) => !one.internal));
   /** Empty until the user picks a topic, so that nothing is sent to a default by accident. */
   let target = $state('');
   let samePartition = $state(false);
@@ -42,80 +68,123 @@
   let running = $state.raw<AbortController | null>(null);
   let results = $state.raw<readonly ProducedRecord[]>([]);
   /** The topic that `results` refer to. */
-  let sentTo = $state('');
+  let sentTo = $state.raw<{ topic: string; workspace: WorkspaceView | null }>({ topic: '', workspace: null });
+  const sentName = $derived(sentTo.workspace === null ? sentTo.topic : `${sentTo.topic} on ${sentTo.workspace.name}`);
   $effect(() => {
     // Keep the results of a send that is still running when the dialog reopens.
     if (open && untrack(() => running) === null) results = [];
   });
   const writtenOf = (some: readonly ProducedRecord[]): number => some.filter((result) => 'offset' in result).length;
   const written = $derived(writtenOf(results));
-  const refused = $derived(results.find((result) => 'code' in result) ?? null);
+  const reasonsMax = 3;
+  const unwritten = $derived.by(() => {
+    const reasons = results.flatMap((result) => ('code' in result ? [`${result.code}: ${result.message}`] : []));
+    return [...groupBy(reasons, (reason) => reason)].slice(0, reasonsMax);
+  });
   const sendable = $derived(inLogOrder(messages.filter((message) => message.control === null)));
   const oldestTimestamp = $derived.by(() => {
     const timestamps = sendable.map(({ timestamp }) => Number(timestamp)).filter((timestamp) => timestamp >= 0);
     return timestamps.length === 0 ? null : Math.min(...timestamps);
   });
 
-  const unframed = $derived({ key: hasUnframed('key'), value: hasUnframed('value') });
+  const unframed = $derived({ key: hasPart('key', false), value: hasPart('value', false) });
+  const hasSchemaIds = $derived(hasPart('key', true) || hasPart('value', true));
   let isCheckingSchema = $state(false);
 
-  function hasUnframed(part: RecordPart): boolean {
+  function hasPart(part: RecordPart, isFramed: boolean): boolean {
     return sendable.some((message) => {
       const [bytes, header] = [message[part], findSchemaHeader(part, message.headers)];
       if (bytes === null) return false;
-      return schemaReferenceOf(bytesOfBase64(bytes), header === null ? null : bytesOfBase64(header)) === null;
+      const reference = schemaReferenceOf(bytesOfBase64(bytes), header === null ? null : bytesOfBase64(header));
+      return (reference !== null) === isFramed;
     });
   }
 
   async function send(): Promise<void> {
     const controller = new AbortController();
-    const how = { topic, target, samePartition, sameTimestamp: keepTime, origin: keepPlace };
     // Take a snapshot, because the selection and topic can change while the send is in flight.
     const all = sendable;
+    const portions = sendMessages(all, {
+      source: cluster.bridge.request,
+      topic,
+      otherCluster: other?.request ?? null,
+      target,
+      samePartition,
+      sameTimestamp: keepTime,
+      origin: keepPlace,
+      masking,
+      registersSchemas,
+    });
     running = controller;
     results = [];
-    sentTo = target;
+    sentTo = { topic: target, workspace: otherWorkspace };
     try {
-      for (let from = 0; from < all.length && !controller.signal.aborted;) {
-        const portion = portionFrom(all, from);
-        const answer = await cluster.bridge.request('messages.copy', {
-          places: portion.map(({ partition, offset }) => ({ partition, offset })),
-          ...how,
-        });
-        results = [...results, ...answer.results];
-        from += portion.length;
+      for await (const portion of portions) {
+        results = [...results, ...portion];
+        if (controller.signal.aborted) break;
       }
       if (!open)
-        notices.done(`${formatCount(writtenOf(results))} of ${plural(all.length, 'message')} written to ${sentTo}.`, {
+        notices.done(`${formatCount(writtenOf(results))} of ${plural(all.length, 'message')} written to ${sentName}.`, {
           label: 'Show them',
-          run: () => router.go('messages', [sentTo]),
+          run: showSent,
         });
     } finally {
       running = null;
     }
   }
 
-  /** Returns a batch that is small enough for progress updates and timely cancellation. */
-  function portionFrom(all: readonly MessageView[], from: number): readonly MessageView[] {
-    let bytes = 0;
-    let end = from;
-    while (end < all.length && end - from < copiedRecordsMax && bytes < portionBytesMax) {
-      bytes += (all[end]?.keyBytes ?? 0) + (all[end]?.valueBytes ?? 0);
-      end += 1;
-    }
-    return all.slice(from, end);
+  function showSent(): void {
+    open = false;
+    if (sentTo.workspace === null) return router.go('messages', [sentTo.topic]);
+    router.enter(sentTo.workspace.id, 'messages');
+    router.replace('messages', [sentTo.topic]);
+  }
+
+  function chooseCluster(id: string): void {
+    [clusterId, target] = [id, ''];
+    if (id !== '') void loadOther({ forget: true });
+  }
+
+  function loadOther(options = {}): Promise<void> {
+    return snapshot.load(link.bridge.request('cluster.snapshot', {}, clusterId), options);
+  }
+
+  function clusterLabel({ name, settings }: WorkspaceView): string {
+    if (settings.kind === 'local') return name;
+    return `${name} (${settings.readOnly ? 'read-only' : settings.environment})`;
   }
 </script>
 
-<Dialog bind:open title="Send {plural(sendable.length, 'message')} to another topic" width={480}>
+<Dialog
+  bind:open
+  title="Send {plural(sendable.length, 'message')} to another topic"
+  width={masking === null ? 480 : 760}
+>
   <DialogForm
     onsubmit={send}
     onclose={() => (open = false)}
     submit="Send"
     close="Close"
-    disabled={sendable.length === 0 || target === '' || isCheckingSchema}
+    disabled={sendable.length === 0 || target === '' || isCheckingSchema || !isMaskingValid}
   >
     <fieldset disabled={running !== null}>
+      {#if otherWorkspaces.length > 0 || other !== null}
+        <Field label="Cluster">
+          {#snippet control(props)}
+            <select {...props} value={clusterId} onchange={(event) => chooseCluster(event.currentTarget.value)}>
+              <option value="">This cluster</option>
+              {#each otherWorkspaces as one (one.id)}
+                {@const isReadOnly = one.settings.kind === 'external' && one.settings.readOnly}
+                <option value={one.id} disabled={isReadOnly}>{clusterLabel(one)}</option>
+              {/each}
+            </select>
+          {/snippet}
+        </Field>
+      {/if}
+      {#if other !== null && snapshot.refusal !== null}<RefusalBox
+          refusal={snapshot.refusal}
+          onretry={loadOther}
+        />{/if}
       <Field label="Topic">
         {#snippet control(props)}
           <select {...props} bind:value={target}>
@@ -131,20 +200,49 @@
       />
       <Switch label="Keep the timestamps" checked={keepTime} onchange={(on) => (keepTime = on)} />
       <Switch label="Keep the partition numbers" checked={samePartition} onchange={(on) => (samePartition = on)} />
+      {#if other?.hasRegistry === true && hasSchemaIds}
+        <Switch
+          label="Register schemas that the target lacks"
+          tip="Schema ids are changed to those of the target’s registry. A message whose schema is missing there is skipped."
+          checked={registersSchemas}
+          onchange={(on) => (registersSchemas = on)}
+        />
+      {/if}
+      <MaskEditor
+        topics={[topic]}
+        places={sendable.map(({ partition, offset }) => ({ partition, offset }))}
+        onchange={(chosen, isValid) => ([masking, isMaskingValid] = [chosen, isValid])}
+      />
     </fieldset>
+    {#if other !== null && target !== ''}
+      {#key clusterId}
+        {#if isProduction}
+          <FormConsent warning="{otherWorkspace?.name} is a production cluster." label="Write to production" />
+        {/if}
+        {#if hasSchemaIds && !other.hasRegistry}
+          <FormConsent
+            warning="No schema registry is known for {otherWorkspace?.name}, so the schema ids can’t be translated. A consumer that uses another registry could read wrong data."
+            label="Keep the schema ids"
+          />
+        {/if}
+      {/key}
+    {/if}
     {#if target !== ''}<SchemaConsent
         topic={target}
         {unframed}
         source={target}
+        {other}
         bind:isChecking={isCheckingSchema}
       />{/if}
-    {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} />{/if}
+    {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} {other} />{/if}
     {#if messages.length > sendable.length}
       <p class="note">
         Control records are transaction markers and are not sent: {messages.length - sendable.length} skipped.
       </p>
     {/if}
-    {#if refused && 'code' in refused}<p class="lost" role="alert">{refused.code}: {refused.message}</p>{/if}
+    {#each unwritten as [reason, { length }] (reason)}
+      <p class="lost" role="alert">{reason} ({plural(length, 'message')})</p>
+    {/each}
     {#snippet before()}
       {#if running}
         <ProgressBar
@@ -155,14 +253,8 @@
           oncancel={() => running?.abort()}
         />
       {:else if results.length > 0}
-        <span class="ok" role="status">{plural(written, 'message')} written to {sentTo}</span>
-        <Button
-          size="small"
-          onclick={() => {
-            open = false;
-            router.go('messages', [sentTo]);
-          }}>Show them</Button
-        >
+        <span class="ok" role="status">{plural(written, 'message')} written to {sentName}</span>
+        <Button size="small" onclick={showSent}>Show them</Button>
       {/if}
     {/snippet}
   </DialogForm>

@@ -11,6 +11,7 @@ import {
   type ImportBatch,
   type PreviewRecord,
 } from '../../../../main/serde/import/import-job.ts';
+import { createBatchSchemaCheck } from './batch-schema-check.ts';
 import type { FromWorker, ToWorker } from './import-worker.ts';
 import type { FileChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
 import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-batch.ts';
@@ -37,6 +38,8 @@ export class FileImport {
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
   state = $state.raw<WriteState>({ kind: 'none' });
+  /** Why the import stopped at a record's schema id. Once it is set, the next write does not check the ids. */
+  schemaProblem = $state.raw<string | null>(null);
   written = $state(0);
   refused = $state(0);
   /** The number of records that may or may not have been written. */
@@ -77,6 +80,7 @@ export class FileImport {
     if (this.isRunning) return;
     Object.assign(this, { source, failure: null, state: { kind: 'none' }, written: 0, refused: 0 });
     this.unconfirmed = 0;
+    this.schemaProblem = null;
     Object.assign(this, { outcomes: new Map(), refusedRecords: [] });
     this.#begin = 0;
     this.isReading = source !== null && source.blob.size > 0;
@@ -99,12 +103,19 @@ export class FileImport {
     const plan = { begin: this.#begin, limits: batchLimitsForRate(rate), partitionCount };
     const job = ++this.#job;
     const startedMs = performance.now();
+    const checkSchemas = this.schemaProblem === null ? createBatchSchemaCheck(bridge, topic) : null;
     let sent = 0;
     try {
       let coming = this.#next({ kind: 'write', job, source, view: found.view, plan });
       for (;;) {
         const portion = await coming;
         if (portion === null || controller.signal.aborted) break;
+        const schemaProblem = (await checkSchemas?.(portion)) ?? null;
+        if (schemaProblem !== null) {
+          this.schemaProblem = schemaProblem;
+          this.state = { kind: 'stopped', reason: 'A schema id needs your confirmation.' };
+          return;
+        }
         // Let the worker prepare the next batch while this one is written.
         coming = this.#next({ kind: 'next', job });
         const outcome = await writeBatch(bridge, topic, portion, this.#shownOf(portion));

@@ -1,0 +1,84 @@
+// Checks already encoded records before they are written to a topic, for example those of an exported file. Pure: it
+// only sends requests.
+//
+// A schema id is valid only in its own registry. Another schema with that id may read the same bytes without an error,
+// as different data.
+
+import { decodeFramed } from '../serde/decoders/registry-decoder.ts';
+import {
+  findSchemaHeader,
+  schemaReferenceOf,
+  type RecordPart,
+  type SchemaReference,
+} from '../serde/decoders/schema-reference.ts';
+import { isJson } from '../serde/json/exact-json.ts';
+import type { PackedRecord } from '../serde/records/packed-records.ts';
+import type { Bridge } from './contract.ts';
+import type { SchemaForReading } from './endpoints/schemas.ts';
+
+/** The number of schema lookups that are remembered. */
+const referencesMax = 1000;
+
+/** Returns the registry's subjects, or none if the cluster has no registry. Throws if the registry is unavailable. */
+export async function listSubjects(request: Bridge['request']): Promise<readonly string[]> {
+  try {
+    return (await request('schemas.list', {})).subjects.map(({ subject }) => subject);
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'NO_SCHEMA_REGISTRY') return [];
+    throw error;
+  }
+}
+
+export class SchemaIdCheck {
+  readonly #request: Bridge['request'];
+  readonly #topic: string;
+  readonly #subjects: ReadonlySet<string>;
+  readonly #schemas = new Map<string, SchemaForReading | null>();
+
+  /** `subjects` is the result of `listSubjects`. */
+  constructor(request: Bridge['request'], topic: string, subjects: readonly string[]) {
+    this.#request = request;
+    this.#topic = topic;
+    this.#subjects = new Set(subjects);
+  }
+
+  /**
+   * Returns the reason why a key or value cannot be written unchanged, or null. `decoded` is the JSON text that an
+   * export gives next to the bytes, or null.
+   */
+  async problemOf(record: PackedRecord, part: RecordPart, decoded: string | null): Promise<string | null> {
+    const [bytes, header] = [record[part], findSchemaHeader(part, record.headers)];
+    const reference = bytes && schemaReferenceOf(bytes, header);
+    const subject = `${this.#topic}-${part}`;
+    const hasSubject = this.#subjects.has(subject);
+    if (bytes === null || reference === null || this.#subjects.size === 0) return null;
+    if (!hasSubject && decoded === null) return null;
+    const schema = await this.#resolve(subject, reference);
+    if (schema === null) {
+      return hasSubject ? `its ${part} was encoded with schema ${reference}, which this registry does not have` : null;
+    }
+    if (decoded === null) return null;
+    const { text, problem } = decodeFramed({ topic: this.#topic, part, bytes, header }, { status: 'found', schema });
+    // Compare parsed values, because a tool such as jq may have reformatted the JSON and rounded its long numbers.
+    const isSame = text === decoded || isSameValue(isJson(text) ? JSON.parse(text) : text, JSON.parse(decoded));
+    if (problem === null && isSame) return null;
+    return `its ${part} differs from "decoded" when read with schema ${reference} of this registry (${schema.subject})`;
+  }
+
+  async #resolve(subject: string, reference: SchemaReference): Promise<SchemaForReading | null> {
+    const key = `${reference} ${subject}`;
+    const known = this.#schemas.get(key);
+    if (known !== undefined) return known;
+    const schema = await this.#request('schemas.resolve', { subject, reference });
+    if (this.#schemas.size < referencesMax) this.#schemas.set(key, schema);
+    return schema;
+  }
+}
+
+/** Compares parsed JSON values. The order of an object's members does not matter. */
+function isSameValue(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return Object.is(a, b);
+  const members = new Map(Object.entries(b));
+  if (Array.isArray(a) !== Array.isArray(b) || Object.keys(a).length !== members.size) return false;
+  return Object.entries(a).every(([name, value]) => isSameValue(value, members.get(name)));
+}

@@ -1,0 +1,31 @@
+// Checks the schema ids in the batches of an import, as `highwater produce` does.
+
+import type { Bridge } from '../../../../main/contract/contract.ts';
+import { listSubjects, SchemaIdCheck } from '../../../../main/contract/schema-id-check.ts';
+import { bytesOfBase64 } from '../../../../main/core/bytes.ts';
+import type { ImportBatch } from '../../../../main/serde/import/import-job.ts';
+import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
+import { toRefusal } from '../../../engine/engine-link.ts';
+import { formatCount } from '../../../text/format.ts';
+
+/** The returned function gives the reason why a batch must not be written, or null. */
+export function createBatchSchemaCheck(bridge: Bridge, topic: string): (batch: ImportBatch) => Promise<string | null> {
+  let check: SchemaIdCheck | null = null;
+  return async ({ records, lines, framed }) => {
+    if (framed.size === 0) return null;
+    try {
+      check ??= new SchemaIdCheck(bridge.request, topic, await listSubjects(bridge.request));
+      for (const [at, record] of unpackRecords(bytesOfBase64(records)).entries()) {
+        const decoded = framed.get(at);
+        if (decoded === undefined) continue;
+        const problem =
+          (await check.problemOf(record, 'key', decoded.key)) ??
+          (await check.problemOf(record, 'value', decoded.value));
+        if (problem !== null) return `Line ${formatCount(lines[at] ?? 0)}: ${problem}.`;
+      }
+      return null;
+    } catch (error) {
+      return `The schema ids could not be checked: ${toRefusal(error).message}`;
+    }
+  };
+}

@@ -1,0 +1,117 @@
+<!-- Chooses the fields to mask in a copy of a cluster's records, and previews the result. -->
+<script lang="ts">
+  import type { Position } from '../../../../main/contract/endpoints/messages.ts';
+  import { hexOf } from '../../../../main/core/bytes.ts';
+  import {
+    maskRulesProblem,
+    maskSecretLengthMin,
+    type Masking,
+    type MaskRules,
+  } from '../../../../main/serde/masking/mask-rules.ts';
+  import Field from '../../../ui/Field.svelte';
+  import Segmented from '../../../ui/Segmented.svelte';
+  import MaskPreview from './MaskPreview.svelte';
+
+  type Props = {
+    /** The id of the workspace that has the topics. By default, it is the displayed one. */
+    workspace?: string | null;
+    /** The topics that can be previewed. */
+    topics: readonly string[];
+    /** The records to preview. By default, the preview has the topic's newest records. */
+    places?: readonly Position[] | null;
+    /** Receives null for no masking. While `isValid` is false, the form must not be submitted. */
+    onchange: (masking: Masking | null, isValid: boolean) => void;
+  };
+  const { workspace = null, topics, places = null, onchange }: Props = $props();
+
+  const modes = [
+    { value: 'none', label: 'No masking' },
+    { value: 'only', label: 'Mask these fields' },
+    { value: 'allExcept', label: 'Mask all except' },
+  ] as const;
+  let mode = $state<(typeof modes)[number]['value']>('none');
+  /** Each mode has its own text, because a list of fields to mask must never turn into a list of fields to keep. */
+  const texts = $state({ only: '', allExcept: '' });
+  let typedSecret = $state('');
+  const randomSecret = hexOf(crypto.getRandomValues(new Uint8Array(18)));
+
+  const rules = $derived.by((): MaskRules | null => {
+    if (mode === 'none') return null;
+    const lines = texts[mode].split('\n').map((line) => line.trim());
+    return { mode, paths: [...new Set(lines.filter((line) => line !== ''))] };
+  });
+  const rulesProblem = $derived(rules && maskRulesProblem(rules));
+  const isSecretShort = $derived(typedSecret !== '' && typedSecret.length < maskSecretLengthMin);
+  $effect(() => {
+    const masking = rules && { rules, secret: typedSecret || randomSecret };
+    onchange(masking, rules === null || (rulesProblem === null && !isSecretShort));
+  });
+
+  function addPath(path: string): void {
+    texts.only = `${texts.only.trim()}\n${path}`.trim();
+    mode = 'only';
+  }
+</script>
+
+<div class="editor wide" role="group" aria-label="Masking">
+  <div class="modes">
+    <Segmented label="Masking mode" choices={modes} value={mode} onchange={(one) => (mode = one)} />
+  </div>
+  {#if mode !== 'none'}
+    {@const shown = mode}
+    <div class="fields">
+      <Field
+        label={shown === 'only' ? 'Fields to mask' : 'Fields to keep'}
+        hint="one path per line"
+        error={rules?.paths.length === 0 ? null : rulesProblem}
+      >
+        {#snippet control(props)}
+          <textarea
+            {...props}
+            rows="3"
+            class="mono"
+            spellcheck="false"
+            placeholder={shown === 'only' ? 'value.customer.email\nheaders.token\nkey' : 'value.status\nkey'}
+            bind:value={texts[shown]}></textarea>
+        {/snippet}
+      </Field>
+      <Field
+        label="Secret"
+        hint="never saved"
+        error={isSecretShort ? `Use at least ${maskSecretLengthMin} characters.` : null}
+      >
+        {#snippet control(props)}
+          <input {...props} type="password" autocomplete="off" placeholder="random" bind:value={typedSecret} />
+          <p class="quiet">The same secret gives the same masks in a later copy.</p>
+        {/snippet}
+      </Field>
+    </div>
+    <MaskPreview
+      {workspace}
+      {topics}
+      {places}
+      rules={rulesProblem === null ? rules : null}
+      onsuggestion={shown === 'only' ? addPath : null}
+    />
+  {/if}
+</div>
+
+<style>
+  .editor {
+    display: grid;
+    gap: 10px;
+    min-width: 0;
+  }
+  .modes {
+    justify-self: start;
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    gap: 12px;
+  }
+  .quiet {
+    color: var(--text-3);
+    font-size: var(--size-table);
+  }
+</style>

@@ -1,0 +1,129 @@
+// Sends the messages selected on the Messages screen to a topic of the same or another cluster.
+
+import type { Bridge } from '../../../main/contract/contract.ts';
+import type { CopiedPortion } from '../../../main/contract/endpoints/copy.ts';
+import {
+  copiedRecordsMax,
+  type MessageView,
+  type Position,
+  type ProducedRecord,
+} from '../../../main/contract/endpoints/messages.ts';
+import { SchemaTranslator } from '../../../main/contract/schema-translator.ts';
+import { base64Of, bytesOfBase64, bytesOfUtf8 } from '../../../main/core/bytes.ts';
+import type { Masking } from '../../../main/serde/masking/mask-rules.ts';
+import { RecordPacker, unpackRecords, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
+import { RequestRefused } from '../../engine/engine-link.ts';
+
+export type SendOptions = {
+  readonly source: Bridge['request'];
+  readonly topic: string;
+  /** Null if the target topic is in the source cluster. */
+  readonly otherCluster: Bridge['request'] | null;
+  readonly target: string;
+  readonly samePartition: boolean;
+  readonly sameTimestamp: boolean;
+  /** Adds the `original-*` headers. */
+  readonly origin: boolean;
+  readonly masking: Masking | null;
+  readonly registersSchemas: boolean;
+};
+
+type SizedPlace = Position & Pick<MessageView, 'keyBytes' | 'valueBytes'>;
+
+const portionBytesMax = 4 * 1024 * 1024;
+
+/** Yields one result for each message, in portions that are small enough for progress and timely cancellation. */
+export async function* sendMessages(
+  messages: readonly SizedPlace[],
+  options: SendOptions,
+): AsyncGenerator<readonly ProducedRecord[]> {
+  const { source, topic, otherCluster, target, samePartition, sameTimestamp, origin, masking } = options;
+  const portions = portionsOf(messages);
+  if (otherCluster === null && masking === null) {
+    const how = { topic, target, samePartition, sameTimestamp, origin };
+    for (const places of portions) yield (await source('messages.copy', { ...how, places })).results;
+    return;
+  }
+  await requireMatchingPaths(portions, options);
+  const translator =
+    otherCluster &&
+    new SchemaTranslator({
+      source: { request: source, topic },
+      target: { request: otherCluster, topic: target },
+      registers: options.registersSchemas,
+    });
+  for (const places of portions) {
+    yield await writePortion(await source('copy.readSelected', { topic, places, masking }), translator, options);
+  }
+}
+
+function portionsOf(messages: readonly SizedPlace[]): Position[][] {
+  const portions: Position[][] = [];
+  let bytes = Infinity;
+  for (const { partition, offset, keyBytes, valueBytes } of messages) {
+    if (bytes >= portionBytesMax || portions.at(-1)?.length === copiedRecordsMax) {
+      portions.push([]);
+      bytes = 0;
+    }
+    portions.at(-1)?.push({ partition, offset });
+    bytes += keyBytes + valueBytes;
+  }
+  return portions;
+}
+
+/** A misspelled path would let the field through unmasked, so nothing is sent unless every path matches. */
+async function requireMatchingPaths(portions: Position[][], { source, topic, masking }: SendOptions): Promise<void> {
+  const unmatched = new Set(masking?.rules.mode === 'only' ? masking.rules.paths : []);
+  let decoded = 0;
+  for (const places of portions) {
+    if (unmatched.size === 0) return;
+    const { matchedPaths, offsets } = await source('copy.readSelected', { topic, places, masking });
+    for (const path of matchedPaths) unmatched.delete(path);
+    decoded += offsets.length;
+  }
+  if (unmatched.size === 0 || decoded === 0) return;
+  throw new RequestRefused({
+    code: 'MASK_MATCHES_NOTHING',
+    message: `Nothing was sent, because no field of the selected messages matches ${[...unmatched].join(', ')}.`,
+    advice: 'Check the spelling and the case of each name, or remove the path.',
+  });
+}
+
+async function writePortion(
+  { records, offsets, skipped }: CopiedPortion,
+  translator: SchemaTranslator | null,
+  options: SendOptions,
+): Promise<readonly ProducedRecord[]> {
+  const results = skipped.map(({ partition, reason }): ProducedRecord => ({
+    partition,
+    code: 'SKIPPED',
+    message: reason,
+  }));
+  const packer = new RecordPacker();
+  for (const [index, read] of unpackRecords(bytesOfBase64(records)).entries()) {
+    const record = (await translator?.translate(read)) ?? read;
+    if (typeof record === 'string') results.push({ partition: read.partition, code: 'SKIPPED', message: record });
+    else packer.add(outgoing(record, offsets[index] ?? 0, options));
+  }
+  const firstTold = packer.count;
+  if (firstTold === 0) return results;
+  const write = options.otherCluster ?? options.source;
+  const { told } = await write('messages.import', {
+    topic: options.target,
+    records: base64Of(packer.take()),
+    firstTold,
+  });
+  return [...results, ...told.map(({ result }) => result)];
+}
+
+function outgoing(record: PackedRecord, offset: number, options: SendOptions): PackedRecord {
+  const { partition, timestamp } = record;
+  const facts = options.origin ? Object.entries({ topic: options.topic, partition, offset, timestamp }) : [];
+  const origin = facts.map(([name, value]) => ({ key: `original-${name}`, value: bytesOfUtf8(String(value)) }));
+  return {
+    ...record,
+    partition: options.samePartition ? partition : null,
+    timestamp: options.sameTimestamp ? timestamp : null,
+    headers: [...record.headers, ...origin],
+  };
+}
