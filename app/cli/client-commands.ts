@@ -1,5 +1,6 @@
 // The part of the command table with the everyday client commands, which work on any Kafka cluster.
 
+import { topicsOption } from './clone-command.ts';
 import { withSubcommands, type CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
 import { confirmOptions, json, registry, targetOptions } from './shared-options.ts';
@@ -193,8 +194,24 @@ export const clientCommands = {
   acl,
   cluster: withSubcommands({
     task: 'inspect',
-    summary: 'list saved clusters',
-    subcommands: { list: { description: 'Lists the clusters and connections that are saved in the app.' } },
-    options: { json },
+    summary: 'list or compare clusters',
+    subcommands: {
+      list: { description: 'Lists the clusters and connections that are saved in the app.' },
+      compare: {
+        operands: 'CLUSTER [CLUSTER]',
+        description:
+          'Lists the differences in topics, explicit settings and schemas. CLUSTER is a saved name, HOST:PORT, a data ' +
+          'directory or a client configuration file. With one CLUSTER, the options select the first cluster. Exit ' +
+          'code 1 if the clusters differ, or if something could not be read.',
+        options: ['topics', 'registry', 'second-registry', ...Object.keys(targetOptions)],
+      },
+    },
+    options: {
+      topics: topicsOption,
+      registry: valueOption('URL', "address of the first cluster's schema registry"),
+      'second-registry': valueOption('URL', "address of the second cluster's schema registry"),
+      ...targetOptions,
+      json,
+    },
   }),
 } as const satisfies Readonly<Record<string, CommandDefinition>>;

@@ -2,6 +2,7 @@
 // parser accepts exactly the options that the help lists.
 
 import { clientCommands } from './client-commands.ts';
+import { cloneCommand } from './clone-command.ts';
 import type { CommandDefinition } from './command-definition.ts';
 import { connectorCommand } from './connector-command.ts';
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
@@ -88,6 +89,7 @@ export const commands = {
       json,
     },
   },
+  clone: cloneCommand,
   ...clientCommands,
   broker: {
     task: 'break',

@@ -13,6 +13,7 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   up: () => import('./commands/up.ts'),
   app: () => import('./commands/app.ts'),
   init: () => import('./commands/init.ts'),
+  clone: () => import('./commands/clone.ts'),
   topic: () => import('./commands/topic.ts'),
   produce: () => import('./commands/produce.ts'),
   consume: () => import('./commands/consume.ts'),

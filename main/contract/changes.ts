@@ -86,6 +86,7 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'schemas.byGuids': 'none',
   'schemas.resolve': 'none',
   'schemas.forWriting': 'none',
+  'schemas.export': 'none',
   'connect.list': 'none',
   'connect.describe': 'none',
   'connect.plugins': 'none',

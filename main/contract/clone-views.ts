@@ -2,6 +2,9 @@
 
 import type { Settings } from './cluster-shape.ts';
 
+/** The default limit on reading records, which keeps a clone from loading the source's brokers. */
+export const defaultCloneMegabytesPerSecond = 10;
+
 export type ClonePlan = {
   readonly brokers: readonly CloneBroker[];
   /** The settings of every broker. */
@@ -40,3 +43,30 @@ export type CloneNote = {
   /** The topics, groups, brokers or subjects concerned. Empty if the note concerns the whole cluster. */
   readonly subjects: readonly string[];
 };
+
+/** The contents of a clone, before or after it is built. */
+export type CloneSummary = Pick<ClonePlan, 'isReduced' | 'notes'> & {
+  readonly brokers: readonly CloneBroker[];
+  /** Excludes the internal topics, as does `partitions`. */
+  readonly topics: readonly string[];
+  readonly partitions: number;
+  readonly groups: number;
+  /** Null if the clone has no schema registry. */
+  readonly subjects: number | null;
+};
+
+export type CloneReport = CloneSummary & {
+  readonly bootstrap: string;
+  readonly schemaRegistryUrl: string | null;
+  /** Null if no records were requested. */
+  readonly records: { readonly copied: number; readonly skipped: number; readonly warnings: readonly string[] } | null;
+};
+
+/** `done` and `total` measure the current step only. */
+export type CloneProgress = { readonly text: string; readonly done: number; readonly total: number };
+
+export type CloneJobView =
+  | { readonly state: 'running'; readonly progress: CloneProgress }
+  | { readonly state: 'complete'; readonly report: CloneReport }
+  /** A clone that can't be resumed has been deleted. */
+  | { readonly state: 'stopped'; readonly problem: string; readonly canResume: boolean };

@@ -4,12 +4,13 @@
 // Client and host types are both derived from these lists, so a mismatch is a compile error. Types do not protect
 // against what arrives at run time, so the host also validates every input against its schema before calling a handler.
 //
-// The `workspaces.*` and `preferences.*` endpoints address the app. All others address the cluster of the workspace
-// named in the message, which defaults to the workspace that the app was started with.
+// The `workspaces.*`, `preferences.*` and `clone.*` endpoints address the app. All others address the cluster of the
+// workspace named in the message, which defaults to the workspace that the app was started with.
 
 import * as v from 'valibot';
 import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
 import { brokerInputs, type BrokerOutputs } from './endpoints/brokers.ts';
+import { cloneInputs, type CloneOutputs } from './endpoints/clone.ts';
 import { clusterInputs, type ClusterOutputs } from './endpoints/cluster.ts';
 import { connectInputs, type ConnectOutputs } from './endpoints/connect.ts';
 import { copyInputs, type CopyOutputs } from './endpoints/copy.ts';
@@ -48,6 +49,7 @@ import type { WorkspaceList } from './workspace-views.ts';
 export const endpointInputSchemas = {
   ...accessInputs,
   ...brokerInputs,
+  ...cloneInputs,
   ...clusterInputs,
   ...connectInputs,
   ...copyInputs,
@@ -76,6 +78,7 @@ export const endpointInputSchemas = {
 /** Response types of all endpoints. */
 export type EndpointOutputs = AccessOutputs &
   BrokerOutputs &
+  CloneOutputs &
   ClusterOutputs &
   ConnectOutputs &
   CopyOutputs &
@@ -102,7 +105,7 @@ export type EndpointOutputs = AccessOutputs &
 
 export type Endpoint = keyof typeof endpointInputSchemas & keyof EndpointOutputs;
 /** Endpoints that address the app as a whole. */
-export type AppEndpoint = keyof WorkspaceOutputs | keyof PreferenceOutputs;
+export type AppEndpoint = keyof WorkspaceOutputs | keyof PreferenceOutputs | keyof CloneOutputs;
 /** Endpoints that address one cluster. */
 export type ClusterEndpoint = Exclude<Endpoint, AppEndpoint>;
 export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof endpointInputSchemas)[Name]>;

@@ -20,6 +20,7 @@ import {
   type PushPayloads,
   type Refusal,
 } from './contract.ts';
+import { cloneInputs } from './endpoints/clone.ts';
 import { preferenceInputs } from './endpoints/preferences.ts';
 import { workspaceInputs } from './endpoints/workspaces.ts';
 
@@ -167,7 +168,7 @@ async function answer(
 }
 
 function isAppEndpoint(name: Endpoint): name is AppEndpoint {
-  return Object.hasOwn(workspaceInputs, name) || Object.hasOwn(preferenceInputs, name);
+  return [workspaceInputs, preferenceInputs, cloneInputs].some((inputs) => Object.hasOwn(inputs, name));
 }
 
 function isEndpoint(name: string): name is Endpoint {

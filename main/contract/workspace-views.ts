@@ -57,6 +57,8 @@ export type WorkspaceView = {
   /** True while a drill is running on this cluster. */
   readonly drilling: boolean;
   readonly figures: WorkspaceMetrics | null;
+  /** Set for a clone that is not complete, and that therefore cannot be started. */
+  readonly clone?: 'building' | 'incomplete' | undefined;
 };
 
 /** Summary of a running workspace, taken from its cluster view once per second. */

@@ -35,6 +35,7 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
     processes: nodeProcesses(),
     root,
     isRootEphemeral,
+    brokerScript,
     home: {
       dataDir,
       ephemeral,

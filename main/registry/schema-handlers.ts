@@ -28,5 +28,6 @@ export function delegatingSchemaHandlers(
     'schemas.byGuids': (input) => served()['schemas.byGuids'](input),
     'schemas.resolve': (input) => served()['schemas.resolve'](input),
     'schemas.forWriting': (input) => served()['schemas.forWriting'](input),
+    'schemas.export': (input) => served()['schemas.export'](input),
   };
 }

@@ -1,4 +1,4 @@
-// `highwater cluster list`: the clusters and connections that `--cluster` can name.
+// `highwater cluster`: lists the clusters and connections that `--cluster` can name, or compares two clusters.
 
 import { cell } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
@@ -8,7 +8,8 @@ import { formatTable } from '../output/table.ts';
 import { clusterSummary, listSavedClusters } from '../target/saved-clusters.ts';
 
 export async function run(args: string[], io = processConsole()): Promise<number> {
-  const { parsed } = parseSubcommand('cluster', commands.cluster, args);
+  const { subcommand, parsed } = parseSubcommand('cluster', commands.cluster, args);
+  if (subcommand === 'compare') return (await import('../admin/compare-clusters.ts')).compareCommand(parsed, io);
   const { clusters, damaged } = listSavedClusters();
   const summaries = clusters.map(clusterSummary);
   const rows = summaries.map(({ name, kind, state, environment, readOnly, bootstrap, dataDir }) =>

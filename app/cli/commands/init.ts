@@ -1,26 +1,19 @@
 // `highwater init`: writes a starter project file, or converts compose files and Strimzi topics into one.
 
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { convertFiles } from '../../../main/host/project/convert/convert-files.ts';
-import {
-  convertedProjectText,
-  starterProjectText,
-  type ProjectHeader,
-} from '../../../main/host/project/convert/project-text.ts';
+import { convertedProjectText, starterProjectText } from '../../../main/host/project/convert/project-text.ts';
 import { loadProject } from '../../../main/host/project/load-project.ts';
 import { readTextFile } from '../../../main/host/project/read-project.ts';
-import { deriveUniqueWorkspaceId } from '../../../main/host/workspaces/workspace-file.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { repeatedOptionValues, resolveWorkspacesDir, stringOption } from '../options.ts';
+import { repeatedOptionValues, stringOption } from '../options.ts';
+import { projectHeaderFor } from '../output/project-header.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
-
-const installedSchemaPath = 'node_modules/highwater/docs/highwater.schema.json';
 
 export function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.init);
@@ -45,7 +38,7 @@ export function run(args: string[]): Promise<number> {
   const { disk } = nodeRuntime();
   const sources = sourcePaths.map((where) => ({ where, text: readTextFile(disk, where) }));
   const conversion = sources.length === 0 ? null : convertFiles(sources);
-  const header = headerFor(out);
+  const header = projectHeaderFor(out);
   const text = conversion === null ? starterProjectText(header) : convertedProjectText(header, conversion);
   const { cluster, topics } = loadProject({ where: out, text, read: (path) => disk.readFile(path) });
   writeFile(out, text);
@@ -64,17 +57,4 @@ export function run(args: string[]): Promise<number> {
 
 function isSameFile(first: string, second: string): boolean {
   return existsSync(first) && existsSync(second) && realpathSync.native(first) === realpathSync.native(second);
-}
-
-/** Names the project after its directory. The name differs from those of the user's clusters, whose data it would share. */
-function headerFor(out: string): ProjectHeader {
-  const directory = dirname(resolve(out));
-  const { disk } = nodeRuntime();
-  const root = resolveWorkspacesDir();
-  const taken = new Set(['default', ...(disk.isDirectory(root) ? disk.list(root) : [])]);
-  return {
-    name: deriveUniqueWorkspaceId(basename(directory), taken),
-    fileName: basename(out),
-    schemaPath: existsSync(join(directory, installedSchemaPath)) ? `./${installedSchemaPath}` : null,
-  };
 }

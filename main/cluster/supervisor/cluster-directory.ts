@@ -88,7 +88,7 @@ const cordonSchema = v.record(v.string(), v.nullable(v.string()));
 export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
 
 /** own-files.ts must list these names, so that the files are deleted with the cluster. */
-type DocumentName = 'seeds.json' | 'project.json';
+type DocumentName = 'seeds.json' | 'project.json' | 'unfinished-clone.json' | 'clone-checkpoint.json';
 
 /** How long to wait for a process to exit after SIGKILL. Only a hung disk should make it take longer. */
 const killedWithinMs = 2000;
@@ -186,6 +186,21 @@ export class ClusterDirectory {
         error,
       );
     }
+  }
+
+  /** Runs `change` while no supervisor can use the directory. Throws ClusterError if one is using it. */
+  whileLocked(change: () => void): void {
+    const lock = this.#takeLock();
+    try {
+      change();
+    } finally {
+      lock.release();
+    }
+  }
+
+  /** Whether the directory holds a clone that is still being built, or whose build was interrupted. */
+  get isUnfinishedClone(): boolean {
+    return this.#disk.exists(this.file('unfinished-clone.json'));
   }
 
   /** Whether the cluster is deleted when the directory is released. */

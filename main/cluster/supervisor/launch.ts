@@ -60,6 +60,8 @@ export type LaunchOptions = {
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
   /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
+  /** Set while a clone is being built. Any other start of an unfinished clone fails. */
+  readonly buildsClone?: boolean;
   /**
    * The directory of the local sockets that replace TCP ports when only this user account may connect. It is created
    * only if needed.
@@ -79,6 +81,10 @@ export async function prepareCluster(
 ): Promise<{ supervisor: Supervisor; directory: ClusterDirectory }> {
   if (options.ephemeral === true) await removeAbandonedClusters(runtime, processes);
   const directory = new ClusterDirectory(options.dataDir, runtime.disk);
+  if (directory.isUnfinishedClone && options.buildsClone !== true) {
+    const advice = 'finish it by repeating the "highwater clone" command or resuming it in the app, or delete it';
+    throw new ClusterError('CLONE_INCOMPLETE', `${options.dataDir} holds an incomplete clone`, advice);
+  }
   await directory.take(processes, runtime.clock, { ephemeral: options.ephemeral === true });
   const freePorts = new FreePortAllocator(runtime);
   try {

@@ -19,7 +19,7 @@ const ownNames = [
   {
     folder: 'highwater',
     names:
-      /^((cluster|connect|running|throttles|offsets|cordons|seeds|project|workspace|secrets|preferences|lag-history|watched-groups|ephemeral|broker-\d+)\.json(\.tmp)?|(lock|node-\d+\.lock)(\..+)?)$/,
+      /^((cluster|connect|running|throttles|offsets|cordons|seeds|project|unfinished-clone|clone-checkpoint|workspace|secrets|preferences|lag-history|watched-groups|ephemeral|broker-\d+)\.json(\.tmp)?|(lock|node-\d+\.lock)(\..+)?)$/,
   },
 ] as const;
 

@@ -11,11 +11,11 @@ const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const positions = v.array(v.object({ partition: count, offset: count }));
 const places = v.pipe(positions, v.minLength(1), v.maxLength(copiedRecordsMax));
 
-export const maskRulesSchema = v.object({
+const maskRulesSchema = v.object({
   mode: v.picklist(['only', 'allExcept']),
   paths: v.pipe(v.array(v.pipe(v.string(), v.maxLength(1000))), v.maxLength(500), v.readonly()),
 });
-const masking = v.nullable(
+export const maskingSchema = v.nullable(
   v.object({ rules: maskRulesSchema, secret: v.pipe(v.string(), v.minLength(maskSecretLengthMin)) }),
 );
 
@@ -29,10 +29,10 @@ export const copyInputs = {
     until: positions,
     expression: v.string(),
     limit: v.pipe(count, v.minValue(1), v.maxValue(copyReadRecordsMax)),
-    masking,
+    masking: maskingSchema,
   }),
   /** Reads the records at the given offsets. */
-  'copy.readSelected': v.object({ topic, places, masking }),
+  'copy.readSelected': v.object({ topic, places, masking: maskingSchema }),
   /**
    * Masks a sample with a throwaway secret, and suggests fields to mask. The sample is the records at `places`, or else
    * the topic's newest records.

@@ -56,6 +56,11 @@ export const schemaInputs = {
   'schemas.resolve': v.object({ subject, reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]) }),
   /** Returns the latest version of a subject, for encoding messages. */
   'schemas.forWriting': v.object({ subject }),
+  /**
+   * Returns every version of every subject, including soft-deleted ones, for cloning and comparing. A subject in
+   * `except` is omitted unless another subject references it.
+   */
+  'schemas.export': v.object({ except: v.array(v.string()) }),
 } as const;
 
 export type SchemaReferenceView = v.InferOutput<typeof reference>;
@@ -133,6 +138,18 @@ export type SchemaForWriting = SchemaForReading & {
   readonly fields: readonly { readonly name: string; readonly text: string }[];
 };
 
+export type ExportedSchema = Pick<SchemaVersionView, 'version' | 'id' | 'kind' | 'text' | 'references'> & {
+  /** The schema's metadata and rules as JSON text, or null if it has none. */
+  readonly metadata: string | null;
+  readonly ruleSet: string | null;
+  readonly isDeleted: boolean;
+};
+
+export type ExportedSubject = Pick<SubjectView, 'subject' | 'level'> & {
+  /** Sorted oldest first. */
+  readonly versions: readonly ExportedSchema[];
+};
+
 export type SchemaOutputs = {
   /** `level` is the global compatibility level, or null if the registry does not report it. */
   'schemas.list': { readonly level: string | null; readonly subjects: readonly SubjectView[] };
@@ -157,4 +174,10 @@ export type SchemaOutputs = {
   /** Null if the registry has no such schema. The request fails if the schema exists but cannot be used. */
   'schemas.resolve': SchemaForReading | null;
   'schemas.forWriting': SchemaForWriting;
+  /** `level` is as in `schemas.list`. `unread` lists the subjects that the registry did not reveal. */
+  'schemas.export': {
+    readonly level: string | null;
+    readonly subjects: readonly ExportedSubject[];
+    readonly unread: readonly { readonly subject: string; readonly reason: string }[];
+  };
 };

@@ -10,6 +10,7 @@ import { rackCharactersMax, workspaceBrokersMax, type WorkspaceList } from '../w
 
 const id = v.pipe(v.string(), v.regex(/^[\w.-]{1,64}$/, 'is no workspace id'));
 const name = v.pipe(v.string(), v.trim(), v.minLength(1, 'a workspace needs a name'), v.maxLength(60));
+export { id as workspaceIdSchema, name as workspaceNameSchema };
 const whole = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const configs = v.record(v.string(), v.string());
 const rack = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(rackCharactersMax));

@@ -430,7 +430,8 @@ function likeOrigin(copy: Topology, { logDirs, secured, brokers }: Topology, wit
   };
 }
 
-function rememberedPorts(settings: WorkspaceSettings): number[] {
+/** Returns the ports that a workspace uses when it runs. */
+export function rememberedPorts(settings: WorkspaceSettings): number[] {
   return settings.kind === 'external' || settings.port === null
     ? []
     : portsInClusterRange(settings.port, settings.brokers);

@@ -50,6 +50,7 @@ function open(opening: (id: string) => Promise<HostedCluster> | null = () => nul
       processes,
       root,
       isRootEphemeral: isEphemeral,
+      brokerScript: 'broker.js',
       home: { dataDir: `${root}/home`, ephemeral: isEphemeral, cluster, reopen: () => Promise.resolve(cluster) },
       open: ({ id }) => opening(id) ?? Promise.resolve(cluster),
       checkConfigs: () => [],

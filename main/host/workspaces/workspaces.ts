@@ -19,6 +19,7 @@ import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { openStoreFile } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
+import { CloneJobs } from './clone-jobs.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { resolveConnectionSecrets } from './connection-secrets.ts';
 import type { HostedCluster } from './hosted-cluster.ts';
@@ -35,6 +36,8 @@ export type WorkspacesOptions = {
   readonly root: string;
   /** If true, the root is deleted when the app exits. */
   readonly isRootEphemeral: boolean;
+  /** The program of the brokers that run while a clone is built. */
+  readonly brokerScript: string;
   /** The already prepared cluster that the app was started with. */
   readonly home: {
     readonly dataDir: string;
@@ -69,6 +72,7 @@ export class Workspaces implements AppApi {
   readonly #registries: SharedRegistries;
   readonly #connect: ConnectSettingsStore;
   readonly #preferences: PreferenceFiles;
+  readonly #clones: CloneJobs;
   readonly #tests: ConnectionTestRunner;
   readonly #hosted = new Map<string, HostedWorkspace>();
   readonly #pushes = new PushDispatcher();
@@ -87,6 +91,13 @@ export class Workspaces implements AppApi {
     this.#connect = new ConnectSettingsStore(this.#store, runtime);
     this.#preferences = new PreferenceFiles(runtime.disk);
     this.#tests = new ConnectionTestRunner(runtime);
+    this.#clones = new CloneJobs({
+      runtime,
+      store: this.#store,
+      brokerScript: options.brokerScript,
+      clusterOf: (id) => this.cluster(id),
+      onChange: () => this.#changed(),
+    });
     this.handlers = this.#handlers();
     this.#workspace(this.homeId).attach(home.cluster, 'stopped');
     this.#tick();
@@ -143,7 +154,8 @@ export class Workspaces implements AppApi {
     this.#timer?.cancel();
     this.#soon?.cancel();
     const hosted = [...this.#hosted.values()];
-    const ended = await Promise.allSettled([this.#store.close(), ...hosted.map((workspace) => workspace.close())]);
+    const parts = [this.#clones, this.#store, ...hosted];
+    const ended = await Promise.allSettled(parts.map((part) => part.close()));
     if (this.#options.isRootEphemeral) this.#options.runtime.disk.removeTree(this.#options.root);
     // Throw only after all workspaces have stopped, because the caller exits the process on an error.
     const failed = ended.find((each) => each.status === 'rejected');
@@ -181,6 +193,7 @@ export class Workspaces implements AppApi {
       return value;
     };
     return {
+      ...this.#clones.handlers(),
       'workspaces.list': () => this.list(),
       'workspaces.create': async (file) => {
         const settings = withValues(file.settings, null);
@@ -193,6 +206,7 @@ export class Workspaces implements AppApi {
       },
       'workspaces.update': async ({ id, name, secrets: given = {}, withoutTls = false, ...changed }) => {
         this.#requireIdle(id, 'is changed');
+        this.#requireFinishedClone(id);
         const settings = withValues(changed.settings, store.get(id).settings);
         this.#requireValid(settings);
         const secrets = settings.kind === 'external' ? this.#secretsFor(id, settings, given, withoutTls) : undefined;
@@ -220,6 +234,7 @@ export class Workspaces implements AppApi {
       },
       'workspaces.duplicate': async ({ id, name, withData }) => {
         if (withData) this.#requireStopped(id, 'is copied with its data');
+        this.#requireFinishedClone(id);
         // A copy of a local cluster is another Kafka cluster, which the original's workers do not use.
         const connect = store.get(id).settings.kind === 'external' ? this.#connect.export(id, true) : undefined;
         const copy = await store.duplicate(id, name, withData);
@@ -231,6 +246,7 @@ export class Workspaces implements AppApi {
           throw new ClusterError('NEEDS_LOCAL_CLUSTER', 'only local clusters can be reset');
         }
         this.#requireIdle(id, 'is reset');
+        this.#requireFinishedClone(id);
         return told({ freedBytes: store.reset(id) });
       },
       'workspaces.delete': ({ id }) => {
@@ -240,6 +256,7 @@ export class Workspaces implements AppApi {
         this.#preferences.forget(preferences);
         this.#rememberRunning(id, false);
         this.#hosted.delete(id);
+        this.#clones.forget(id);
         return told(null);
       },
       'workspaces.export': ({ id, withSecrets = false }) => {
@@ -340,6 +357,7 @@ export class Workspaces implements AppApi {
     }
     if (workspace.runBy !== null) throw runElsewhere(workspace, workspace.runBy);
     this.#requireWhole(workspace);
+    this.#requireFinishedClone(id);
     await hosted.start(() => (id === this.homeId ? this.#options.home.reopen() : this.#open(workspace)));
   }
 
@@ -370,6 +388,7 @@ export class Workspaces implements AppApi {
   #view(workspace: StoredWorkspace): WorkspaceView {
     const { id, name, settings, secrets, path, runBy } = workspace;
     const isHome = id === this.homeId;
+    const clone = this.#clones.stateOf(id);
     return {
       id,
       name,
@@ -382,6 +401,7 @@ export class Workspaces implements AppApi {
       ephemeral: this.#options.isRootEphemeral || (isHome && this.#options.home.ephemeral),
       dataDir: settings.kind === 'local' ? path : null,
       runBy,
+      ...(clone === undefined ? {} : { clone }),
     };
   }
 
@@ -392,8 +412,14 @@ export class Workspaces implements AppApi {
 
   /** Throws if the workspace's data is being copied, because a change would make the copy inconsistent. */
   #requireWhole({ id, name }: StoredWorkspace): void {
-    if (!this.#store.isBeingCopied(id)) return;
+    if (!this.#store.isBeingCopied(id) && this.#clones.stateOf(id) !== 'building') return;
     throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is complete');
+  }
+
+  #requireFinishedClone(id: string): void {
+    const { name } = this.#store.get(id);
+    if (this.#clones.stateOf(id) === undefined) return;
+    throw new ClusterError('CLONE_INCOMPLETE', `${name} is an incomplete clone`, 'finish the clone, or delete it');
   }
 
   #requireStopped(id: string, what: string): void {

@@ -20,6 +20,7 @@ import { defaultContext, allContextsPrefix, joinSubject, resolveSubject, splitSu
 import { ExpiringCache } from './expiring-cache.ts';
 import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
+import { exportRemoteSubjects } from './remote-export.ts';
 import { schemaRequestBody, findRemoteCompatibilityConflict, type SubmittedSchema } from './remote-verdict.ts';
 import { arrayOrEmpty, parseRemoteSchema, type RemoteSchema } from './remote-schema.ts';
 
@@ -93,6 +94,14 @@ export class RemoteRegistry {
         return (await this.#forReading(reference, subject)) ?? this.#forReading(reference, '');
       },
       'schemas.forWriting': ({ subject }) => this.#forWriting(subject),
+      'schemas.export': async ({ except }) => {
+        const [level, hasContexts] = await Promise.all([this.#defaultLevel(), this.#hasContexts()]);
+        const ownLevelOf = async (subject: string) => {
+          const own = await this.#ownLevel(subject);
+          return own.builtInLevel ?? own.level;
+        };
+        return { level, ...(await exportRemoteSubjects({ client: this.#client, hasContexts, ownLevelOf }, except)) };
+      },
     };
   }
 

@@ -1,6 +1,7 @@
 // Implements the `schemas.*` endpoints on the local registry, for the Schemas screen and for decoding messages.
 
 import type {
+  ExportedSchema,
   SchemaChangeView,
   SchemaForReading,
   SchemaVersionView,
@@ -9,6 +10,8 @@ import type {
 import type { InputOf } from '../../contract/contract.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { printJson } from '../../serde/json/json-tree.ts';
+import { exportSubjects } from '../export-subjects.ts';
 import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
 import type { LogBackedRegistry } from './log-backed-registry.ts';
 import { toRegistryError } from '../registry-error.ts';
@@ -93,6 +96,15 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
       const latest = registry.versionOf(subject, -1, false);
       return { ...readingView(latest), guid: latest.guid, fields: listSchemaFields(registry.parsed(latest)) };
     },
+    'schemas.export': async ({ except }) => {
+      const excluded = new Set(except);
+      const names = state.subjects('all').filter((subject) => !excluded.has(subject));
+      const read = (subject: string) => {
+        const level = state.config(subject) === null ? null : levelOf(subject);
+        return Promise.resolve({ subject, level, versions: state.versions(subject, 'all').map(toExportedSchema) });
+      };
+      return { level: levelOf(null), ...(await exportSubjects(names, read)) };
+    },
   });
 
   function rowOf(subject: string): SubjectView[] {
@@ -128,6 +140,13 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     const { id, schemaType: kind, subject, version } = schema;
     return { id, kind, text: registry.parsed(schema).standalone(), subject, version };
   }
+}
+
+function toExportedSchema(stored: SchemaVersion): ExportedSchema {
+  const { version, id, schemaType: kind, schema: text, references, deleted: isDeleted } = stored;
+  const metadata = stored.metadata === null ? null : printJson(stored.metadata);
+  const ruleSet = stored.ruleSet === null ? null : printJson(stored.ruleSet);
+  return { version, id, kind, text, references, metadata, ruleSet, isDeleted };
 }
 
 function sentOf({ kind, text, references }: InputOf<'schemas.check'>): SubmittedSchema {

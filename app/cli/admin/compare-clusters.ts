@@ -1,0 +1,73 @@
+// `highwater cluster compare`: lists the differences between two clusters, which it only reads.
+
+import { statSync } from 'node:fs';
+import { describeComparison, describeNote } from '../../../main/contract/clone-text.ts';
+import type { ClusterComparison } from '../../../main/contract/comparison-views.ts';
+import { readAndCompare } from '../../../main/host/clone/compare-clusters.ts';
+import type { Requester } from '../../../main/host/clone/read-source.ts';
+import { printResult, type CommandConsole } from '../console.ts';
+import { withCluster } from '../open-cluster.ts';
+import { stringOption } from '../options.ts';
+import { formatTable } from '../output/table.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { targetOptions } from '../shared-options.ts';
+import { listSavedClusters } from '../target/saved-clusters.ts';
+import { selectTarget, type Target } from '../target/select-target.ts';
+import { UsageError } from '../usage.ts';
+
+type Names = { readonly first: string; readonly second: string };
+
+/** Returns 1 if the clusters differ, or if something could not be compared. */
+export async function compareCommand(parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  const [first, second] = selectTargets(parsed);
+  const pattern = stringOption(parsed, 'topics') ?? '';
+  const comparison = await read(first, (one) => read(second, (other) => readAndCompare([one, other], pattern)));
+  const names = { first: first.name, second: second.name };
+  printResult(io, parsed, { ...names, ...comparison }, formatComparison(comparison, names));
+  return comparison.differences.length + comparison.notCompared.length > 0 ? 1 : 0;
+}
+
+function read<Result>(target: Target, use: (source: Requester) => Promise<Result>): Promise<Result> {
+  return withCluster(target, { readOnly: true, needsView: false }, ({ client }) =>
+    use((endpoint, input) => client.request(endpoint, input)),
+  );
+}
+
+function selectTargets(parsed: ParsedArguments): readonly [Target, Target] {
+  const [one = '', other] = parsed.positionals;
+  const secondRegistry = stringOption(parsed, 'second-registry');
+  if (other === undefined) return [selectTarget(parsed), namedTarget(one, secondRegistry)];
+  const option = Object.keys(targetOptions).find((name) => name in parsed.values);
+  if (option !== undefined) throw new UsageError(`--${option} selects the first cluster, so name only the second`);
+  return [namedTarget(one, stringOption(parsed, 'registry')), namedTarget(other, secondRegistry)];
+}
+
+function namedTarget(name: string, registryUrl: string | undefined): Target {
+  return { ...selectTarget({ values: { [optionFor(name)]: name }, positionals: [] }), registryUrl };
+}
+
+/** Returns the option that selects the same cluster as an operand. */
+function optionFor(name: string): keyof typeof targetOptions {
+  if (listSavedClusters().clusters.some((cluster) => cluster.name === name)) return 'cluster';
+  if (/:\d+$/.test(name)) return 'bootstrap';
+  const entry = statSync(name, { throwIfNoEntry: false });
+  if (entry === undefined) return 'cluster';
+  return entry.isDirectory() ? 'data' : 'config-file';
+}
+
+function formatComparison(comparison: ClusterComparison, names: Names): string {
+  const rows = comparison.differences.map(({ kind, name, property, first, second }) => [
+    `${kind} ${name}`,
+    property,
+    first,
+    second,
+  ]);
+  const gaps = comparison.notCompared.map((gap) => `  ${gap.cluster} cluster: ${describeNote(gap)}`);
+  return [
+    `first   ${names.first}`,
+    `second  ${names.second}`,
+    ...(rows.length === 0 ? [] : ['', formatTable(['item', 'property', 'first', 'second'], rows), '']),
+    ...(gaps.length === 0 ? [] : ['Not compared:', ...gaps]),
+    describeComparison(comparison),
+  ].join('\n');
+}

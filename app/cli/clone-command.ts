@@ -1,0 +1,47 @@
+// The entry of `highwater clone` in the command table.
+
+import type { CommandDefinition } from './command-definition.ts';
+import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
+import { confirmOptions, json, registry, targetOptions } from './shared-options.ts';
+
+export const topicsOption = valueOption(
+  'PATTERN',
+  "only these topics: names with wildcards, like 'orders,payments-*', or a regular expression",
+);
+
+export const cloneCommand = {
+  task: 'run',
+  summary: 'copy a cluster to here',
+  forms: [
+    [
+      '--bootstrap HOST:PORT --to DIR',
+      'Creates a local cluster with the brokers, topics, schemas and groups of another one, which is only read. ' +
+        'Start it with "highwater up --data DIR". Repeat the command to resume an interrupted copy of records.',
+    ],
+    ['--bootstrap HOST:PORT --save FILE', 'Writes the brokers and topics as a project file.'],
+  ],
+  options: {
+    to: valueOption('DIR', 'a new or empty directory for the clone'),
+    save: valueOption('FILE', 'writes a new project file, such as highwater.yaml'),
+    topics: topicsOption,
+    records: valueOption('N|all', 'copies the newest N records of each topic (default: no records)'),
+    since: valueOption('TIME', 'copies the records since a date such as 2026-01-31T08:00Z, or an age such as 2h'),
+    filter: valueOption('EXPRESSION', "copies only matching records, like 'value.amount > 100'"),
+    mask: repeatableOption('PATH', 'masks a field, such as value.customer.email, key or headers.token'),
+    'mask-all': flagOption('masks every field of keys, values and headers'),
+    'mask-all-except': repeatableOption('PATH', 'masks every field but these'),
+    'secret-file': valueOption(
+      'FILE',
+      'file with the masking secret (default: $HIGHWATER_MASK_SECRET, or a random secret that is then discarded)',
+    ),
+    rate: valueOption('MB', 'reads at most this many megabytes of records per second (default 10); 0 means no limit'),
+    'no-schemas': flagOption('leaves out the schemas'),
+    'max-brokers': valueOption('N', 'above this many brokers, some are left out (default 12)'),
+    'max-replicas': valueOption('N', 'above this many replicas, only representative topics are kept (default 3000)'),
+    port: valueOption('PORT', "client port of the clone's first broker (default: a free one from 19092)"),
+    ...confirmOptions,
+    registry,
+    ...targetOptions,
+    json,
+  },
+} as const satisfies CommandDefinition;

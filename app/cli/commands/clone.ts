@@ -1,0 +1,166 @@
+// `highwater clone`: creates a local cluster, a project file or both from another cluster, which it only reads.
+
+import { lstatSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { ClusterError } from '../../../main/cluster/cluster-error.ts';
+import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
+import { removeIfEmpty } from '../../../main/cluster/supervisor/own-files.ts';
+import { brokersMax as brokersLimit, schemaRegistryPortOffset } from '../../../main/cluster/supervisor/topology.ts';
+import type { CloneReport } from '../../../main/contract/clone-views.ts';
+import { buildClone, type BuildOptions, type RecordsRequest } from '../../../main/host/clone/build-clone.ts';
+import { convertCloneToProject } from '../../../main/host/clone/clone-project.ts';
+import { prepareClone, summarizeClone, type PreparedClone } from '../../../main/host/clone/read-source.ts';
+import {
+  canResume,
+  discardUnfinishedClone,
+  readUnfinishedClone,
+  requireCloneDestination,
+} from '../../../main/host/clone/unfinished-clone.ts';
+import { convertedProjectText } from '../../../main/host/project/convert/project-text.ts';
+import { loadProject } from '../../../main/host/project/load-project.ts';
+import { findFreePortRange } from '../../../main/host/workspaces/port-ranges.ts';
+import { rememberedPorts } from '../../../main/host/workspaces/workspace-store.ts';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { commands } from '../command-table.ts';
+import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
+import { listenForShutdownSignals } from '../end-signal.ts';
+import { withCluster } from '../open-cluster.ts';
+import { brokerScript, positiveIntegerOption, stringOption } from '../options.ts';
+import { clonePreviewLines, cloneReportLines } from '../output/clone.ts';
+import { projectHeaderFor } from '../output/project-header.ts';
+import { writeFile } from '../output/write-file.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { parseRecordOptions } from '../records/clone-options.ts';
+import { listSavedClusters } from '../target/saved-clusters.ts';
+import { selectTarget } from '../target/select-target.ts';
+import { isClusterError, UsageError } from '../usage.ts';
+
+const lastFirstPort = 65_535 - schemaRegistryPortOffset;
+
+export async function run(args: string[], io = processConsole()): Promise<number> {
+  const parsed = parseArguments(args, commands.clone);
+  const { to, save, port, records, selection } = parseCloneOptions(parsed);
+  const { disk } = nodeRuntime();
+  const directory = to === undefined ? null : new ClusterDirectory(resolve(to), disk);
+  if (directory !== null) requireCloneDestination(disk, directory);
+  if (save !== undefined && lstatSync(save, { throwIfNoEntry: false }) !== undefined) {
+    throw new ClusterError('FILE_EXISTS', `${save} already exists`, 'choose another file for --save');
+  }
+  return withCluster(selectTarget(parsed), { readOnly: true, needsView: false }, async ({ client, target }) => {
+    const source: BuildOptions['source'] = (endpoint, input) => client.request(endpoint, input);
+    io.progress(`Reading ${target.name}`);
+    const read = await prepareClone(source, selection);
+    const resumed = directory && resumedClone(directory, read, records);
+    const prepared = resumed ?? read;
+    const summary = summarizeClone(prepared);
+    const project = save === undefined ? null : toProjectFile(save, prepared);
+    const action = resumed ? 'Resume the clone of' : 'Clone';
+    const replaces = directory?.isUnfinishedClone === true && !resumed ? ', replacing the incomplete clone there' : '';
+    const heading = `${action} ${target.name} to ${to ?? save ?? ''}${replaces}`;
+    const text = [heading, ...clonePreviewLines(summary, records)].join('\n');
+    // As for a destructive change, the name of a production cluster must be typed before its records leave it unmasked.
+    const isProduction = target.isProduction === true && records !== null && records.masking === null;
+    const preview = { text, json: summary, question: 'Create the clone?' };
+    const needsConsent = directory !== null || 'dry-run' in parsed.values;
+    if (needsConsent && !(await confirmChange(io, parsed, { name: target.name, isProduction }, preview))) return 0;
+    const build = { source, prepared, records, resumes: resumed !== null };
+    const report = directory && (await buildInterruptibly(io, directory, build, port));
+    if (project !== null) writeFile(project.path, project.text, { replaces: false });
+    const lines = [...(report === null ? [] : cloneReportLines(report, to ?? '')), ...(project?.lines ?? [])];
+    const json = { dataDir: directory?.path ?? null, file: save ?? null, ...(report ?? summary) };
+    printResult(io, parsed, { ...json, notInFile: project?.skipped }, lines.join('\n'));
+    return 0;
+  });
+}
+
+function parseCloneOptions(parsed: ParsedArguments) {
+  const empty = ['to', 'save', 'topics'].find((name) => stringOption(parsed, name)?.trim() === '');
+  if (empty !== undefined) throw new UsageError(`--${empty} needs a value, but it is empty`);
+  const [to, save] = [stringOption(parsed, 'to'), stringOption(parsed, 'save')];
+  if (to === undefined && save === undefined) throw new UsageError('clone needs --to DIR, --save FILE or both');
+  const records = parseRecordOptions(parsed);
+  if (records !== null && to === undefined) throw new UsageError('a project file holds no records: add --to DIR');
+  const [port, brokersMax] = [positiveIntegerOption(parsed, 'port'), positiveIntegerOption(parsed, 'max-brokers')];
+  if ((port ?? 0) > lastFirstPort) throw new UsageError(`--port must be at most ${lastFirstPort}`);
+  if ((brokersMax ?? 0) > brokersLimit) throw new UsageError(`--max-brokers must be at most ${brokersLimit}`);
+  const selection = {
+    topics: stringOption(parsed, 'topics') ?? '',
+    withSchemas: parsed.values['no-schemas'] !== true,
+    withRecords: records !== null,
+    brokersMax,
+    replicasMax: positiveIntegerOption(parsed, 'max-replicas'),
+  };
+  return { to, save, port, records, selection };
+}
+
+/** Returns the clone to resume, with the plan of its first run, or null if the clone starts from the beginning. */
+function resumedClone(
+  directory: ClusterDirectory,
+  read: PreparedClone,
+  records: RecordsRequest | null,
+): PreparedClone | null {
+  const unfinished = readUnfinishedClone(directory);
+  if (unfinished === null || unfinished.isSecretTemporary || !canResume(directory)) return null;
+  const mismatches = [
+    ...(unfinished.sourceClusterId === read.sourceClusterId ? [] : ['of another cluster']),
+    ...(unfinished.topicPattern === read.topicPattern ? [] : ['with other --topics']),
+    ...(records === null ? ['with records'] : []),
+  ];
+  if (mismatches.length === 0) return { ...read, plan: unfinished.plan };
+  const message = `${directory.path} holds an incomplete clone ${mismatches.join(' and ')}`;
+  throw new ClusterError('CANNOT_RESUME', message, 'repeat the original command, or choose another --to');
+}
+
+function toProjectFile(path: string, prepared: PreparedClone) {
+  const conversion = convertCloneToProject(prepared);
+  const text = convertedProjectText(projectHeaderFor(path), conversion);
+  // Loading the text proves that "up --file" accepts it.
+  loadProject({ where: path, text, read: (file) => nodeRuntime().disk.readFile(file) });
+  const { skipped } = conversion;
+  const notes = skipped.length === 0 ? [] : ['Not in the file:', ...skipped.map((each) => `  ${each}`)];
+  return { path, text, skipped, lines: [`Wrote ${path}. Start it with: highwater up --file ${path}`, ...notes] };
+}
+
+/** After a failure or Ctrl-C, this keeps a clone that can be resumed, and deletes any other. */
+async function buildInterruptibly(
+  io: CommandConsole,
+  directory: ClusterDirectory,
+  build: Pick<BuildOptions, 'source' | 'prepared' | 'records' | 'resumes'>,
+  port: number | undefined,
+): Promise<CloneReport> {
+  const runtime = nodeRuntime();
+  // The directory may have been filled while the user was reading the preview.
+  requireCloneDestination(runtime.disk, directory);
+  const existed = runtime.disk.exists(directory.path);
+  const cancellation = new AbortController();
+  const end = listenForShutdownSignals();
+  void end.whenRequested.then(() => cancellation.abort());
+  try {
+    return await buildClone({
+      ...build,
+      runtime,
+      dataDir: directory.path,
+      brokerScript,
+      choosePort: async (brokers) => port ?? findFreePortRange(runtime.network, brokers, portsOfOthers(directory)),
+      signal: cancellation.signal,
+      onProgress: ({ text }) => io.progress(text),
+    });
+  } catch (error) {
+    if (!directory.isUnfinishedClone || (isClusterError(error) && error.code === 'DIRECTORY_IN_USE')) throw error;
+    const isResumable = canResume(directory) && readUnfinishedClone(directory)?.isSecretTemporary === false;
+    if (isResumable) io.note(`The clone in ${directory.path} is incomplete. Repeat the command to resume it.`);
+    else {
+      discardUnfinishedClone(runtime.disk, directory);
+      if (!existed) removeIfEmpty(runtime.disk, directory.path);
+      io.note('The incomplete clone was deleted.');
+    }
+    throw error;
+  } finally {
+    end.release();
+  }
+}
+
+function portsOfOthers({ path }: ClusterDirectory): ReadonlySet<number> {
+  const others = listSavedClusters().clusters.filter((cluster) => resolve(cluster.path) !== path);
+  return new Set(others.flatMap(({ settings }) => rememberedPorts(settings)));
+}

@@ -1,0 +1,52 @@
+// Formats the preview and the report of `highwater clone`.
+
+import { cloneNoteHeadings, describeCloneContents, describeNote } from '../../../main/contract/clone-text.ts';
+import type { CloneNote, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
+import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
+import { formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
+
+export function cloneNoteLines(notes: readonly CloneNote[]): string[] {
+  return Object.entries(cloneNoteHeadings).flatMap(([kind, heading]) => {
+    const lines = notes.filter((note) => note.kind === kind).map((note) => `  ${describeNote(note)}`);
+    return lines.length === 0 ? [] : [`${heading}:`, ...lines];
+  });
+}
+
+export function clonePreviewLines(summary: CloneSummary, records: RecordsRequest | null): string[] {
+  return [
+    `  contents  ${describeCloneContents(summary)}`,
+    ...(summary.isReduced ? ['  reduced   the source is too large: see --max-brokers and --max-replicas'] : []),
+    ...(records === null ? ['  records   none; --records N copies some'] : recordLines(records)),
+    ...cloneNoteLines(summary.notes),
+  ];
+}
+
+function recordLines({ slice: { count, sinceMs, expression }, masking, isSecretTemporary }: RecordsRequest): string[] {
+  const slice = [
+    count === null ? 'all' : `the newest ${formatCount(count)} of each topic`,
+    ...(sinceMs === null ? [] : [`since ${new Date(sinceMs).toISOString()}`]),
+    ...(expression === '' ? [] : ['that match the filter']),
+  ];
+  const paths = masking?.rules.paths.join(', ') ?? '';
+  const masked = masking?.rules.mode === 'only' ? paths : `every field${paths === '' ? '' : ` except ${paths}`}`;
+  return [
+    `  records   ${slice.join(' ')}`,
+    `  masked    ${masking === null ? 'nothing: the records are stored as they are' : masked}`,
+    ...(isSecretTemporary
+      ? ['  secret    random; to resume a copy or repeat its masks, set $HIGHWATER_MASK_SECRET']
+      : []),
+  ];
+}
+
+/** The report repeats the preview's notes, because the preview goes to standard error. */
+export function cloneReportLines(report: CloneReport, dataDir: string): string[] {
+  const { records } = report;
+  const counts = records && `${plural(records.copied, 'record')} copied, ${formatCount(records.skipped)} skipped`;
+  return [
+    `Cloned ${describeCloneContents(report)}.`,
+    ...(counts === null ? [] : [`${counts}.`]),
+    ...(records?.warnings ?? []),
+    ...cloneNoteLines(report.notes),
+    `Start it with: highwater up --data ${/^[\w./\\:~-]+$/.test(dataDir) ? dataDir : `"${dataDir}"`}`,
+  ];
+}

@@ -1,0 +1,81 @@
+// Reads the options of `highwater clone` that select and mask records.
+
+import { generateMaskSecret } from '../../../main/cluster/copy/mask-secret.ts';
+import { defaultCloneMegabytesPerSecond } from '../../../main/contract/clone-views.ts';
+import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
+import { maskRulesProblem, maskSecretLengthMin, type MaskRules } from '../../../main/serde/masking/mask-rules.ts';
+import { fromEnvironment, rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
+import type { ParsedArguments } from '../parse-options.ts';
+import { readTextFile } from '../target/connect-target.ts';
+import { UsageError } from '../usage.ts';
+import { parseTime } from './log-position.ts';
+
+const selecting = ['records', 'since', 'filter'];
+const needingRecords = ['mask', 'mask-all', 'mask-all-except', 'secret-file', 'rate'];
+
+/** Returns null if no records are requested. Throws UsageError. */
+export function parseRecordOptions(parsed: ParsedArguments): RecordsRequest | null {
+  if (!selecting.some((name) => name in parsed.values)) {
+    const stray = needingRecords.find((name) => name in parsed.values);
+    if (stray !== undefined) throw new UsageError(`--${stray} needs records: add --records N, --since or --filter`);
+    return null;
+  }
+  const slice = { count: parseCount(parsed), sinceMs: parseSince(parsed), expression: parseFilter(parsed) };
+  const rules = parseMaskRules(parsed);
+  if (rules === null && 'secret-file' in parsed.values) throw new UsageError('--secret-file needs --mask');
+  const secret = rules && readSecret(parsed);
+  if (slice.count === 0) return null;
+  return {
+    slice,
+    masking: rules && { rules, secret: secret ?? generateMaskSecret() },
+    isSecretTemporary: rules !== null && secret === null,
+    bytesPerSecond: parseRate(parsed),
+  };
+}
+
+function parseCount(parsed: ParsedArguments): number | null {
+  const text = stringOption(parsed, 'records') ?? 'all';
+  if (text === 'all') return null;
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw new UsageError(`--records must be a number or "all", not "${text}"`);
+}
+
+function parseSince(parsed: ParsedArguments): number | null {
+  const text = stringOption(parsed, 'since');
+  const sinceMs = text === undefined ? null : parseTime(text, Date.now());
+  if (text === undefined || sinceMs !== null) return sinceMs;
+  throw new UsageError(
+    `--since must be a date such as 2026-01-31T08:00Z, an age such as 2h or @EPOCH_MS, not "${text}"`,
+  );
+}
+
+/** An empty filter, as from an unset shell variable, would copy every record. */
+function parseFilter(parsed: ParsedArguments): string {
+  const expression = stringOption(parsed, 'filter');
+  if (expression?.trim() === '') throw new UsageError('--filter needs an expression, but the value is empty');
+  return expression ?? '';
+}
+
+function parseRate(parsed: ParsedArguments): number | null {
+  const text = stringOption(parsed, 'rate') ?? String(defaultCloneMegabytesPerSecond);
+  if (!/^\d{1,6}(\.\d{1,6})?$/.test(text)) throw new UsageError(`--rate must be megabytes per second, not "${text}"`);
+  return Number(text) === 0 ? null : Number(text) * 1e6;
+}
+
+function parseMaskRules(parsed: ParsedArguments): MaskRules | null {
+  rejectCombination(parsed, 'mask', 'mask-all', 'mask-all-except');
+  const [only, except] = [repeatedOptionValues(parsed, 'mask'), repeatedOptionValues(parsed, 'mask-all-except')];
+  if (only.length + except.length === 0 && !('mask-all' in parsed.values)) return null;
+  const rules: MaskRules = only.length > 0 ? { mode: 'only', paths: only } : { mode: 'allExcept', paths: except };
+  const problem = maskRulesProblem(rules);
+  if (problem !== null) throw new UsageError(problem);
+  return rules;
+}
+
+/** The secret comes from a file or the environment, because other accounts can read the command line. */
+function readSecret(parsed: ParsedArguments): string | null {
+  const file = stringOption(parsed, 'secret-file');
+  const secret = file === undefined ? fromEnvironment('HIGHWATER_MASK_SECRET') : readTextFile(file).trim();
+  if (secret === undefined || secret.length >= maskSecretLengthMin) return secret ?? null;
+  throw new UsageError(`the masking secret needs at least ${maskSecretLengthMin} characters`);
+}

@@ -1,0 +1,38 @@
+// The wording of clones and comparisons, which the page and the command line share. Pure.
+
+import type { CloneNote, CloneSummary } from './clone-views.ts';
+import type { ClusterComparison } from './comparison-views.ts';
+
+export const cloneNoteHeadings: Readonly<Record<CloneNote['kind'], string>> = {
+  'not-read': 'Could not be read',
+  'left-out': 'Left out',
+  changed: 'Different from the source',
+};
+
+const counted = (count: number, noun: string): string =>
+  `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+
+export function describeCloneContents({ brokers, topics, partitions, groups, subjects }: CloneSummary): string {
+  const racks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size;
+  return [
+    `${counted(brokers.length, 'broker')}${racks === 0 ? '' : ` in ${counted(racks, 'rack')}`}`,
+    `${counted(topics.length, 'topic')} with ${counted(partitions, 'partition')}`,
+    ...(subjects === null ? [] : [counted(subjects, 'schema subject')]),
+    counted(groups, 'group'),
+  ].join(', ');
+}
+
+/** Returns the text of a note with its first `subjectsMax` subjects. */
+export function describeNote({ text, subjects }: Pick<CloneNote, 'text' | 'subjects'>, subjectsMax = 8): string {
+  if (subjects.length === 0) return text;
+  const hidden = subjects.length - subjectsMax;
+  const rest = hidden > 0 ? ` and ${hidden.toLocaleString('en-US')} more` : '';
+  return `${text}: ${subjects.slice(0, subjectsMax).join(', ')}${rest}`;
+}
+
+export function describeComparison({ differences, notCompared, topics, subjects }: ClusterComparison): string {
+  const scope = `${counted(topics, 'topic')}${subjects === null ? '' : ` and ${counted(subjects, 'schema subject')}`}`;
+  const result = differences.length === 0 ? 'No differences' : counted(differences.length, 'difference');
+  if (notCompared.length > 0) return `${result} in ${scope}, but not everything could be compared.`;
+  return `${result} in ${scope}.${subjects === null ? ' No schema registry is known for either cluster.' : ''}`;
+}

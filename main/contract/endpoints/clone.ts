@@ -1,0 +1,39 @@
+// Endpoints that clone a running workspace to a new local cluster, and that compare two running workspaces. They
+// address the app, and send only requests that change nothing to the clusters that they read.
+
+import * as v from 'valibot';
+import type { CloneJobView, CloneSummary } from '../clone-views.ts';
+import type { ClusterComparison } from '../comparison-views.ts';
+import { maskingSchema } from './copy.ts';
+import { workspaceIdSchema as id, workspaceNameSchema as name } from './workspaces.ts';
+
+const topics = v.pipe(v.string(), v.maxLength(10_000));
+const selection = { source: id, topics, withSchemas: v.boolean() };
+
+const records = v.object({
+  count: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
+  sinceMs: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  expression: v.string(),
+  bytesPerSecond: v.nullable(v.pipe(v.number(), v.minValue(1))),
+  masking: maskingSchema,
+});
+
+export const cloneInputs = {
+  'clone.preview': v.object({ ...selection, withRecords: v.boolean() }),
+  /** Creates a stopped workspace, and builds the clone in it in the background. */
+  'clone.start': v.object({ ...selection, name, records: v.nullable(records) }),
+  'clone.progress': v.object({ id }),
+  'clone.cancel': v.object({ id }),
+  /** Continues a clone that was stopped since the app was opened. */
+  'clone.resume': v.object({ id }),
+  'clone.compare': v.object({ first: id, second: id, topics }),
+} as const;
+
+export type CloneOutputs = {
+  'clone.preview': CloneSummary;
+  'clone.start': { readonly id: string };
+  'clone.progress': CloneJobView;
+  'clone.cancel': CloneJobView;
+  'clone.resume': null;
+  'clone.compare': ClusterComparison;
+};

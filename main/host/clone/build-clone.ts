@@ -1,0 +1,182 @@
+// Builds a clone in a data directory: starts its brokers, adds topics, schemas, records and groups, and stops them.
+
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { copyRecords } from '../../cluster/copy/copy-records.ts';
+import type { CopyOptions, CopyProgress, CopyResult } from '../../cluster/copy/copy-types.ts';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import {
+  plaintextBootstrapServers,
+  schemaRegistryPortOffset,
+  schemaRegistryUrlOf,
+  type Topology,
+} from '../../cluster/supervisor/topology.ts';
+import type { CloneGroup, CloneNote, ClonePlan, CloneProgress, CloneReport } from '../../contract/clone-views.ts';
+import { present } from '../../core/assert.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { importSchemas } from '../../registry/server/import-schemas.ts';
+import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import { Engine } from '../engine.ts';
+import { buildTopologyBrokers } from '../workspaces/topology-brokers.ts';
+import { cloneLaunchOptions, createCloneGroups, createCloneTopics, type CloneTarget } from './apply-plan.ts';
+import { CloneNotes } from './clone-notes.ts';
+import { requesterOf, summarizeClone, topicsWithRecords, type PreparedClone, type Requester } from './read-source.ts';
+import { checkpointStoreOf, clearUnfinishedClone } from './unfinished-clone.ts';
+
+export type RecordsRequest = Pick<CopyOptions, 'slice' | 'masking' | 'bytesPerSecond'> & {
+  /** True if the masking secret was generated, and the user does not know it. */
+  readonly isSecretTemporary: boolean;
+};
+
+export type BuildOptions = {
+  readonly runtime: Runtime;
+  readonly source: Requester;
+  readonly prepared: PreparedClone;
+  readonly records: RecordsRequest | null;
+  /** The caller has checked that the directory holds nothing but, at most, an unfinished clone. */
+  readonly dataDir: string;
+  /** Continues the unfinished clone in the directory, whose plan `prepared` must have. Otherwise that one is replaced. */
+  readonly resumes: boolean;
+  readonly brokerScript: string;
+  /** Returns the first client port of the finished clone. */
+  readonly choosePort: (brokerCount: number) => Promise<number>;
+  readonly signal: AbortSignal;
+  readonly onProgress: (progress: CloneProgress) => void;
+};
+
+/** Throws ClusterError, with the code CLONE_CANCELLED after `signal`. The directory then holds an unfinished clone. */
+export async function buildClone(options: BuildOptions): Promise<CloneReport> {
+  const { runtime, prepared, dataDir, brokerScript } = options;
+  const directory = new ClusterDirectory(dataDir, runtime.disk);
+  if (!options.resumes) beginClone(options, directory);
+  options.onProgress({ text: `Starting ${plural(prepared.plan.brokers.length, 'broker')}`, done: 0, total: 1 });
+  // The brokers run on random ports until the clone is complete, so that no client of the user finds them.
+  const launch = { ...cloneLaunchOptions(prepared.plan), port: 0, schemaRegistry: false, buildsClone: true };
+  const engine = await Engine.prepare({ ...launch, dataDir, brokerScript });
+  let copy: CopyResult | null;
+  try {
+    await engine.start();
+    copy = await fillClone(options, engine);
+  } finally {
+    await engine.stop();
+  }
+  const topology = await assignFinalPorts(options, present(directory.readTopology(), 'the topology of the clone'));
+  directory.writeTopology(topology);
+  directory.removeDocument('unfinished-clone.json');
+  directory.removeDocument('clone-checkpoint.json');
+  const summary = summarizeClone(prepared);
+  return {
+    ...summary,
+    notes: [...summary.notes, ...(copy === null ? [] : notesOfCopy(copy))],
+    bootstrap: plaintextBootstrapServers(topology),
+    schemaRegistryUrl: schemaRegistryUrlOf(topology),
+    records: copy && { copied: copy.copied, skipped: copy.skipped, warnings: copy.warnings },
+  };
+}
+
+function beginClone({ runtime: { disk }, prepared, records }: BuildOptions, directory: ClusterDirectory): void {
+  const { sourceClusterId, topicPattern, plan } = prepared;
+  const isSecretTemporary = records?.isSecretTemporary ?? false;
+  disk.makeDirectory(directory.file('logs'));
+  // The lock proves that no other process is building a clone here.
+  directory.whileLocked(() => {
+    directory.removeDocument('clone-checkpoint.json');
+    directory.writeDocument('unfinished-clone.json', { sourceClusterId, topicPattern, isSecretTemporary, plan });
+    clearUnfinishedClone(disk, directory);
+  });
+}
+
+function throwIfCancelled(signal: AbortSignal): void {
+  if (signal.aborted) throw new ClusterError('CLONE_CANCELLED', 'the clone was cancelled');
+}
+
+async function fillClone(options: BuildOptions, engine: Engine): Promise<CopyResult | null> {
+  const { runtime, prepared, signal, onProgress } = options;
+  const { plan, schemas } = prepared;
+  const { host, brokers } = engine.supervisor.topology;
+  const bootstrap = brokers.map(({ port }) => ({ host, port }));
+  const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
+  const beginStep = (text: string): CloneTarget => {
+    const report = (done: number, total: number): void => {
+      throwIfCancelled(signal);
+      onProgress({ text: total > 1 ? `${text}: ${formatCount(done)} of ${formatCount(total)}` : text, done, total });
+    };
+    report(0, 1);
+    return { runtime, bootstrap, client, onProgress: report };
+  };
+  try {
+    await createCloneTopics(beginStep('Creating topics'), plan.topics);
+    if (schemas !== null) await importSchemas(beginStep('Importing schemas').client, runtime.clock, schemas);
+    const copy = await copyCloneRecords(options, engine);
+    await createCloneGroups(beginStep('Creating groups'), translateGroups(plan, copy));
+    beginStep('Stopping the brokers');
+    return copy;
+  } finally {
+    client.close();
+  }
+}
+
+async function copyCloneRecords(options: BuildOptions, engine: Engine): Promise<CopyResult | null> {
+  const { runtime, source, prepared, records, signal, onProgress } = options;
+  if (records === null) return null;
+  const { handlers } = engine.api();
+  const result = await copyRecords({
+    source,
+    target: requesterOf(() => handlers, 'write'),
+    clock: runtime.clock,
+    topics: topicsWithRecords(prepared.plan),
+    slice: records.slice,
+    masking: records.masking,
+    groupOffsets: prepared.plan.groups.flatMap(({ groupId, offsets }) => offsets.map((each) => ({ groupId, ...each }))),
+    bytesPerSecond: records.bytesPerSecond,
+    checkpoint: checkpointStoreOf(engine.directory),
+    signal,
+    onProgress: (progress) =>
+      onProgress({ text: describeCopy(progress), done: progress.offsetsDone, total: progress.offsetsTotal }),
+  });
+  throwIfCancelled(signal);
+  return result;
+}
+
+function describeCopy({ phase, topic, copied, skipped }: CopyProgress): string {
+  if (phase === 'locating') return `Finding the records of ${topic}`;
+  if (phase === 'checking') return `Checking the mask paths in ${topic}`;
+  return `Copying ${topic}: ${plural(copied, 'record')} in all${skipped > 0 ? `, ${formatCount(skipped)} skipped` : ''}`;
+}
+
+/** A partition that received no records is empty, so its groups get offset 0. */
+function translateGroups({ groups }: ClonePlan, copy: CopyResult | null): CloneGroup[] {
+  const translated = groupBy(copy?.groupOffsets ?? [], ({ groupId }) => groupId);
+  return groups.map(({ groupId, offsets }) => {
+    const known = new Map(translated.get(groupId)?.map((each) => [`${each.topic} ${each.partition}`, each.offset]));
+    const offsetOf = (topic: string, partition: number) => known.get(`${topic} ${partition}`) ?? 0;
+    return {
+      groupId,
+      offsets: offsets.map(({ topic, partition }) => ({ topic, partition, offset: offsetOf(topic, partition) })),
+    };
+  });
+}
+
+function notesOfCopy({ topics }: CopyResult): CloneNote[] {
+  const notes = new CloneNotes();
+  for (const { topic, skipped, changedSettings } of topics) {
+    for (const { reason, count } of skipped) {
+      notes.add('left-out', `Records (${reason})`, [`${formatCount(count)} of ${topic}`]);
+    }
+    for (const [name, value] of Object.entries(changedSettings)) {
+      notes.add('changed', `${name} is ${value}, so that the copied records are not deleted`, [topic]);
+    }
+  }
+  return notes.list();
+}
+
+async function assignFinalPorts({ choosePort, prepared }: BuildOptions, built: Topology): Promise<Topology> {
+  const racks = built.brokers.map(({ rack }) => rack);
+  const first = await choosePort(racks.length);
+  return {
+    ...built,
+    brokers: buildTopologyBrokers(first, { brokers: racks.length, racks }, built),
+    ...(prepared.schemas === null ? {} : { schemaRegistryPort: first + schemaRegistryPortOffset }),
+  };
+}

@@ -1,0 +1,65 @@
+// Converts the plan of a clone into a project file. A project file describes less than a clone, and the conversion
+// lists the rest. Pure.
+
+import { describeNote } from '../../contract/clone-text.ts';
+import type { ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
+import { countsAsInternal, isInternalTopic } from '../../core/internal-topics.ts';
+import { typedConfigs } from '../project/convert/conversion.ts';
+import type { Conversion } from '../project/convert/project-text.ts';
+import { withEqualReplicaCounts } from './apply-plan.ts';
+import { CloneNotes } from './clone-notes.ts';
+import type { PreparedClone } from './read-source.ts';
+
+/** The prefix of the broker settings with which Kafka creates each of its internal topics. */
+const settingPrefixes: Readonly<Record<string, string>> = {
+  __consumer_offsets: 'offsets.topic',
+  __transaction_state: 'transaction.state.log',
+  __share_group_state: 'share.coordinator.state.topic',
+};
+
+export function convertCloneToProject({ plan, schemas }: Pick<PreparedClone, 'plan' | 'schemas'>): Conversion {
+  const topics = plan.topics.filter(({ name }) => !countsAsInternal(name));
+  const configs = { ...plan.settings, ...Object.fromEntries(plan.topics.flatMap(internalTopicSettings)) };
+  const racks = plan.brokers.map(({ rack }) => rack);
+  const cluster = {
+    brokerIds: plan.brokers.map(({ id }) => id),
+    racks: racks.every((rack) => rack === null) ? undefined : racks,
+    schemaRegistry: schemas === null ? undefined : true,
+    configs: typedConfigs(Object.entries(configs)),
+  };
+  const entries = topics.map((topic) => {
+    const own = Object.entries(topic.configs);
+    const replicaAssignment = withEqualReplicaCounts(topic);
+    return [topic.name, { replicaAssignment, configs: own.length === 0 ? undefined : typedConfigs(own) }] as const;
+  });
+  return { file: { cluster, topics: Object.fromEntries(entries) }, skipped: listSkipped(plan, topics, schemas) };
+}
+
+/** The source's own settings count only when the topic is created, so the real topic decides these values. */
+function internalTopicSettings(topic: CloneTopic): [string, string][] {
+  if (!isInternalTopic(topic.name)) return [];
+  const prefix = settingPrefixes[topic.name] ?? '';
+  const minimum = topic.name === '__consumer_offsets' ? undefined : topic.configs['min.insync.replicas'];
+  const settings: [string, string][] = [
+    [`${prefix}.num.partitions`, String(topic.replicaAssignment.length)],
+    [`${prefix}.replication.factor`, String(withEqualReplicaCounts(topic)[0]?.length ?? 1)],
+  ];
+  return minimum === undefined ? settings : [...settings, [`${prefix}.min.isr`, minimum]];
+}
+
+function listSkipped(plan: ClonePlan, topics: readonly CloneTopic[], schemas: PreparedClone['schemas']): string[] {
+  const notes = new CloneNotes();
+  const add = (text: string, subjects: readonly string[]) => notes.addFor('left-out', text, subjects);
+  const names = (some: readonly CloneTopic[]) => some.map(({ name }) => name);
+  const isUneven = ({ replicaAssignment }: CloneTopic) =>
+    new Set(replicaAssignment.map(({ length }) => length)).size > 1;
+  const observers = plan.brokers.filter(({ isVoter }) => !isVoter).map(({ id }) => `broker ${id}`);
+  add('The placement and own settings of internal topics', names(plan.topics.filter((each) => !topics.includes(each))));
+  add('The extra replicas of partitions that have more than their siblings', names(topics.filter(isUneven)));
+  add('Brokers that are not voters (all brokers of a project are)', observers);
+  add('Schemas', schemas?.subjects.map(({ subject }) => subject) ?? []);
+  const groupIds = plan.groups.map(({ groupId }) => groupId);
+  add('Groups', groupIds);
+  // The texts become YAML comments, which a line break in a group's name would end.
+  return [...notes.list(), ...plan.notes].map((note) => describeNote(note).replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '));
+}

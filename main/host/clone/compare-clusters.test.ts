@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import type { ShapeGap, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ExportedSubject } from '../../contract/endpoints/schemas.ts';
+import { compareClusters, type ComparedCluster } from './compare-clusters.ts';
+
+const withTopics = (topics: readonly ShapeTopic[], gaps: readonly ShapeGap[] = []): ComparedCluster => ({
+  shape: clusterShape({ topics, gaps }),
+  schemas: null,
+});
+const withSubjects = (...subjects: ExportedSubject[]): ComparedCluster => ({
+  shape: clusterShape(),
+  schemas: { level: 'BACKWARD', subjects, unread: [] },
+});
+const subject = (name: string, texts: readonly string[], firstId = 1): ExportedSubject => ({
+  subject: name,
+  level: null,
+  versions: texts.map((text, index) => {
+    const plain = { references: [], metadata: null, ruleSet: null, isDeleted: false };
+    return { version: index + 1, id: firstId + index, kind: 'AVRO', text, ...plain };
+  }),
+});
+const differences = (first: ComparedCluster, second: ComparedCluster): string[] =>
+  compareClusters([first, second], null).differences.map((each) => Object.values(each).slice(1).join('|'));
+
+test('reports missing topics, and different layouts and explicit settings', () => {
+  const first = withTopics([topicShape('a', [[1]], { 'retention.ms': '5' }), topicShape('b')]);
+  expect(differences(first, withTopics([topicShape('a'), topicShape('c')]))).toEqual([
+    'a|partitions|1|3',
+    'a|replication factor|1|3',
+    'a|retention.ms|5|604800000 (default)',
+    'b|exists|yes|no',
+    'c|exists|no|yes',
+  ]);
+});
+
+test('different defaults, an explicit default, list order and replica placement are not differences', () => {
+  const first = topicShape('a', [[1, 2]], { 'retention.ms': '604800000', 'cleanup.policy': 'compact,delete' });
+  const second = topicShape('a', [[3, 1]], { 'cleanup.policy': 'delete, compact' });
+  const otherDefaults = { ...second, effectiveSettings: { ...second.effectiveSettings, 'min.insync.replicas': '1' } };
+  expect(differences(withTopics([first]), withTopics([otherDefaults]))).toEqual([]);
+});
+
+test('topics, settings and registries that could not be read are neither differences nor equal', () => {
+  const first = { ...withSubjects(), ...withTopics([topicShape('a', undefined, { x: '1' }), topicShape('b')]) };
+  const gaps = [
+    { part: 'topics', reason: 'denied', subjects: ['b'] },
+    { part: 'topic-settings', reason: 'denied', subjects: ['a'] },
+  ] as const;
+  const second = withTopics([{ ...topicShape('a'), explicitSettings: null, effectiveSettings: null }], gaps);
+  const result = compareClusters([{ ...first, schemas: 'it is down' }, second], null);
+  expect(result.differences).toEqual([]);
+  expect(result.notCompared.map(({ cluster, text }) => `${cluster} ${text}`)).toEqual([
+    'first Schemas: it is down',
+    'second Topics: denied',
+    'second Topic settings: denied',
+    'second Schemas: no schema registry is known for this cluster',
+  ]);
+});
+
+test('schemas are compared by content, not by id or formatting', () => {
+  const [int, long] = ['"int"', '"long"'];
+  const first = withSubjects(subject('history', [int, long]), subject('latest', [int]), subject('same', [int]));
+  const second = withSubjects(
+    subject('history', [long]),
+    { ...subject('latest', [long]), level: 'NONE' },
+    { ...subject('same', ['{ "type": "int" }'], 50), level: 'BACKWARD' },
+  );
+  expect(differences(first, second)).toEqual([
+    'history|earlier schemas|1 version|0 versions',
+    'latest|latest schema|version 1, AVRO|version 1, AVRO, other content',
+    'latest|compatibility|BACKWARD (default)|NONE',
+  ]);
+});

@@ -1,0 +1,111 @@
+// Reads what a clone needs from its source, and plans the clone. It sends only requests that change nothing.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { endpointEffect } from '../../contract/changes.ts';
+import type { ClonePlan, CloneSummary } from '../../contract/clone-views.ts';
+import type { Bridge, OutputOf } from '../../contract/contract.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import { assert } from '../../core/assert.ts';
+import { countsAsInternal, schemasTopic } from '../../core/internal-topics.ts';
+import { CloneNotes } from './clone-notes.ts';
+import { planClone, type ClonePlanOptions } from './plan-clone.ts';
+import { parseTopicPattern } from './topic-pattern.ts';
+
+export type Requester = Bridge['request'];
+export type ExportedSchemas = OutputOf<'schemas.export'>;
+
+export type SourceSelection = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
+  /** See `parseTopicPattern`. */
+  readonly topics: string;
+  readonly withSchemas: boolean;
+  readonly withRecords: boolean;
+};
+
+export type PreparedClone = {
+  readonly sourceClusterId: string | null;
+  readonly topicPattern: string;
+  readonly plan: ClonePlan;
+  /** Null if the clone gets no schema registry. */
+  readonly schemas: ExportedSchemas | null;
+};
+
+/** Calls the handlers of a cluster in this process. `handlersOf` runs for every request, so the cluster may restart. */
+export function requesterOf(handlersOf: () => EndpointHandlers, access: 'read' | 'write'): Requester {
+  const request = async (endpoint: string, input: unknown): Promise<unknown> => {
+    assert(access === 'write' || endpointEffect(endpoint, input) === 'none', `${endpoint} would change the source`);
+    const handlers = handlersOf() as Readonly<Record<string, ((input: unknown) => unknown) | undefined>>;
+    return (await handlers[endpoint]?.(input)) ?? null;
+  };
+  return request as Requester;
+}
+
+/** Returns null if no schema registry is known for the cluster. Throws ClusterError if the registry can't be read. */
+export async function readSchemas(source: Requester, except: string[]): Promise<ExportedSchemas | null> {
+  try {
+    return await source('schemas.export', { except });
+  } catch (error) {
+    if (error instanceof ClusterError && error.code === 'NO_SCHEMA_REGISTRY') return null;
+    throw error;
+  }
+}
+
+/** The subjects that serializers use for a topic by default. */
+export const subjectsOfTopic = (topic: string): string[] => [`${topic}-key`, `${topic}-value`];
+
+export async function prepareClone(source: Requester, selection: SourceSelection): Promise<PreparedClone> {
+  const { topics: topicPattern, withSchemas, withRecords, brokersMax, replicasMax } = selection;
+  const includesTopic = parseTopicPattern(topicPattern);
+  const shape = await source('health.shape', {});
+  const names = shape.topics.map(({ name }) => name);
+  if (topicPattern.trim() !== '' && !names.some(includesTopic)) {
+    const advice = 'the pattern must match whole names, and the user needs permission to describe the topics';
+    throw new ClusterError('NO_MATCHING_TOPIC', `no topic of the source matches ${topicPattern}`, advice);
+  }
+  const plan = planClone(shape, { includesTopic, brokersMax, replicasMax });
+  const cloned = new Set(plan.topics.map(({ name }) => name));
+  // A record may carry the id of another topic's schema, as in a dead-letter topic. Records therefore need every subject.
+  const except = withRecords ? [] : names.filter((name) => !cloned.has(name)).flatMap(subjectsOfTopic);
+  const schemas = withSchemas ? await readSchemas(source, except) : null;
+  const notes = new CloneNotes();
+  if (!withSchemas) notes.add('left-out', 'Schemas, as requested');
+  else if (schemas === null && cloned.has(schemasTopic)) {
+    notes.add(
+      'not-read',
+      `Schemas: the source has the topic ${schemasTopic}, but the address of its registry is unknown`,
+    );
+  } else if (schemas !== null) noteSchemas(schemas, except.length > 0, notes);
+  if (withRecords) {
+    const text = 'The records of Kafka Connect’s configuration topics, which can contain passwords';
+    notes.addFor('left-out', text, [...cloned].filter(isConnectConfigTopic));
+  }
+  const planWithNotes = { ...plan, notes: [...plan.notes, ...notes.list()] };
+  return { sourceClusterId: shape.clusterId, topicPattern, plan: planWithNotes, schemas };
+}
+
+function noteSchemas({ level, subjects, unread }: ExportedSchemas, isPartial: boolean, notes: CloneNotes): void {
+  if (isPartial) notes.add('left-out', 'The subjects of topics that are left out, unless other schemas reference them');
+  if (level === null) notes.add('not-read', 'The registry’s compatibility level (the clone uses BACKWARD)');
+  const withoutLevel = subjects.filter((each) => each.level === undefined).map(({ subject }) => subject);
+  notes.addFor('not-read', 'The compatibility levels of subjects', withoutLevel);
+  for (const { subject, reason } of unread) notes.add('not-read', `Subjects: ${reason}`, [subject]);
+}
+
+const isConnectConfigTopic = (name: string): boolean => /connect(?:[._-].*)?[._-]configs?$/i.test(name);
+
+/** Returns the topics whose records a clone may copy. */
+export function topicsWithRecords({ topics }: ClonePlan): string[] {
+  return topics.map(({ name }) => name).filter((name) => !countsAsInternal(name) && !isConnectConfigTopic(name));
+}
+
+export function summarizeClone({ plan, schemas }: Pick<PreparedClone, 'plan' | 'schemas'>): CloneSummary {
+  const topics = plan.topics.filter(({ name }) => !countsAsInternal(name));
+  return {
+    brokers: plan.brokers,
+    topics: topics.map(({ name }) => name),
+    partitions: topics.reduce((sum, { replicaAssignment }) => sum + replicaAssignment.length, 0),
+    groups: plan.groups.length,
+    subjects: schemas?.subjects.filter(({ versions }) => versions.some(({ isDeleted }) => !isDeleted)).length ?? null,
+    isReduced: plan.isReduced,
+    notes: plan.notes,
+  };
+}

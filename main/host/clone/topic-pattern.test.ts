@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { parseTopicPattern } from './topic-pattern.ts';
+
+const names = ['orders', 'orders-eu', 'a.b', 'a_b', 'payments'];
+
+test.each([
+  ['', names],
+  ['orders', ['orders']],
+  ['orders*, a.b', ['orders', 'orders-eu', 'a.b']],
+  ['orders.*', ['orders', 'orders-eu']],
+  ['^(orders|payments)$', ['orders', 'payments']],
+  ['[a-z]{6,7}', ['orders']],
+])('the pattern "%s" selects %j', (pattern, expected) => {
+  expect(names.filter(parseTopicPattern(pattern))).toEqual(expected);
+});
+
+test('rejects an invalid regular expression', () => {
+  expect(() => parseTopicPattern('(orders')).toThrow('the topic pattern (orders is invalid');
+});

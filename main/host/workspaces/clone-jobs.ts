@@ -1,0 +1,168 @@
+// Builds clones in the background for the app. A job keeps its options, including the masking secret, only in memory.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import type { CloneJobView } from '../../contract/clone-views.ts';
+import type { InputOf } from '../../contract/contract.ts';
+import type { CloneOutputs } from '../../contract/endpoints/clone.ts';
+import type { AppHandlers, EngineApi } from '../../contract/host.ts';
+import type { WorkspaceView } from '../../contract/workspace-views.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import type { BuildOptions, RecordsRequest } from '../clone/build-clone.ts';
+import { canResume } from '../clone/unfinished-clone.ts';
+import { findFreePortRange } from './port-ranges.ts';
+import { rememberedPorts, type WorkspaceStore } from './workspace-store.ts';
+
+export type CloneJobsOptions = {
+  readonly runtime: Runtime;
+  readonly store: WorkspaceStore;
+  readonly brokerScript: string;
+  /** Throws ClusterError if the workspace is not running. */
+  readonly clusterOf: (id: string) => EngineApi;
+  readonly onChange: () => void;
+};
+
+type Build = Pick<BuildOptions, 'source' | 'prepared' | 'records'>;
+
+type Job = {
+  view: CloneJobView;
+  /** Null once the job cannot run again, so that the secret is released. */
+  build: Build | null;
+  readonly cancellation: AbortController;
+  ended: Promise<void>;
+};
+
+/** The code that reads, builds and compares clusters is loaded on demand. */
+const loadReader = () => import('../clone/read-source.ts');
+const loadBuilder = () => import('../clone/build-clone.ts');
+const loadComparison = () => import('../clone/compare-clusters.ts');
+
+export class CloneJobs {
+  readonly #options: CloneJobsOptions;
+  /** The latest job of each workspace id. */
+  readonly #jobs = new Map<string, Job>();
+  #isClosed = false;
+
+  constructor(options: CloneJobsOptions) {
+    this.#options = options;
+  }
+
+  handlers(): Pick<AppHandlers, keyof CloneOutputs> {
+    return {
+      'clone.preview': async ({ source, ...selection }) => {
+        const { prepareClone, summarizeClone } = await loadReader();
+        return summarizeClone(await prepareClone(await this.#readerOf(source), selection));
+      },
+      'clone.start': (input) => this.#start(input),
+      'clone.progress': ({ id }) => this.#viewOf(id),
+      'clone.cancel': ({ id }) => {
+        this.#jobs.get(id)?.cancellation.abort();
+        return this.#viewOf(id);
+      },
+      'clone.resume': ({ id }) => {
+        const job = this.#jobs.get(id);
+        if (job?.view.state !== 'stopped' || job.build === null || !canResume(this.#directoryOf(id))) {
+          throw new ClusterError('CANNOT_RESUME', `${id} is not a clone that can be resumed`);
+        }
+        this.#run(id, job.build, true);
+        return null;
+      },
+      'clone.compare': async ({ first, second, topics }) => {
+        const { readAndCompare } = await loadComparison();
+        return readAndCompare([await this.#readerOf(first), await this.#readerOf(second)], topics);
+      },
+    };
+  }
+
+  /** Returns undefined unless the workspace is a clone that is not complete. */
+  stateOf(id: string): WorkspaceView['clone'] {
+    if (this.#jobs.get(id)?.view.state === 'running') return 'building';
+    return this.#directoryOf(id).isUnfinishedClone ? 'incomplete' : undefined;
+  }
+
+  forget(id: string): void {
+    this.#jobs.delete(id);
+  }
+
+  /** Cancels the jobs, and resolves when their brokers have stopped. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    for (const { cancellation } of this.#jobs.values()) cancellation.abort();
+    await Promise.all([...this.#jobs.values()].map(({ ended }) => ended));
+  }
+
+  async #readerOf(id: string): Promise<BuildOptions['source']> {
+    const { requesterOf } = await loadReader();
+    return requesterOf(() => this.#options.clusterOf(id).handlers, 'read');
+  }
+
+  #directoryOf(id: string): ClusterDirectory {
+    return new ClusterDirectory(this.#options.store.pathOf(id), this.#options.runtime.disk);
+  }
+
+  #viewOf(id: string): CloneJobView {
+    const job = this.#jobs.get(id);
+    if (job !== undefined) return job.view;
+    const { name } = this.#options.store.get(id);
+    if (this.stateOf(id) === undefined) throw new ClusterError('UNKNOWN_CLONE', `${name} is not being cloned`);
+    const problem = 'This clone is incomplete, and this app is not building it. Delete it and clone the cluster again.';
+    return { state: 'stopped', problem, canResume: false };
+  }
+
+  async #start({ source: sourceId, name, topics, withSchemas, records }: InputOf<'clone.start'>) {
+    const [{ prepareClone }, source] = await Promise.all([loadReader(), this.#readerOf(sourceId), loadBuilder()]);
+    const prepared = await prepareClone(source, { topics, withSchemas, withRecords: records !== null });
+    if (this.#isClosed) throw new ClusterError('WORKSPACE_BUSY', 'the app is shutting down');
+    // The build replaces these settings with those of the plan.
+    const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} } as const;
+    const id = await this.#options.store.create({ name, settings });
+    this.#run(id, { source, prepared, records: records && toRecordsRequest(records) }, false);
+    return { id };
+  }
+
+  #run(id: string, build: Build, resumes: boolean): void {
+    const view: CloneJobView = { state: 'running', progress: { text: 'Starting', done: 0, total: 1 } };
+    const job: Job = { view, build, cancellation: new AbortController(), ended: Promise.resolve() };
+    this.#jobs.set(id, job);
+    job.ended = this.#build(id, job, { ...build, resumes })
+      .catch((error: unknown): CloneJobView => ({ state: 'stopped', problem: errorMessage(error), canResume: false }))
+      .then((result) => {
+        job.view = result;
+        if (result.state !== 'stopped' || !result.canResume) job.build = null;
+        this.#options.onChange();
+      });
+    this.#options.onChange();
+  }
+
+  async #build(id: string, job: Job, build: Build & Pick<BuildOptions, 'resumes'>): Promise<CloneJobView> {
+    const { runtime, store, brokerScript } = this.#options;
+    const directory = this.#directoryOf(id);
+    const portsOfOthers = () =>
+      new Set(store.list().workspaces.flatMap((each) => (each.id === id ? [] : rememberedPorts(each.settings))));
+    try {
+      const { buildClone } = await loadBuilder();
+      const report = await buildClone({
+        ...build,
+        runtime,
+        dataDir: directory.path,
+        brokerScript,
+        choosePort: (brokers) => findFreePortRange(runtime.network, brokers, portsOfOthers()),
+        signal: job.cancellation.signal,
+        onProgress: (progress) => (job.view = { state: 'running', progress }),
+      });
+      return { state: 'complete', report };
+    } catch (error) {
+      const isResumable = canResume(directory);
+      if (!isResumable && directory.isUnfinishedClone) directory.remove();
+      const advice = error instanceof ClusterError && error.advice !== null ? ` (${error.advice})` : '';
+      const outcome = isResumable ? 'The clone is incomplete' : 'No clone was created';
+      return { state: 'stopped', problem: `${outcome}: ${errorMessage(error)}${advice}.`, canResume: isResumable };
+    }
+  }
+}
+
+function toRecordsRequest(records: NonNullable<InputOf<'clone.start'>['records']>): RecordsRequest {
+  const { count, sinceMs, expression, bytesPerSecond, masking } = records;
+  return { slice: { count, sinceMs, expression }, masking, isSecretTemporary: false, bytesPerSecond };
+}
