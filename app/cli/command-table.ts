@@ -167,6 +167,30 @@ export const commands = {
     },
   },
   connector: connectorCommand,
+  check: {
+    task: 'inspect',
+    summary: 'find risks in a cluster',
+    forms: [
+      [
+        '',
+        'Lists the risks of a Kafka cluster with their fixes, and shows which brokers and racks are safe to restart. It ' +
+          'only reads.',
+      ],
+      ['--without broker:ID|rack:NAME', 'Names the partitions and groups that stop without these brokers or racks.'],
+    ],
+    options: {
+      without: repeatableOption('broker:ID|rack:NAME', 'a broker or rack that is assumed to be down'),
+      'fail-on': valueOption(
+        'critical|warning|info',
+        'exit code 1 for a finding of this level or a worse one, and 3 if data that could hide one could not be read',
+      ),
+      ignore: repeatableOption('ID', 'a check, finding or missing data that --fail-on disregards'),
+      observe: valueOption('DURATION', 'time between the two samples of groups and disks, like 60s (default: 5.5 s)'),
+      report: valueOption('FILE.html', 'saves a report'),
+      json,
+      ...targetOptions,
+    },
+  },
   doctor: {
     task: 'inspect',
     summary: 'diagnose a connection',

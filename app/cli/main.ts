@@ -28,6 +28,7 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   certs: () => import('./commands/certs.ts'),
   generate: () => import('./commands/generate.ts'),
   connector: () => import('./commands/connector.ts'),
+  check: () => import('./commands/check.ts'),
   doctor: () => import('./commands/doctor.ts'),
   drill: () => import('./commands/drill.ts'),
   mcp: () => import('./commands/mcp.ts'),

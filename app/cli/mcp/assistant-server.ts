@@ -16,6 +16,7 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { describeGroup } from '../admin/describe-group.ts';
 import { describeTopic } from '../admin/describe-topic.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
+import { checkCluster } from './check-cluster.ts';
 import { encodeRecord } from './encode-record.ts';
 import { lagWarnings } from '../../../main/contract/lag-views.ts';
 import { measureLag } from '../admin/describe-group.ts';
@@ -62,6 +63,7 @@ export function createMcpServer(options: McpServerOptions): McpServer {
   const server = new McpServer({ name: 'highwater', version: options.version }, { instructions });
   addReading(server, options);
   addDetails(server, options);
+  addCheck(server, options);
   const { listClusters } = options;
   if (listClusters !== undefined) {
     const description = 'The clusters and connections that are saved in the app. Other tools take their names.';
@@ -251,6 +253,28 @@ function addDetails(server: McpServer, options: McpServerOptions): void {
     async ({ cluster: on, ...query }) => {
       const { request } = await clusterFor(options, on, 'read_messages', query.topic);
       return answer(await readMessages(request, query));
+    },
+  );
+}
+
+function addCheck(server: McpServer, options: McpServerOptions): void {
+  boundTo(server).registerTool(
+    'check_cluster',
+    {
+      description:
+        'The risks of the cluster with their fixes, what could not be checked, and which brokers and racks are safe to restart. With `without`, the partitions and groups that would stop instead. Takes up to 10 s.',
+      inputSchema: {
+        ...onCluster,
+        without: z
+          .array(z.string())
+          .default([])
+          .describe('brokers or racks assumed to be down, like broker:2 or rack:a'),
+      },
+      annotations: reads,
+    },
+    async ({ cluster: on, without }) => {
+      const { request } = await clusterFor(options, on, 'check_cluster', without.join(' '));
+      return answer(await checkCluster(request, without));
     },
   );
 }

@@ -1,0 +1,35 @@
+// The `check_cluster` tool. It returns the JSON of `highwater check`, with long lists shortened to fit a model's context.
+
+import type { Bridge } from '../../../main/contract/contract.ts';
+import { parseOutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+import { summarizeCheck, summarizeOutage } from '../../../main/host/risks/check-summary.ts';
+
+const listItemsMax = 50;
+const commandCharactersMax = 4000;
+
+export async function checkCluster(request: Bridge['request'], without: readonly string[]): Promise<unknown> {
+  const targets = without.map((text) => {
+    const target = parseOutageTarget(text);
+    if (target === null) throw new Error(`without takes broker:ID or rack:NAME, not "${text}"`);
+    return target;
+  });
+  if (targets.length > 0) return shorten(summarizeOutage(await request('health.shape', {}), targets));
+  const { findings, outages, ...summary } = summarizeCheck(await request('health.check', {}));
+  const shortFindings = findings.map(({ fix: { text, commands }, ...finding }) => {
+    // A shortened command would be wrong, so the commands are returned either completely or not at all.
+    const fits = commands.length <= listItemsMax && commands.join('').length <= commandCharactersMax;
+    const fix = fits ? { text, commands } : { text: `${text} highwater check --json prints the commands.` };
+    return shorten({ ...finding, fix });
+  });
+  return { ...summary, notChecked: shorten(summary.notChecked), findings: shortFindings, outages };
+}
+
+/** Cuts every nested list, and ends it with the number of items that were left out. */
+function shorten(value: unknown): unknown {
+  if (Array.isArray(value)) {
+    const omitted = value.length - listItemsMax;
+    return [...value.slice(0, listItemsMax).map(shorten), ...(omitted > 0 ? [`… and ${omitted} more`] : [])];
+  }
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, shorten(each)]));
+}

@@ -1,0 +1,83 @@
+// Formats the results of `highwater check` for a terminal. Long lists are shortened; the JSON and the report have all.
+
+import type { Finding, NotChecked } from '../../../main/contract/findings.ts';
+import type { CheckSummary, OutageSummary } from '../../../main/host/risks/check-summary.ts';
+import {
+  countsText,
+  incompleteChecksText,
+  indirectGroups,
+  outageLists,
+  outageTableHead,
+  outageTableRows,
+  passedText,
+} from '../../../main/host/risks/summary-words.ts';
+import { countFindings, describePrediction } from '../../../main/rehearsal/timeline/check-words.ts';
+import { formatCount } from '../../../main/rehearsal/timeline/format.ts';
+import { formatTable } from './table.ts';
+
+const detailsMax = 6;
+const namesMax = 20;
+const commandCharactersMax = 1500;
+const complete = '--json and --report have all';
+
+export function formatCheck(cluster: string, summary: CheckSummary): string {
+  const { findings, notChecked } = summary;
+  const hasCommands = findings.some(({ fix }) => fix.commands.length > 0);
+  return [
+    `${cluster}: ${countsText(summary)}`,
+    ...findings.map(formatFinding),
+    ...notChecked.map(formatNotChecked),
+    formatTable(
+      outageTableHead.map((title) => title.toUpperCase()),
+      outageTableRows(summary),
+    ),
+    ...(hasCommands
+      ? ['For the commands, set BOOTSTRAP to the cluster’s address. A login needs --command-config.']
+      : []),
+    `Result: ${countFindings(findings)}. ${passedText(summary)}${notChecked.length === 0 ? '' : ', and some data could not be read'}.`,
+  ].join('\n\n');
+}
+
+export function formatOutage(cluster: string, summary: OutageSummary): string {
+  const sentences = [...describePrediction(summary), ...summary.unknown.reasons];
+  return [
+    `${cluster} without ${summary.without.join(', ')}`,
+    ...outageLists(summary).map(
+      ([heading, names]) => `${heading} (${formatCount(names.length)}):\n  ${nameList(names)}`,
+    ),
+    ...(sentences.length === 0 ? [] : [sentences.join('\n')]),
+  ].join('\n\n');
+}
+
+function nameList(names: readonly string[]): string {
+  const rest = names.length - namesMax;
+  return names.slice(0, namesMax).join(', ') + (rest > 0 ? ` and ${formatCount(rest)} more (${complete})` : '');
+}
+
+function formatFinding(finding: Finding): string {
+  const { id, level, title, consequence, details, fix } = finding;
+  const groups = indirectGroups(finding);
+  const hidden = details.length - detailsMax;
+  // A shortened command would be wrong, so the commands are printed either completely or not at all.
+  const areCommandsShown = fix.commands.join('').length <= commandCharactersMax;
+  return [
+    `${level.toUpperCase()}  ${title}  [${id}]`,
+    `  ${consequence}`,
+    ...details.slice(0, detailsMax).map((line) => `    ${line}`),
+    ...(hidden > 0 ? [`    and ${formatCount(hidden)} more (${complete})`] : []),
+    ...(groups.length === 0 ? [] : [`  Groups: ${nameList(groups)}`]),
+    `  Fix: ${fix.text}`,
+    ...(areCommandsShown ? fix.commands : [`The commands are too long to show here (${complete}).`]).map(
+      (line) => `    ${line}`,
+    ),
+  ].join('\n');
+}
+
+function formatNotChecked(entry: NotChecked): string {
+  const { id, what, reason, subjects } = entry;
+  return [
+    `NOT CHECKED  ${what}: ${reason}  [${id}]`,
+    ...(subjects.length === 0 ? [] : [`    ${nameList(subjects)}`]),
+    `  ${incompleteChecksText(entry)}`,
+  ].join('\n');
+}

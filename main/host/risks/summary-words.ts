@@ -1,0 +1,64 @@
+// The sentences and tables that the terminal output and the HTML report of a check share.
+
+import { checkNames, type Finding, type NotChecked } from '../../contract/findings.ts';
+import { describeVerdict, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
+import { formatCount, plural } from '../../rehearsal/timeline/format.ts';
+import type { CheckSummary, OutageSummary } from './check-summary.ts';
+
+export function countsText({ counts }: Pick<CheckSummary, 'counts'>): string {
+  const { brokers, topics, partitions, groups } = counts;
+  const parts = [plural(brokers, 'broker'), plural(topics, 'topic'), plural(partitions, 'partition')];
+  return [...parts, plural(groups, 'group')].join(', ');
+}
+
+export function passedText({ passed }: CheckSummary): string {
+  return `${passed.length} of ${Object.keys(checkNames).length} checks passed`;
+}
+
+export function incompleteChecksText({ checks }: NotChecked): string {
+  return `Incomplete: ${checks.map((id) => checkNames[id]).join('; ')}.`;
+}
+
+export const outageTableHead = ['Without', 'Restart', 'Offline', 'Writes refused', 'Groups stopped', 'Notes'];
+
+export function outageTableRows({ outages }: CheckSummary): string[][] {
+  return outages.map((row) => [
+    targetName(row.target),
+    verdictLabels[row.verdict],
+    formatCount(row.offline),
+    formatCount(row.writesRefused),
+    row.groupsStopped === null ? 'unknown' : formatCount(row.groupsStopped),
+    describeVerdict(row),
+  ]);
+}
+
+/** Returns the affected groups, unless the finding's details already name them. */
+export function indirectGroups({ affected, details }: Finding): readonly string[] {
+  const [first] = affected.groups;
+  return first === undefined || details[0]?.startsWith(`${first} on `) === true ? [] : affected.groups;
+}
+
+const causeTexts = {
+  coordinator: 'cannot commit or accept members',
+  'share-state': 'cannot store acknowledgements',
+  'offline-partitions': 'reads offline partitions',
+};
+
+/** Returns the non-empty lists of an outage, each with its heading. */
+export function outageLists(summary: OutageSummary): readonly (readonly [string, readonly string[]])[] {
+  const { offline, writesRefused, uncleanElections, groupCauses, groupsStarved, unknown, already } = summary;
+  const marked = (names: readonly string[], before: readonly string[]): string[] => {
+    const existing = new Set(before);
+    return names.map((name) => (existing.has(name) ? `${name} (already)` : name));
+  };
+  const lists: (readonly [string, readonly string[]])[] = [
+    ['Offline', marked(offline, already.offline)],
+    ['Writes with acks=all refused', marked(writesRefused, already.writesRefused)],
+    ['Unclean elections', uncleanElections],
+    ['Groups stopped', groupCauses.map(({ groupId, cause }) => `${groupId} (${causeTexts[cause]})`)],
+    ['Groups that see no new records in some partitions', groupsStarved],
+    ['Partitions with an unknown outcome', unknown.partitions],
+    ['Groups with an unknown outcome', unknown.groups],
+  ];
+  return lists.filter(([, names]) => names.length > 0);
+}

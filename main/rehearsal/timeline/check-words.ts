@@ -1,0 +1,63 @@
+// The sentences about findings and outages that the Health screen, `highwater check` and its report share.
+
+import { findingLevels, type Finding } from '../../contract/findings.ts';
+import type { OutageTableRow } from '../../contract/outage/outage-table.ts';
+import type { OutageTarget } from '../../contract/outage/outage-targets.ts';
+import type { OutagePrediction } from '../../contract/outage/predict-outage.ts';
+import { formatCount, plural } from './format.ts';
+
+export const verdictLabels: Readonly<Record<OutageTableRow['verdict'], string>> = {
+  safe: 'Safe',
+  unsafe: 'Not safe',
+  unknown: 'Unknown',
+  down: 'Already down',
+};
+
+export function targetName(target: OutageTarget): string {
+  return target.kind === 'broker' ? `broker ${target.id}` : `rack ${target.name}`;
+}
+
+export function countFindings(findings: readonly Finding[]): string {
+  const counts = findingLevels.flatMap((level) => {
+    const count = findings.filter((finding) => finding.level === level).length;
+    return count === 0 ? [] : level === 'warning' ? plural(count, level) : `${formatCount(count)} ${level}`;
+  });
+  return counts.length === 0 ? 'no findings' : counts.join(', ');
+}
+
+/** Explains the part of a row's verdict that its counts do not show. */
+export function describeVerdict(row: OutageTableRow): string {
+  const { quorumLost, uncleanElections, recoveriesDelayed, unknownPartitions, verdict } = row;
+  const notes = [
+    quorumLost === true && 'The quorum loses its majority.',
+    uncleanElections > 0 && `${plural(uncleanElections, 'partition')} may lose acknowledged records.`,
+    recoveriesDelayed > 0 &&
+      `${plural(recoveriesDelayed, 'failing partition has', 'failing partitions have')} a replica here.`,
+    quorumLost === null && 'The effect on the quorum is unknown.',
+    unknownPartitions > 0 && `The effect on ${plural(unknownPartitions, 'partition')} is unknown.`,
+  ].filter((note) => note !== false);
+  return notes.length === 0 && verdict === 'unknown' ? 'Some topics could not be read.' : notes.join(' ');
+}
+
+/** Describes what the counts of a prediction mean for clients, with the most severe effect first. */
+export function describePrediction(prediction: OutagePrediction): string[] {
+  const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, leaderChanges, unknown } = prediction;
+  const { stopped, total } = prediction.transactionCoordinators;
+  const isHarmless =
+    quorumLost === false &&
+    offline.length + writesRefused.length + uncleanElections.length + groupsStopped.length + unknown.reasons.length ===
+      0;
+  return [
+    quorumLost === true &&
+      'The quorum loses its majority. No leader is elected and no ISR shrinks, so the metadata still looks healthy.',
+    uncleanElections.length > 0 &&
+      `${plural(uncleanElections.length, 'partition elects', 'partitions elect')} a replica that is not in sync, which may discard acknowledged records.`,
+    writesRefused.length > 0 &&
+      'Where writes with acks=all fail, writes with acks=1 are still acknowledged, but consumers do not see them.',
+    stopped > 0 &&
+      `Transactions stop for the transactional ids in ${formatCount(stopped)} of the ${plural(total, 'partition')} of __transaction_state.`,
+    isHarmless && 'Nothing stops.',
+    leaderChanges > 0 &&
+      `${plural(leaderChanges, 'partition gets', 'partitions get')} another leader after a short pause.`,
+  ].filter((line) => line !== false);
+}
