@@ -1,88 +1,110 @@
-// Sample programs for `highwater probe`, both correct and with known defects, in common languages and clients. Their
-// dependencies are installed into a cache directory. A missing prerequisite throws MissingPrerequisiteError.
+// Builds the programs of the probe campaign into a cache directory. A build is repeated only when its sources change.
+// A missing tool throws MissingPrerequisiteError.
 
-import { copyFileSync, mkdirSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DeliveryGuarantee } from '../../main/contract/probe-views.ts';
 import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
-import { matrixClients, requireCommand, runCommand, type InstallOptions } from '../compatibility/clients.ts';
+import { requireCommand, runCommand, type InstallOptions } from '../compatibility/clients.ts';
 import { ensureKafkaJars } from '../compatibility/programs/jvm.ts';
 
-export type SampleProgram = {
-  readonly client: keyof typeof commands;
-  readonly way: string;
-  readonly promise: DeliveryGuarantee;
-  /** The cause that the probe must find, or null if the program is correct. */
-  readonly cause: string | null;
-};
+export const programsDirectory = join(findProjectRoot(), 'tests/probe/programs');
 
-const [once, exactly] = ['at-least-once', 'exactly-once'] as const;
-
-export const samplePrograms: readonly SampleProgram[] = [
-  { client: 'kafkajs', way: 'commits-first', promise: once, cause: 'commits-first' },
-  { client: 'kafkajs', way: 'writes-first', promise: once, cause: null },
-  { client: 'kafkajs', way: 'writes-first', promise: exactly, cause: 'two-writes' },
-  { client: 'kafkajs', way: 'swallows-errors', promise: once, cause: 'goes-on-after-errors' },
-  { client: 'kafkajs', way: 'transactions', promise: exactly, cause: null },
-  { client: 'kafkajs', way: 'hangs', promise: exactly, cause: 'stands-still' },
-  { client: 'confluent-kafka', way: 'before', promise: once, cause: 'commits-first' },
-  { client: 'confluent-kafka', way: 'after', promise: once, cause: null },
-  { client: 'kafka-python', way: 'before', promise: once, cause: 'commits-first' },
-  { client: 'kafka-python', way: 'after', promise: once, cause: null },
-  { client: 'java', way: 'before', promise: once, cause: 'commits-first' },
-  { client: 'java', way: 'after', promise: once, cause: null },
-  { client: 'java', way: 'auto', promise: once, cause: 'commits-first' },
-  { client: 'java', way: 'transactions', promise: exactly, cause: null },
-  { client: 'streams', way: 'at_least_once', promise: exactly, cause: 'two-writes' },
-  { client: 'streams', way: 'exactly_once_v2', promise: exactly, cause: null },
-  { client: 'franz-go', way: 'before', promise: once, cause: 'commits-first' },
-  { client: 'franz-go', way: 'after', promise: once, cause: null },
-];
-
-const folder = join(findProjectRoot(), 'tests/probe/programs');
+const source = (name: string): string => join(programsDirectory, name);
 const bootstrap = '{bootstrap}';
+const java = ['java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
-type Command = (way: string, setting: InstallOptions) => Promise<readonly string[]>;
+/** Each function builds a program and returns the start of its command line. */
+const builders = {
+  kafkajs: () => Promise.resolve([process.execPath, source('../../processes/probed-service.mjs'), bootstrap]),
+  node: () => Promise.resolve([process.execPath, source('node-service.mjs'), bootstrap]),
+  shell: () => Promise.resolve(['sh', '-c']),
+  python: async (options) => [await buildPython(options), '-u', source('service.py')],
+  avro: async (options) => [await buildPython(options), '-u', source('avro_service.py')],
+  postgres: async (options) => [await buildPython(options), '-u', source('postgres_service.py')],
+  'confluent-kafka': async (options) => [await buildPython(options), '-u', source('confluent_service.py'), bootstrap],
+  'kafka-python': async (options) => [await buildPython(options), '-u', source('kafka_python_service.py'), bootstrap],
+  faststream: async (options) => {
+    const faststream = join(await buildPython(options), '../faststream');
+    return [faststream, 'run', '--app-dir', programsDirectory, 'faststream_app:app'];
+  },
+  'start-script': async (options) => ['env', `PY=${await buildPython(options)}`, source('start.sh')],
+  'franz-go': async (options) => [await buildGo(options, 'go', 'franz-go'), bootstrap],
+  sarama: async (options) => [await buildGo(options, 'sarama', 'sarama'), bootstrap],
+  java: async (options) => [...(await buildJava(options)), 'Billing', bootstrap],
+  streams: async (options) => [...(await buildJava(options)), 'BillingStream', bootstrap],
+  share: async (options) => [...(await buildJava(options)), 'Share'],
+  spring: async (options) => [...java, '-jar', await buildSpring(options)],
+} satisfies Readonly<Record<string, (options: InstallOptions) => Promise<readonly string[]>>>;
 
-const commands = {
-  kafkajs: (way) =>
-    Promise.resolve([process.execPath, join(folder, '../../processes/probed-service.mjs'), bootstrap, way]),
-  'confluent-kafka': (way, setting) => python('confluent_service.py', way, setting),
-  'kafka-python': (way, setting) => python('kafka_python_service.py', way, setting),
-  java: (way, setting) => java('Billing', way, setting),
-  streams: async (way, setting) => [...(await java('BillingStream', way, setting)), join(setting.cache, 'probe', way)],
-  'franz-go': async (way, setting) => [await goProgram(setting), bootstrap, way],
-} satisfies Readonly<Record<string, Command>>;
+export type ProgramName = keyof typeof builders;
 
-export function prepareSampleProgramCommand(
-  { client, way }: SampleProgram,
-  setting: InstallOptions,
-): Promise<readonly string[]> {
-  return commands[client](way, setting);
+/** Two builds must not run at the same time, because programs share their build directories. */
+export function buildProgram(name: ProgramName, options: InstallOptions): Promise<readonly string[]> {
+  return builders[name](options);
 }
 
-async function python(file: string, way: string, setting: InstallOptions): Promise<readonly string[]> {
-  const installed = await matrixClients.find(({ name }) => name === 'confluent-kafka')?.prepare(setting);
-  return [installed?.command ?? 'python3', '-u', join(folder, file), bootstrap, way];
-}
-
-async function java(name: string, way: string, setting: InstallOptions): Promise<readonly string[]> {
-  const jars = `${await ensureKafkaJars(setting)}/*`;
-  await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
-  const classes = join(setting.cache, 'probe', 'classes');
-  mkdirSync(classes, { recursive: true });
-  await runCommand('javac', ['-cp', jars, '-d', classes, join(folder, `${name}.java`)]);
-  const flags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
-  return ['java', ...flags, '-cp', `${classes}:${jars}`, name, bootstrap, way];
-}
-
-async function goProgram({ cache }: InstallOptions): Promise<string> {
-  await requireCommand('go', ['version'], 'install Go (go.dev)');
-  const directory = join(cache, 'probe', 'go');
+/** Runs `build` in the cache unless it has already succeeded for these sources. Returns the build's directory. */
+async function buildOnce(
+  { cache }: InstallOptions,
+  name: string,
+  sources: readonly string[],
+  build: (directory: string) => Promise<unknown>,
+): Promise<string> {
+  const directory = join(cache, 'probe', name);
+  const stamp = join(directory, 'sources.sha256');
+  const hash = createHash('sha256');
+  for (const file of sources.flatMap(listFiles)) hash.update(readFileSync(file));
+  const digest = hash.digest('hex');
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === digest) return directory;
+  console.log(`building ${name}`);
   mkdirSync(directory, { recursive: true });
-  const client = join(folder, '../../compatibility/clients/franz-go');
-  for (const file of ['go.mod', 'go.sum']) copyFileSync(join(client, file), join(directory, file));
-  copyFileSync(join(folder, 'go/main.go'), join(directory, 'main.go'));
-  await runCommand('go', ['build', '-mod=mod', '-o', 'service', '.'], directory);
-  return join(directory, 'service');
+  await build(directory);
+  writeFileSync(stamp, digest);
+  return directory;
+}
+
+function listFiles(path: string): string[] {
+  return statSync(path).isDirectory() ? readdirSync(path).flatMap((name) => listFiles(join(path, name))) : [path];
+}
+
+async function buildPython(options: InstallOptions): Promise<string> {
+  const requirements = source('requirements.txt');
+  const environment = await buildOnce(options, 'python', [requirements], async (directory) => {
+    await requireCommand('python3', ['-c', 'import venv, ensurepip'], 'apt-get install python3-venv');
+    await runCommand('python3', ['-m', 'venv', directory]);
+    await runCommand(join(directory, 'bin/pip'), ['install', '--quiet', '-r', requirements]);
+  });
+  return join(environment, 'bin/python');
+}
+
+/** Uses the module versions that the compatibility tests pin for `client`. */
+async function buildGo(options: InstallOptions, name: string, client: string): Promise<string> {
+  const module = source(`../../compatibility/clients/${client}`);
+  const built = await buildOnce(options, name, [source(name), join(module, 'go.mod')], async (directory) => {
+    await requireCommand('go', ['version'], 'install Go (go.dev)');
+    for (const file of ['go.mod', 'go.sum']) cpSync(join(module, file), join(directory, file));
+    cpSync(source(name), directory, { recursive: true });
+    await runCommand('go', ['build', '-mod=mod', '-o', 'service', '.'], directory);
+  });
+  return join(built, 'service');
+}
+
+async function buildJava(options: InstallOptions): Promise<readonly string[]> {
+  const jars = `${await ensureKafkaJars(options)}/*`;
+  const sources = ['Billing.java', 'BillingStream.java', 'Share.java'].map(source);
+  const classes = await buildOnce(options, 'classes', sources, async (directory) => {
+    await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
+    await runCommand('javac', ['-proc:none', '-cp', jars, '-d', directory, ...sources]);
+  });
+  return [...java, '-cp', `${classes}:${jars}`];
+}
+
+async function buildSpring(options: InstallOptions): Promise<string> {
+  const built = await buildOnce(options, 'spring', [source('spring')], async (directory) => {
+    await requireCommand('mvn', ['--version'], 'apt-get install maven');
+    cpSync(source('spring'), directory, { recursive: true });
+    await runCommand('mvn', ['--quiet', '--batch-mode', 'package'], directory);
+  });
+  return join(built, 'target/billing-1.jar');
 }

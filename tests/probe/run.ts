@@ -1,68 +1,160 @@
-// `npm run probes` probes every sample program and checks that the findings match its known defect, if it has one.
+// `npm run probes` probes services whose truth is known, and checks the verdicts and the saved drills. Every finished
+// run is appended to a results file, so the same command continues a campaign that was stopped.
+// docs/reports/probes.md describes the options.
 
 import { spawn } from 'node:child_process';
+import { setMaxListeners } from 'node:events';
 import { mkdirSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { ProbeReport } from '../../main/contract/probe-views.ts';
-import { MissingPrerequisiteError, type InstallOptions } from '../compatibility/clients.ts';
-import { cliPath } from '../support/cluster.ts';
-import { extractRowKey, readReportRows, writeReportResults } from '../support/reports.ts';
-import { prepareSampleProgramCommand, samplePrograms, type SampleProgram } from './programs.ts';
+import { MissingPrerequisiteError, runCommand } from '../compatibility/clients.ts';
+import { writeReportResults } from '../support/reports.ts';
+import { startPostgres, type PostgresServer } from './postgres.ts';
+import { buildProgram } from './programs.ts';
+import { appendResult, formatResults, isSameRun, readResults, type Observation, type Run } from './results.ts';
+import { findService, services, type Service } from './services.ts';
+import { findSavedDrill, runDrill, runProbe, type PreparedService } from './trials.ts';
 
 const { values } = parseArgs({
   options: {
+    runs: { type: 'string', default: '1' },
+    drills: { type: 'string' },
+    parallel: { type: 'string', default: '1' },
+    load: { type: 'boolean', default: false },
     only: { type: 'string', default: '' },
-    for: { type: 'string', default: '2m' },
+    for: { type: 'string' },
     cache: { type: 'string', default: join(tmpdir(), 'highwater-clients') },
+    results: { type: 'string' },
   },
 });
 
-type Outcome = { readonly isRight: boolean; readonly found: string; readonly figures: string };
-
-async function probe(program: SampleProgram, setting: InstallOptions): Promise<Outcome> {
-  const what = ['--in', 'orders', '--out', 'invoices', '--expect', program.promise, '--for', values.for, '--json'];
-  const command = await prepareSampleProgramCommand(program, setting);
-  const report = await probed([cliPath, 'probe', ...what, '--', ...command]);
-  const found = report.findings.map(({ cause }) => cause).join(', ');
-  return {
-    isRight: report.failure === null && found === (program.cause ?? ''),
-    found: report.failure?.split('\n')[0] ?? (found === '' ? 'sound' : found),
-    figures: `${report.moments.length} moments in ${Math.round(report.elapsedMs / 1000)} s`,
-  };
+function wholeNumber(option: string, text: string, least: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= least) return Number(text);
+  throw new Error(`--${option} must be a whole number from ${least}, not "${text}"`);
 }
 
-function probed(args: readonly string[]): Promise<ProbeReport> {
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
-  let [output, errors] = ['', ''];
-  child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-  child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()));
-  return new Promise((done, fail) => {
-    child.on('close', () => (output === '' ? fail(new Error(errors)) : done(JSON.parse(output) as ProbeReport)));
+const runs = wholeNumber('runs', values.runs, 0);
+const drills = wholeNumber('drills', values.drills ?? values.runs, 0);
+const parallel = wholeNumber('parallel', values.parallel, 1);
+const isLoaded = values.load;
+const install = { cache: resolve(values.cache), kafkaLibs: null, schemaRegistry: null };
+const resultsDirectory = resolve(values.results ?? join(install.cache, 'probe', 'results'));
+const resultsFile = join(resultsDirectory, 'results.jsonl');
+const results = readResults(resultsFile);
+const commit = (await runCommand('git', ['rev-parse', '--short', 'HEAD']).catch(() => 'an unknown commit')).trim();
+const selected = services.filter(({ name }) => values.only.split(',').some((text) => name.includes(text)));
+if (selected.length === 0) throw new Error(`no service has "${values.only}" in its name`);
+
+const stopping = new AbortController();
+setMaxListeners(parallel, stopping.signal);
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stopping.abort());
+
+const prepared = new Map<string, PreparedService>();
+/** The command lines of the selected services and of their fixes. */
+const commands = new Map<string, readonly string[]>();
+const servers: { postgres: PostgresServer | null } = { postgres: null };
+
+async function prepare(service: Service): Promise<void> {
+  for (const each of [service, ...(service.fixedBy === undefined ? [] : [findService(service.fixedBy)])]) {
+    commands.set(each.name, [...(await buildProgram(each.program, install)), ...each.args]);
+  }
+  const postgres = service.program === 'postgres' ? (servers.postgres ??= await startPostgres()) : null;
+  const env = (await postgres?.createDatabase(service.name)) ?? {};
+  const directory = join(resultsDirectory, service.name);
+  mkdirSync(directory, { recursive: true });
+  prepared.set(service.name, { service, command: commands.get(service.name) ?? [], directory, env });
+}
+
+type Job = { readonly run: Run; readonly start: () => Promise<Observation> };
+
+/** Lists the runs of a service. The runs of its drill are added once a probe has called it broken. */
+function listJobs(own: PreparedService): Job[] {
+  const { name, truth, fixedBy, runsMin = 0 } = own.service;
+  const { signal } = stopping;
+  const series = (kind: Run['kind'], length: number, start: (run: Run) => Promise<Observation>): Job[] =>
+    Array.from({ length }, (_, index) => {
+      const run = { service: name, kind, isLoaded, number: index + 1 };
+      return { run, start: () => start(run) };
+    });
+  const probes = series('probe', runs === 0 ? 0 : Math.max(runs, runsMin), (run) =>
+    runProbe(own, run, values.for, signal),
+  );
+  const broken = results.filter((each) => each.service === name && each.kind === 'probe' && each.verdict === 'broken');
+  if (truth !== 'weak' || broken.length === 0) return probes;
+  const saved = broken.map((probe) => findSavedDrill(own, probe)).find((file) => file !== null) ?? null;
+  if (saved === null) {
+    const missing: Observation = { verdict: 'error', detail: '', wrong: 'the probe saved no drill' };
+    return [...probes, ...series('drill', Math.min(drills, 1), () => Promise.resolve(missing))];
+  }
+  const fixed = fixedBy === undefined ? null : { service: findService(fixedBy), command: commands.get(fixedBy) ?? [] };
+  return [
+    ...probes,
+    ...series('drill', drills, (run) => runDrill(own, run, saved, null, signal)),
+    ...series('fixed-drill', fixed === null ? 0 : drills, (run) => runDrill(own, run, saved, fixed, signal)),
+  ];
+}
+
+/** The services that are running. Two runs of one service would share its database. */
+const busy = new Set<string>();
+
+/** Takes first runs before second runs, so that a campaign that is stopped early covers many services. */
+function nextJob(): Job | undefined {
+  const rank = ({ run }: Job): number => run.number * 2 + (run.kind === 'probe' ? 0 : 1);
+  return [...prepared.values()]
+    .flatMap((each) => (busy.has(each.service.name) ? [] : listJobs(each)))
+    .filter(({ run }) => !results.some((result) => isSameRun(result, run)))
+    .sort((a, b) => rank(a) - rank(b))[0];
+}
+
+async function work(): Promise<void> {
+  for (let job = nextJob(); job !== undefined && !stopping.signal.aborted; job = nextJob()) {
+    const { service, kind, number } = job.run;
+    const startMs = performance.now();
+    busy.add(service);
+    const observation = await job.start();
+    busy.delete(service);
+    if (stopping.signal.aborted) return;
+    const result = { ...job.run, ...observation, seconds: Math.round((performance.now() - startMs) / 1000), commit };
+    results.push(result);
+    appendResult(resultsFile, result);
+    const { verdict, seconds, detail, wrong } = result;
+    const mark = wrong !== null ? '✗' : verdict === 'undecided' ? '?' : '✓';
+    const notes = [detail, wrong ?? ''].filter((note) => note !== '').map((note) => `; ${note}`);
+    console.log(`${mark} ${service}, ${kind} ${number}: ${verdict} in ${seconds} s${notes.join('')}`);
+  }
+}
+
+/** Keeps every core busy. Each process also exits when the campaign is killed, because its parent then changes. */
+function startLoad(): (() => void)[] {
+  const spin = `while (process.ppid === ${process.pid}) for (let i = 0; i < 1e8; i++);`;
+  return Array.from({ length: availableParallelism() }, () => {
+    const child = spawn(process.execPath, ['-e', spin], { stdio: 'ignore' });
+    return () => void child.kill('SIGKILL');
   });
 }
 
-const cache = resolve(values.cache);
-mkdirSync(cache, { recursive: true });
-let wrong = 0;
-/** The number of leading columns that identify a row of the report: client, program variant and delivery guarantee. */
-const keyColumns = 3;
-const rows = readReportRows('probes', keyColumns);
-for (const program of samplePrograms.filter(({ client, way }) => `${client} ${way}`.includes(values.only))) {
-  const name = `${program.client} ${program.way}, ${program.promise}`;
-  try {
-    const { isRight, found, figures } = await probe(program, { cache, kafkaLibs: null, schemaRegistry: null });
-    if (!isRight) wrong += 1;
-    console.log(`${isRight ? '✓' : '✗'} ${name}: ${found} (${figures})`);
-    const { client, way, promise, cause } = program;
-    const row = `| ${client} | ${way} | ${promise} | ${cause ?? 'sound'} | ${isRight ? found : `**${found}**`} | ${figures} |`;
-    rows.set(extractRowKey(row, keyColumns), row);
-  } catch (error) {
-    if (!(error instanceof MissingPrerequisiteError)) throw error;
-    console.log(`· ${name}: not here: ${error.message}`);
+const stopLoad: (() => void)[] = [];
+try {
+  for (const service of selected) {
+    if (stopping.signal.aborted) break;
+    await prepare(service).catch((error: unknown) => {
+      if (!(error instanceof MissingPrerequisiteError)) throw error;
+      console.log(`· ${service.name} cannot run here: ${error.message}`);
+    });
   }
+  if (isLoaded) stopLoad.push(...startLoad());
+  await Promise.all(Array.from({ length: parallel }, work));
+} finally {
+  stopping.abort();
+  for (const stop of stopLoad) stop();
+  await servers.postgres?.stop();
 }
-const head = '| client | program | expected of it | known | found | |\n|---|---|---|---|---|---|';
-writeReportResults('probes', `npm run probes -- --for ${values.for}`, [head, ...rows.values()].join('\n'));
-process.exitCode = wrong === 0 ? 0 : 1;
+
+const limit = values.for === undefined ? '' : ` --for ${values.for}`;
+const command = `npm run probes -- --runs ${runs} --drills ${drills} --parallel ${parallel}${limit}${isLoaded ? ' --load' : ''}`;
+if (results.length > 0) writeReportResults('probes', command, formatResults(results));
+const wrong = results.filter((each) => each.wrong !== null && selected.some(({ name }) => name === each.service));
+const open = nextJob() === undefined ? '' : ' The campaign is not finished; the same command continues it.';
+console.log(`${results.length} results in ${resultsFile}; ${wrong.length} of the selected are wrong.${open}`);
+process.exitCode = wrong.length === 0 && open === '' ? 0 : 1;

@@ -18,27 +18,6 @@ export function formatProvenanceLine(command: string): string {
   return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;
 }
 
-/**
- * Reads a report's existing table rows, keyed by their first `columns` cells, so that a partial run can keep the rows
- * it did not measure.
- */
-export function readReportRows(name: string, columns: number): Map<string, string> {
-  const rows = readFileSync(resolveReportPath(name), 'utf8')
-    .split('\n')
-    .filter((line) => line.startsWith('|') && !/^\|\s*-/.test(line));
-  // Skip the header row.
-  return new Map(rows.slice(1).map((row) => [extractRowKey(row, columns), row]));
-}
-
-export function extractRowKey(row: string, columns: number): string {
-  return row
-    .split('|')
-    .slice(1, columns + 1)
-    .map((cell) => cell.trim())
-    .join('|');
-}
-
-/** Replaces the text between `<!-- SECTION -->` and `<!-- end of SECTION -->` in a report. */
 export function writeReportResults(name: string, command: string, figures: string, section = 'figures'): void {
   const marks = { begin: `<!-- ${section} -->`, end: `<!-- end of ${section} -->` };
   const path = resolveReportPath(name);

@@ -1,14 +1,17 @@
 // Reads orders and writes an invoice for each, using Apache Kafka's Java client. The second argument is the variant:
 // - before, after: commits offsets before or after writing
 // - auto: commits automatically while other threads do the work
+// - flush-checked, flush-unchecked: sends a whole poll, flushes, and commits with or without checking the results
 // - transactions: writes and commits in one transaction
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -51,6 +54,14 @@ public final class Billing {
         bill(orders, consumer, producer);
         continue;
       }
+      if (way.startsWith("flush")) {
+        List<Future<?>> sent = new ArrayList<>();
+        for (ConsumerRecord<String, String> order : orders) sent.add(write(producer, order, 0));
+        producer.flush();
+        if (way.equals("flush-checked")) for (Future<?> result : sent) result.get();
+        consumer.commitSync();
+        continue;
+      }
       if (way.equals("before")) consumer.commitSync();
       for (ConsumerRecord<String, String> order : orders) {
         if (way.equals("auto")) workers.submit(() -> write(producer, order, 100));
@@ -80,7 +91,7 @@ public final class Billing {
     }
   }
 
-  private static java.util.concurrent.Future<?> write(
+  private static Future<?> write(
       KafkaProducer<String, String> producer, ConsumerRecord<String, String> order, int workMs) {
     try {
       Thread.sleep(workMs);

@@ -1,5 +1,6 @@
 # A typical confluent-kafka service that reads orders and writes an invoice for each.
-# Usage: confluent_service.py BOOTSTRAP before|after (commit before or after writing)
+# Usage: confluent_service.py BOOTSTRAP before|after|unchecked
+# It commits before or after writing. The last variant commits after flush(), even if the write has failed.
 import sys
 import time
 
@@ -23,7 +24,15 @@ while True:
     if commits == "before":
         consumer.commit(message, asynchronous=False)
     time.sleep(0.005)
-    producer.produce("invoices", key=message.key(), value=b"invoice for " + message.value())
+    errors = []
+    producer.produce(
+        "invoices",
+        key=message.key(),
+        value=b"invoice for " + (message.value() or b""),
+        on_delivery=lambda error, _: error and errors.append(error),
+    )
     producer.flush()
-    if commits == "after":
+    if errors and commits != "unchecked":
+        sys.exit(f"could not write the invoice: {errors[0]}")
+    if commits != "before":
         consumer.commit(message, asynchronous=False)

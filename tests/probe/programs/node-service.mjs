@@ -1,0 +1,49 @@
+// Services on kafkajs. Usage: node-service.mjs BOOTSTRAP MODE [PORT]
+//
+// http: an endpoint that responds once Kafka has acknowledged the order
+// http-early: responds first, and writes the order afterwards
+// router: reads two topics, and writes each record to one of two topics
+// unawaited: starts the work for each record without waiting for it, so its offset is committed first
+
+import { createServer } from 'node:http';
+import { setTimeout as pause } from 'node:timers/promises';
+import { Kafka, logLevel, Partitioners } from 'kafkajs';
+
+const [, , bootstrap = '', mode = '', port = ''] = process.argv;
+const kafka = new Kafka({ clientId: 'billing', brokers: bootstrap.split(','), logLevel: logLevel.ERROR });
+const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+const write = (topic, key) => producer.send({ topic, acks: -1, messages: [{ key, value: '{}' }] });
+
+function serveOrders() {
+  createServer((request, response) => {
+    const written = write('invoices', request.url.split('/').at(-1));
+    if (mode === 'http-early') {
+      written.catch((error) => console.error('could not write the invoice', error.message));
+      response.writeHead(202).end();
+    } else {
+      written.then(
+        () => response.writeHead(201).end(),
+        () => response.writeHead(503).end(),
+      );
+    }
+  }).listen(Number(port), '127.0.0.1');
+}
+
+async function bill({ topic, message }) {
+  await pause(mode === 'router' ? 5 : 50);
+  await write(topic === 'refunds' ? 'credits' : 'invoices', message.key);
+}
+
+async function consumeOrders() {
+  const consumer = kafka.consumer({ groupId: 'billing', maxWaitTimeInMs: 200 });
+  consumer.on(consumer.events.CRASH, ({ payload }) => {
+    if (!payload.restart) process.exit(1);
+  });
+  await consumer.connect();
+  await consumer.subscribe({ topics: mode === 'router' ? ['orders', 'refunds'] : ['orders'], fromBeginning: true });
+  await consumer.run({ eachMessage: mode === 'unawaited' ? async (payload) => void bill(payload) : bill });
+}
+
+await producer.connect();
+if (mode.startsWith('http')) serveOrders();
+else await consumeOrders();

@@ -1,0 +1,98 @@
+// The campaign's results: one JSON line for each finished run, and the table that summarizes them.
+
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { services, type Service } from './services.ts';
+
+/** `error` means that the command gave no verdict, for example after a usage error or a crash. */
+export type Verdict = 'passed' | 'broken' | 'undecided' | 'error';
+
+export type Run = {
+  readonly service: string;
+  /** A probe, its saved drill on the same service, or that drill on the fixed service. */
+  readonly kind: 'probe' | 'drill' | 'fixed-drill';
+  readonly isLoaded: boolean;
+  /** Counts from 1. */
+  readonly number: number;
+};
+
+export type Observation = {
+  readonly verdict: Verdict;
+  /** The findings, or the reason for an undecided verdict. */
+  readonly detail: string;
+  /** Why the result is wrong, or null if it is not. */
+  readonly wrong: string | null;
+};
+
+export type RunResult = Run & Observation & { readonly seconds: number; readonly commit: string };
+
+export function isSameRun(one: Run, other: Run): boolean {
+  return (['service', 'kind', 'isLoaded', 'number'] as const).every((key) => one[key] === other[key]);
+}
+
+export function readResults(file: string): RunResult[] {
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as RunResult);
+}
+
+export function appendResult(file: string, result: RunResult): void {
+  appendFileSync(file, `${JSON.stringify(result)}\n`);
+}
+
+/** Returns why a probe's verdict contradicts the truth, or null. An undecided verdict is never wrong. */
+export function findWrongVerdict(truth: Service['truth'], verdict: Verdict): string | null {
+  if (verdict === 'error') return 'the probe gave no verdict';
+  const right = { sound: 'passed', weak: 'broken', untestable: 'undecided' }[truth];
+  return verdict === right || verdict === 'undecided' ? null : `the service is ${truth}, but was called ${verdict}`;
+}
+
+const count = (results: readonly RunResult[], verdict: Verdict): number =>
+  results.filter((each) => each.verdict === verdict).length;
+const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
+const table = (head: readonly string[], rows: readonly string[]): string =>
+  [row(head), row(head.map(() => '---')), ...rows].join('\n');
+
+const verdictHead = ['passed', 'broken', 'undecided', 'wrong', 'drill fails', 'fixed, it passes'];
+
+function verdictCells(results: readonly RunResult[]): (string | number)[] {
+  const ofKind = (kind: Run['kind']): RunResult[] => results.filter((each) => each.kind === kind);
+  const probes = ofKind('probe');
+  const wrong = probes.filter((each) => each.wrong !== null).length;
+  const share = (runs: readonly RunResult[], verdict: Verdict): string =>
+    runs.length === 0 ? '' : `${count(runs, verdict)} of ${runs.length}`;
+  return [
+    ...(['passed', 'broken', 'undecided'] as const).map((verdict) => count(probes, verdict)),
+    wrong === 0 ? 0 : `**${wrong}**`,
+    share(ofKind('drill'), 'broken'),
+    share(ofKind('fixed-drill'), 'passed'),
+  ];
+}
+
+/** Formats the totals, a row for each service that has results, and the list of wrong results. */
+export function formatResults(results: readonly RunResult[]): string {
+  const resultsOf = (name: string): RunResult[] => results.filter(({ service }) => service === name);
+  const totals = [false, true].flatMap((isLoaded) =>
+    (['sound', 'weak', 'untestable'] as const).flatMap((truth) => {
+      const own = services
+        .flatMap((service) => (service.truth === truth ? resultsOf(service.name) : []))
+        .filter((each) => each.isLoaded === isLoaded);
+      return own.length === 0 ? [] : [row([isLoaded ? 'yes' : 'no', truth, ...verdictCells(own)])];
+    }),
+  );
+  const rows = services.flatMap(({ name, about, truth }) => {
+    const own = resultsOf(name);
+    const seconds = own.flatMap((each) => (each.kind === 'probe' ? [each.seconds] : [])).sort((a, b) => a - b);
+    const median = seconds[Math.floor(seconds.length / 2)];
+    return median === undefined ? [] : [row([name, about, truth, ...verdictCells(own), median])];
+  });
+  const wrong = results.flatMap(({ service, kind, wrong: why }) =>
+    why === null ? [] : [`- ${service}, ${kind}: ${why}`],
+  );
+  const missing = services.map(({ name }) => name).filter((name) => resultsOf(name).length === 0);
+  return [
+    `Measured at ${[...new Set(results.map(({ commit }) => commit))].join(', ')}.`,
+    table(['with --load', 'truth', ...verdictHead], totals),
+    table(['service', 'behavior', 'truth', ...verdictHead, 'median seconds'], rows),
+    ...(wrong.length === 0 ? [] : ['Wrong results:', [...new Set(wrong)].join('\n')]),
+    ...(missing.length === 0 ? [] : [`Not run: ${missing.join(', ')}.`]),
+  ].join('\n\n');
+}

@@ -1,0 +1,256 @@
+// The services of the probe campaign, each with what is known to be true of it.
+
+import { join } from 'node:path';
+import { programsDirectory, type ProgramName } from './programs.ts';
+
+export type Service = {
+  readonly name: string;
+  readonly program: ProgramName;
+  readonly args: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+  /** The options of `highwater probe`. */
+  readonly options: readonly string[];
+  /** An `untestable` service prevents the selected moments from running, so only an undecided verdict is right. */
+  readonly truth: 'sound' | 'weak' | 'untestable';
+  /** What the service does, for the report. */
+  readonly about: string;
+  /** The name of the sound service that is the fix for this one, and that must pass its saved drill. */
+  readonly fixedBy?: string;
+  /** A cause that must be among the probe's findings. */
+  readonly cause?: string;
+  /** A pattern that the probe's output must contain. */
+  readonly prints?: RegExp;
+  /** The least number of runs. All runs of a service share one directory and one database. */
+  readonly runsMin?: number;
+};
+
+/** In a service's environment, the campaign replaces this with a free port that is the same for all instances. */
+export const fixedPort = '{fixed port}';
+
+type Details = Partial<Pick<Service, 'env' | 'options' | 'fixedBy' | 'cause' | 'prints' | 'runsMin'>>;
+
+const topics = ['--in', 'orders', '--out', 'invoices'];
+const exactlyOnce = ['--expect', 'exactly-once'];
+const exactTopics = [...topics, ...exactlyOnce];
+const only = (words: string): string[] => [...topics, '--only', words];
+const afterCommit = ['--only', 'killed after it committed'];
+const killed = [...topics, ...afterCommit];
+const sqlite = ['--in', 'orders', '--check', `python3 '${join(programsDirectory, 'ids.py')}' x.db`, ...afterCommit];
+const byOrderId = [...topics, '--match', 'value.orderId'];
+const postgres = ['--in', 'orders', '--check', `psql -XAtc 'select order_id from invoices'`];
+const outbox = ['--out', 'invoices', '--send', `psql -XAtc "insert into outbox values ('{id}')"`];
+const http = [
+  '--out',
+  'invoices',
+  '--send',
+  'curl -fsS --noproxy "*" -m 10 -X POST http://127.0.0.1:{port}/orders/{id}',
+];
+
+/** `command` is the program's name followed by its arguments. */
+const define =
+  (truth: Service['truth']) =>
+  (
+    name: string,
+    [program, ...args]: readonly [ProgramName, ...string[]],
+    about: string,
+    details: Details = {},
+  ): Service => ({
+    name,
+    program,
+    args,
+    options: topics,
+    truth,
+    about,
+    ...details,
+  });
+const [sound, weak, untestable] = [define('sound'), define('weak'), define('untestable')];
+const commitsFirst = (fixedBy: string): Details => ({ fixedBy, cause: 'commits-first' });
+const profile = (name: string): string => `--spring.profiles.active=${name}`;
+
+const pythonServices: readonly Service[] = [
+  sound('python-plain', ['python', 'plain'], 'writes, then commits; exits on a failed write'),
+  sound('python-slow-start', ['python', 'plain'], 'takes 18 s to start', { options: killed, env: { START_S: '18' } }),
+  sound('python-slow-work', ['python', 'plain'], 'takes 1 s per record', { env: { WORK_S: '1' } }),
+  sound('python-filter', ['python', 'filter', '6'], 'drops every tenth record', { options: killed }),
+  sound('python-dead-letter', ['python', 'dead-letter'], 'sends some records to a dead-letter topic', {
+    options: killed,
+  }),
+  sound('python-retry', ['python', 'retry'], 'handles some records 10 s later, from a retry topic', {
+    options: killed,
+  }),
+  sound('python-fanout-tx', ['python', 'fanout-tx'], 'writes two results per transaction', { options: exactTopics }),
+  weak('python-fanout-weak', ['python', 'fanout-weak'], 'commits between its two results', {
+    options: killed,
+    fixedBy: 'python-fanout-tx',
+  }),
+  weak('python-acks1', ['python', 'acks1'], 'writes with acks=1', { fixedBy: 'python-plain' }),
+  sound('python-sqlite', ['python', 'db-upsert', 'x.db'], 'stores a row in SQLite, then commits', { options: sqlite }),
+  weak(
+    'python-sqlite-commit-first',
+    ['python', 'db-commit-first', 'x.db'],
+    'commits first; the database keeps earlier rows',
+    { options: sqlite, fixedBy: 'python-sqlite', runsMin: 2 },
+  ),
+  untestable('python-fixed-port', ['python', 'plain'], 'cannot start a second instance', {
+    options: only('second instance'),
+    env: { HTTP_PORT: fixedPort },
+  }),
+  sound('python-start-script', ['start-script'], 'has a background child and exits every 7 s', {
+    options: only('all its writes'),
+  }),
+  sound('python-avro', ['avro'], 'reads and writes Avro through a registry', {
+    options: [...byOrderId, '--file', join(programsDirectory, 'avro-project.yaml')],
+    env: { REGISTRY: '{registry}' },
+  }),
+  weak('faststream-default', ['faststream'], 'commits on a timer, as in the tutorial', {
+    options: byOrderId,
+    fixedBy: 'faststream-ack',
+  }),
+  sound('faststream-ack', ['faststream'], 'commits after its handler', { options: byOrderId, env: { ACK: 'after' } }),
+  weak('confluent-before', ['confluent-kafka', 'before'], 'commits, then writes', commitsFirst('confluent-after')),
+  weak('confluent-unchecked', ['confluent-kafka', 'unchecked'], 'flushes, but ignores delivery errors', {
+    fixedBy: 'confluent-after',
+  }),
+  sound('confluent-after', ['confluent-kafka', 'after'], 'checks the delivery, then commits'),
+  weak('kafka-python-before', ['kafka-python', 'before'], 'commits, then writes', commitsFirst('kafka-python-after')),
+  sound('kafka-python-after', ['kafka-python', 'after'], 'writes, then commits'),
+];
+
+const postgresServices: readonly Service[] = [
+  sound('postgres-upsert', ['postgres', 'upsert'], 'upserts a row with a UUID, then commits', {
+    options: [...postgres, ...exactlyOnce, '--ids', 'uuid'],
+  }),
+  weak('postgres-commit-first', ['postgres', 'commit-first'], 'commits, then stores the row', {
+    options: [...postgres, '--reset', `psql -Xc 'truncate invoices'`],
+    fixedBy: 'postgres-upsert',
+  }),
+  weak('postgres-insert', ['postgres', 'insert'], 'inserts a second row after a redelivery', {
+    options: [...postgres, ...exactlyOnce],
+    fixedBy: 'postgres-upsert',
+  }),
+  sound('postgres-outbox', ['postgres', 'outbox'], 'publishes an outbox, then deletes its rows', { options: outbox }),
+  weak('postgres-outbox-early', ['postgres', 'outbox-early'], 'deletes outbox rows before publishing them', {
+    options: outbox,
+    fixedBy: 'postgres-outbox',
+  }),
+];
+
+const goServices: readonly Service[] = [
+  sound('go-after', ['franz-go', 'after'], 'writes, then commits; exits on a failed write'),
+  weak('go-before', ['franz-go', 'before'], 'commits, then writes', commitsFirst('go-after')),
+  weak('go-acks1', ['franz-go', 'acks1'], 'writes with acks=1', { fixedBy: 'go-after' }),
+  sound('go-pool', ['franz-go', 'pool'], 'a worker pool that commits when a whole poll is finished'),
+  weak(
+    'go-pool-commits-ahead',
+    ['franz-go', 'pool-commits-ahead'],
+    'a worker pool that commits past unfinished records',
+    { fixedBy: 'go-pool' },
+  ),
+  sound('go-batch', ['franz-go', 'batch'], 'writes once per second, then commits'),
+  weak('go-batch-auto-commit', ['franz-go', 'batch-auto-commit'], 'writes once per second, and commits on a timer', {
+    fixedBy: 'go-batch',
+  }),
+  sound('go-ignores-sigterm', ['franz-go', 'ignores-sigterm'], 'ignores SIGTERM'),
+  weak('go-commits-on-sigterm', ['franz-go', 'commits-on-sigterm'], 'commits unfinished records on SIGTERM', {
+    fixedBy: 'go-after',
+  }),
+  weak('go-swallows-errors', ['franz-go', 'swallows-errors'], 'logs a failed write and commits', {
+    fixedBy: 'go-after',
+  }),
+  sound('sarama-mark-after', ['sarama', 'mark-after'], 'marks an offset after writing'),
+  weak('sarama-mark-first', ['sarama', 'mark-first'], 'marks an offset before writing', {
+    fixedBy: 'sarama-mark-after',
+  }),
+];
+
+const nodeServices: readonly Service[] = [
+  sound('node-http', ['node', 'http', '{port}'], 'an HTTP endpoint that responds after writing', { options: http }),
+  weak('node-http-early', ['node', 'http-early', '{port}'], 'an HTTP endpoint that responds before writing', {
+    options: http,
+    fixedBy: 'node-http',
+  }),
+  sound('node-router', ['node', 'router'], 'has two input and two output topics', {
+    options: [...topics, '--in', 'refunds', '--out', 'credits'],
+  }),
+  weak('node-unawaited', ['node', 'unawaited'], 'does not await its handler', { fixedBy: 'kafkajs-writes-first' }),
+  sound('kafkajs-writes-first', ['kafkajs', 'writes-first'], 'writes, then commits'),
+  weak(
+    'kafkajs-commits-first',
+    ['kafkajs', 'commits-first'],
+    'commits, then writes',
+    commitsFirst('kafkajs-writes-first'),
+  ),
+  weak('kafkajs-swallows-errors', ['kafkajs', 'swallows-errors'], 'logs a failed write and commits', {
+    fixedBy: 'kafkajs-writes-first',
+    cause: 'goes-on-after-errors',
+  }),
+  sound('kafkajs-transactions', ['kafkajs', 'transactions'], 'writes and commits in a transaction', {
+    options: exactTopics,
+  }),
+  weak('kafkajs-no-transactions', ['kafkajs', 'writes-first'], 'repeats results, but must not', {
+    options: exactTopics,
+    fixedBy: 'kafkajs-transactions',
+    cause: 'two-writes',
+  }),
+  weak('kafkajs-hangs', ['kafkajs', 'hangs'], 'stays alive after its consumer has crashed', {
+    options: exactTopics,
+    fixedBy: 'kafkajs-transactions',
+    cause: 'stands-still',
+  }),
+];
+
+const javaServices: readonly Service[] = [
+  sound('spring-sync', ['spring', profile('sync')], 'a listener that waits for its send'),
+  weak('spring-async', ['spring', profile('async')], 'a listener that does not wait for its send', {
+    fixedBy: 'spring-sync',
+  }),
+  sound('spring-retry', ['spring', profile('retry')], 'retries some records through @RetryableTopic', {
+    options: killed,
+  }),
+  sound('java-share-after', ['share', 'after'], 'a share consumer that acknowledges after writing'),
+  weak(
+    'java-share-before',
+    ['share', 'before'],
+    'a share consumer that acknowledges before writing',
+    commitsFirst('java-share-after'),
+  ),
+  sound('java-after', ['java', 'after'], 'writes, then commits'),
+  weak('java-before', ['java', 'before'], 'commits, then writes', commitsFirst('java-after')),
+  weak('java-auto', ['java', 'auto'], 'commits on a timer while threads do the work', commitsFirst('java-after')),
+  sound('java-flush-checked', ['java', 'flush-checked'], 'flushes a batch and checks every send'),
+  weak('java-flush-unchecked', ['java', 'flush-unchecked'], 'flushes a batch and ignores failed sends', {
+    fixedBy: 'java-flush-checked',
+  }),
+  sound('java-transactions', ['java', 'transactions'], 'writes and commits in a transaction', { options: exactTopics }),
+  sound(
+    'streams-exactly-once',
+    ['streams', 'exactly_once_v2', 'state/{instance}'],
+    'Kafka Streams with exactly_once_v2',
+    { options: exactTopics },
+  ),
+  weak(
+    'streams-at-least-once',
+    ['streams', 'at_least_once', 'state/{instance}'],
+    'Kafka Streams repeats results, but must not',
+    { options: exactTopics, fixedBy: 'streams-exactly-once', cause: 'two-writes' },
+  ),
+];
+
+export const services: readonly Service[] = [
+  ...goServices,
+  ...nodeServices,
+  ...pythonServices,
+  ...postgresServices,
+  ...javaServices,
+  untestable('shell-exits', ['shell', 'echo "address $B"; exit 1'], 'prints its address from --env and exits', {
+    options: [...topics, '--output'],
+    env: { B: '{bootstrap}' },
+    prints: /address \S+:\d+/,
+  }),
+];
+
+export function findService(name: string): Service {
+  const found = services.find((each) => each.name === name);
+  if (found === undefined) throw new Error(`there is no service ${name}`);
+  return found;
+}

@@ -1,0 +1,176 @@
+// Runs one probe or one saved drill through the command line, and compares the result with the service's truth.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { parse, stringify } from 'yaml';
+import type { DrillVerdict } from '../../main/contract/drill-views.ts';
+import type { ProbeReport } from '../../main/contract/probe-views.ts';
+import { cliPath } from '../support/cluster.ts';
+import { findFreePort } from './postgres.ts';
+import { findWrongVerdict, type Observation, type Run, type Verdict } from './results.ts';
+import { fixedPort, type Service } from './services.ts';
+
+/** A service that is ready to run. */
+export type PreparedService = {
+  readonly service: Service;
+  readonly command: readonly string[];
+  /** The working directory of all its runs. It keeps their output and saved drills. */
+  readonly directory: string;
+  /** Selects the service's database, if it has one. */
+  readonly env: Readonly<Record<string, string>>;
+};
+
+type Finished = {
+  readonly verdict: Verdict;
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly survivors: number;
+};
+type SavedDrill = { programs: Record<string, { command: readonly string[]; env?: Record<string, string> }> };
+
+const verdictsByExitCode: Readonly<Record<number, Verdict>> = { 0: 'passed', 1: 'broken', 3: 'undecided' };
+/** A command that runs longer than this counts as hanging. */
+const runMsMax = 60 * 60_000;
+const exitPatienceMs = 10_000;
+
+const fileOf = ({ directory }: PreparedService, { kind, isLoaded, number }: Run, extension: string): string =>
+  join(directory, `${kind}-${isLoaded ? 'loaded' : 'idle'}-${number}.${extension}`);
+
+/** Returns the drill that a probe has saved, or null if it saved none. */
+export function findSavedDrill(prepared: PreparedService, probe: Run): string | null {
+  const file = fileOf(prepared, probe, 'yaml');
+  return existsSync(file) ? file : null;
+}
+
+export async function runProbe(
+  prepared: PreparedService,
+  run: Run,
+  duration: string | undefined,
+  signal: AbortSignal,
+): Promise<Observation> {
+  const { service, command } = prepared;
+  const port = String(await findFreePort());
+  const env = Object.entries(service.env ?? {}).flatMap(([name, value]) => [
+    '--env',
+    `${name}=${value.replace(fixedPort, port)}`,
+  ]);
+  const limit = duration === undefined ? [] : ['--for', duration];
+  const options = [...service.options, ...env, ...limit, '--save', fileOf(prepared, run, 'yaml'), '--json'];
+  const { verdict, stdout, stderr, survivors } = await runHighwater(
+    prepared,
+    run,
+    ['probe', ...options, '--', ...command],
+    signal,
+  );
+  if (verdict === 'error')
+    return { verdict, detail: firstLine(stderr), wrong: findWrongVerdict(service.truth, verdict) };
+  const report = JSON.parse(stdout) as ProbeReport & { readonly undecided?: string };
+  const causes = report.findings.map(({ cause }) => cause);
+  const isBroken = verdict === 'broken';
+  const problems = [
+    findWrongVerdict(service.truth, verdict),
+    survivors === 0 ? null : `${survivors} processes survived the probe`,
+    isBroken && service.cause !== undefined && !causes.includes(service.cause)
+      ? `the cause ${service.cause} was not found`
+      : null,
+    service.prints?.test(stdout + stderr) === false ? `the output lacks ${service.prints.source}` : null,
+  ];
+  const reason = isBroken ? causes.join(', ') : (report.failure ?? report.undecided ?? '');
+  const wrong = problems.find((each) => each !== null) ?? null;
+  return { verdict, detail: `${report.moments.length} moments${reason === '' ? '' : `; ${firstLine(reason)}`}`, wrong };
+}
+
+/** Runs a saved drill. With `fixed`, the drill starts that service instead, and must then pass. */
+export async function runDrill(
+  prepared: PreparedService,
+  run: Run,
+  saved: string,
+  fixed: Pick<PreparedService, 'service' | 'command'> | null,
+  signal: AbortSignal,
+): Promise<Observation> {
+  const file = fixed === null ? saved : join(prepared.directory, 'fixed.yaml');
+  if (fixed !== null) {
+    const drill = parse(readFileSync(saved, 'utf8')) as SavedDrill;
+    for (const program of Object.values(drill.programs)) {
+      program.command = fixed.command;
+      program.env = { ...program.env, ...fixed.service.env };
+    }
+    writeFileSync(file, stringify(drill));
+  }
+  const finished = await runHighwater(prepared, run, ['drill', 'run', file, '--json'], signal);
+  const { survivors } = finished;
+  // A drill that could not finish also exits with 1, but has not reproduced the weakness.
+  const failure =
+    finished.verdict === 'error'
+      ? finished.stderr
+      : (JSON.parse(finished.stdout) as { verdict: DrillVerdict | null }).verdict?.failure;
+  const verdict = finished.verdict === 'broken' && typeof failure === 'string' ? 'undecided' : finished.verdict;
+  const expected = fixed === null ? 'broken' : 'passed';
+  const wrong =
+    verdict !== expected
+      ? `expected ${expected}, but was ${verdict}`
+      : survivors > 0
+        ? `${survivors} processes survived the drill`
+        : null;
+  return { verdict, detail: firstLine(failure ?? ''), wrong };
+}
+
+const firstLine = (text: string): string => text.trim().split('\n')[0] ?? '';
+
+async function runHighwater(
+  prepared: PreparedService,
+  run: Run,
+  args: readonly string[],
+  signal: AbortSignal,
+): Promise<Finished> {
+  const earlier = listProcessesIn(prepared.directory);
+  const child = spawn(process.execPath, [cliPath, ...args], {
+    cwd: prepared.directory,
+    env: { ...process.env, PYTHONDONTWRITEBYTECODE: '1', ...prepared.env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: runMsMax,
+    killSignal: 'SIGKILL',
+  });
+  const stop = (): void => void child.kill('SIGTERM');
+  signal.addEventListener('abort', stop);
+  if (signal.aborted) stop();
+  let [stdout, stderr] = ['', ''];
+  child.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
+  child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
+  await once(child, 'close');
+  signal.removeEventListener('abort', stop);
+  writeFileSync(fileOf(prepared, run, 'json'), stdout);
+  writeFileSync(fileOf(prepared, run, 'log'), stderr);
+  // Node also exits with 1 after a crash, so an exit code is a verdict only together with a report.
+  const verdict = stdout.startsWith('{') ? verdictsByExitCode[child.exitCode ?? -1] : undefined;
+  return { verdict: verdict ?? 'error', stdout, stderr, survivors: await countSurvivors(prepared.directory, earlier) };
+}
+
+/**
+ * Returns the number of processes that a run has left behind. They are recognized by their working directory, which
+ * only Linux shows.
+ */
+async function countSurvivors(directory: string, earlier: readonly string[]): Promise<number> {
+  const count = (): number => listProcessesIn(directory).filter((pid) => !earlier.includes(pid)).length;
+  const deadlineMs = performance.now() + exitPatienceMs;
+  while (count() > 0 && performance.now() < deadlineMs) await pause(200);
+  return count();
+}
+
+function listProcessesIn(directory: string): string[] {
+  const own = realpathSync(directory);
+  const entries = process.platform === 'linux' ? readdirSync('/proc') : [];
+  return entries.filter((pid) => /^\d+$/.test(pid) && directoryOf(pid) === own);
+}
+
+function directoryOf(pid: string): string | null {
+  try {
+    return readlinkSync(`/proc/${pid}/cwd`);
+  } catch {
+    // The process has exited, or belongs to another user.
+    return null;
+  }
+}
