@@ -177,6 +177,11 @@ export const commands = {
           'only reads.',
       ],
       ['--without broker:ID|rack:NAME', 'Names the partitions and groups that stop without these brokers or racks.'],
+      [
+        '--rehearse --without …|--finding ID',
+        'Also carries out the outage on a temporary local clone, and shows what happened beside the prediction. ' +
+          'Exit code 1 if they differ.',
+      ],
     ],
     options: {
       without: repeatableOption('broker:ID|rack:NAME', 'a broker or rack that is assumed to be down'),
@@ -186,6 +191,9 @@ export const commands = {
       ),
       ignore: repeatableOption('ID', 'a check, finding or missing data that --fail-on disregards'),
       observe: valueOption('DURATION', 'time between the two samples of groups and disks, like 60s (default: 5.5 s)'),
+      rehearse: flagOption('kills the brokers on a temporary clone, and measures what stops'),
+      finding: valueOption('ID', 'the finding to rehearse, as printed in brackets'),
+      'with-fix': flagOption('rehearses once more, on a clone that has the suggested fix'),
       report: valueOption('FILE.html', 'saves a report'),
       json,
       ...targetOptions,

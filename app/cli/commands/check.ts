@@ -2,7 +2,12 @@
 
 import { observeMsMax } from '../../../main/contract/endpoints/health.ts';
 import { checkNames, findingLevels } from '../../../main/contract/findings.ts';
-import { parseOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+import {
+  formatOutageTarget,
+  parseOutageTarget,
+  type OutageTarget,
+} from '../../../main/contract/outage/outage-targets.ts';
+import type { RehearsalSubject } from '../../../main/contract/rehearsal-views.ts';
 import { notCheckedIds } from '../../../main/host/risks/check-report.ts';
 import {
   judgeCheck,
@@ -14,7 +19,7 @@ import {
 import { renderCheckReportHtml, renderOutageReportHtml } from '../../../main/host/risks/html-report.ts';
 import { durationMs } from '../../../main/rehearsal/drills/drill-values.ts';
 import { commands } from '../command-table.ts';
-import { printResult, processConsole } from '../console.ts';
+import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
 import { choiceOption, rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
 import { formatCheck, formatOutage } from '../output/check.ts';
@@ -25,6 +30,7 @@ import { didYouMean, UsageError } from '../usage.ts';
 
 /** Exit code 2 is taken by usage errors. */
 const exitCodes: Readonly<Record<GuardVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
+const incompleteNote = 'highwater: --fail-on cannot pass, because some data could not be read';
 
 export function run(args: string[], io = processConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.check);
@@ -32,13 +38,15 @@ export function run(args: string[], io = processConsole()): Promise<number> {
   rejectCombination(parsed, 'without', 'ignore');
   const without = repeatedOptionValues(parsed, 'without').map(parseTarget);
   const failOn = choiceOption(parsed, 'fail-on', findingLevels);
+  const subject = rehearsalSubject(parsed, without);
+  if (subject !== null) return rehearse(subject, parsed, io);
   const ignored = ignoredIds(parsed);
   const observeMs = observeOption(parsed);
   const reportPath = stringOption(parsed, 'report');
   const finish = (summary: object, text: string, html: () => string, verdict: GuardVerdict | null): number => {
     printResult(io, parsed, { ...summary, verdict }, text);
     if (reportPath !== undefined) writeFile(reportPath, html());
-    if (verdict === 'incomplete') io.note('highwater: --fail-on cannot pass, because some data could not be read');
+    if (verdict === 'incomplete') io.note(incompleteNote);
     return exitCodes[verdict ?? 'passed'];
   };
   return withCluster(selectTarget(parsed), { readOnly: true, needsView: false }, async ({ client, target }) => {
@@ -52,6 +60,44 @@ export function run(args: string[], io = processConsole()): Promise<number> {
     const verdict = failOn === undefined ? null : judgeCheck(summary, failOn, ignored);
     return finish(summary, formatCheck(name, summary), () => renderCheckReportHtml(name, summary), verdict);
   });
+}
+
+/** Returns null without `--rehearse`. */
+function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarget[]): RehearsalSubject | null {
+  if (parsed.values['rehearse'] !== true) {
+    const stray = ['finding', 'with-fix'].find((name) => name in parsed.values);
+    if (stray !== undefined) throw new UsageError(`--${stray} needs --rehearse`);
+    return null;
+  }
+  for (const name of ['observe', 'ignore']) rejectCombination(parsed, 'rehearse', name);
+  rejectCombination(parsed, 'without', 'finding');
+  const findingId = stringOption(parsed, 'finding');
+  if (findingId !== undefined) return { findingId };
+  if (without.length === 0) throw new UsageError('--rehearse needs --without or --finding');
+  return { without: without.map(formatOutageTarget) };
+}
+
+async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+  // The connection to the source is closed before the clone starts.
+  const { name, report } = await withCluster(
+    selectTarget(parsed),
+    { readOnly: true, needsView: false },
+    async ({ client, target }) => ({
+      name: target.name,
+      report: await client.request('health.check', { observeMs: 0 }),
+    }),
+  );
+  // Only a rehearsal needs the engine, so it is loaded on demand.
+  const { planRehearsals, runRehearsals } = await import('../rehearse-outage.ts');
+  const plans = planRehearsals(report, subject, parsed.values['with-fix'] === true);
+  const outage = summarizeOutage(report.shape, plans.original.without.map(parseTarget));
+  const isJson = parsed.values['json'] === true;
+  if (!isJson) io.print(formatOutage(name, outage));
+  const { passed, json } = await runRehearsals(plans, { io, isJson, reportPath: stringOption(parsed, 'report') });
+  const verdict = 'fail-on' in parsed.values ? judgeOutage(outage) : null;
+  if (isJson) printResult(io, parsed, { ...outage, verdict, ...json }, '');
+  if (verdict === 'incomplete') io.note(incompleteNote);
+  return passed ? exitCodes[verdict ?? 'passed'] : exitCodes.failed;
 }
 
 function parseTarget(text: string): OutageTarget {

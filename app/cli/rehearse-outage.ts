@@ -1,0 +1,84 @@
+// `highwater check --rehearse`: rehearses an outage on a temporary clone, and optionally once more with the fix.
+
+import type { DrillProgress, DrillRunRecord } from '../../main/contract/drill-views.ts';
+import type { CheckReport } from '../../main/contract/findings.ts';
+import type { RehearsalSubject } from '../../main/contract/rehearsal-views.ts';
+import { Engine } from '../../main/host/engine.ts';
+import { planRehearsal, type RehearsalPlan } from '../../main/host/rehearse/plan-rehearsal.ts';
+import { runRehearsal } from '../../main/host/rehearse/run-rehearsal.ts';
+import { renderHtmlReport } from '../../main/rehearsal/drills/report/html-report.ts';
+import { rehearsalText } from '../../main/rehearsal/drills/report/rehearsal-report.ts';
+import { readReportPlayer } from '../../main/rehearsal/drills/report/replay.ts';
+import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
+import type { CommandConsole } from './console.ts';
+import { listenForShutdownSignals } from './end-signal.ts';
+import { brokerScript, drillDirectory } from './options.ts';
+import { writeFile } from './output/write-file.ts';
+
+export type RehearsalPlans = { readonly original: RehearsalPlan; readonly fixed: RehearsalPlan | null };
+
+export type RehearseOptions = {
+  readonly io: CommandConsole;
+  readonly isJson: boolean;
+  /** The file for the HTML report. The report of the run with the fix gets `-fixed` before its extension. */
+  readonly reportPath: string | undefined;
+};
+
+/** Plans both runs at once, so that a missing fix is reported before any broker starts. Throws ClusterError. */
+export function planRehearsals(report: CheckReport, subject: RehearsalSubject, withFix: boolean): RehearsalPlans {
+  return {
+    original: planRehearsal(report, subject, false),
+    fixed: withFix ? planRehearsal(report, subject, true) : null,
+  };
+}
+
+/**
+ * Prints each run unless `isJson` is set. Returns whether all runs agreed with their predictions, and the fields for
+ * the command's JSON output. Throws ClusterError if a signal cancels the rehearsal, after its clone has been removed.
+ */
+export async function runRehearsals({ original, fixed }: RehearsalPlans, options: RehearseOptions) {
+  const { reportPath } = options;
+  const controller = new AbortController();
+  const end = listenForShutdownSignals();
+  void end.whenRequested.then(() => controller.abort());
+  const run = async (plan: RehearsalPlan, path: string | undefined) => {
+    const record = await runPlan(plan, controller.signal, options);
+    if (path !== undefined)
+      writeFile(path, renderHtmlReport(record, readReportPlayer(nodeRuntime().disk, drillDirectory)));
+    const { verdict } = record;
+    return { passed: verdict?.passed === true, failure: verdict?.failure ?? null, ...verdict?.rehearsal };
+  };
+  try {
+    const rehearsal = await run(original, reportPath);
+    const rehearsalWithFix = fixed && (await run(fixed, reportPath?.replace(/(\.html?)?$/i, '-fixed$1')));
+    return { passed: rehearsal.passed && rehearsalWithFix?.passed !== false, json: { rehearsal, rehearsalWithFix } };
+  } finally {
+    end.release();
+  }
+}
+
+async function runPlan(
+  plan: RehearsalPlan,
+  signal: AbortSignal,
+  { io, isJson }: RehearseOptions,
+): Promise<DrillRunRecord> {
+  const note = (text: string): void => (isJson ? io.progress(text.trim()) : io.note(text));
+  let notedSteps = 0;
+  const onProgress = ({ steps }: DrillProgress): void => {
+    for (const { index, text } of steps.filter((step) => step.index >= notedSteps)) {
+      note(`  ${text}.`);
+      notedSteps = index + 1;
+    }
+  };
+  note(`\nRehearsing on a temporary clone${plan.appliedFixes.length === 0 ? '' : ' with the fix'}`);
+  const record = await runRehearsal(plan, {
+    runtime: nodeRuntime(),
+    startClone: Engine.rehearsalServices(brokerScript).startClone,
+    signal,
+    onActivity: (text) => note(`  ${text}`),
+    onProgress,
+  });
+  const { title, verdict } = record;
+  if (!isJson && verdict?.rehearsal) io.print(`\n${title}\n${rehearsalText(verdict, verdict.rehearsal)}`);
+  return record;
+}
