@@ -278,12 +278,12 @@ export const commands = {
         '--in TOPIC --out TOPIC -- COMMAND…',
         'Runs your program on a new cluster, disturbs it at each of its requests (kills it after a commit, drops a ' +
           'response, …) and counts lost and repeated records. Exit code 1 if it breaks the expected guarantee. ' +
-          '{bootstrap} in COMMAND is replaced by the address of the cluster.',
+          '{bootstrap}, {registry}, {port} (a free port) and {instance} are replaced in commands and in --env.',
       ],
     ],
     options: {
-      in: valueOption('TOPIC', 'the topic that the program reads'),
-      out: valueOption('TOPIC', 'the topic that the program writes'),
+      in: repeatableOption('TOPIC', 'a topic that the program reads'),
+      out: repeatableOption('TOPIC', 'a topic that the program writes'),
       expect: valueOption('GUARANTEE', 'at-least-once (the default), exactly-once or at-most-once'),
       for: valueOption('DURATION', 'starts no further test after this time, like 90s (default 5m)'),
       match: valueOption(
@@ -292,6 +292,16 @@ export const commands = {
       ),
       check: valueOption('COMMAND', 'prints the ids of all results, for programs that write them outside Kafka'),
       record: valueOption('TEXT', 'value of the input records; {id} and {number} are replaced'),
+      key: valueOption('TEXT', 'key of the input records (default {id})'),
+      header: repeatableOption('NAME=TEXT', 'a header of the input records'),
+      ids: valueOption('KIND', 'form of the record ids: text (the default), uuid or integer'),
+      schema: valueOption('FILE', 'encodes the input records with this Avro, Protobuf or JSON Schema file'),
+      message: valueOption('NAME', 'the Protobuf message type (default: the first)'),
+      file: valueOption('FILE', 'a project file with other topics, schemas and seed data'),
+      reset: valueOption('COMMAND', 'runs before the program starts, for example to clear a database'),
+      send: valueOption('COMMAND', 'hands {record} to a program that only produces; replaces --in'),
+      port: valueOption('PORT', 'port of the first broker, for an address that is fixed in a config file'),
+      'registry-port': valueOption('PORT', 'port of the schema registry'),
       ready: valueOption('TEXT', 'writes no records until the program has printed a line with this text'),
       partitions: valueOption('N', 'partitions of the topics (default 2)'),
       env: repeatableOption('NAME=VALUE', 'an environment variable of the program'),

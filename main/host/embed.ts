@@ -16,9 +16,9 @@ import { Engine, type EngineOptions } from './engine.ts';
 import { withProject } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
 import { readProject } from './project/read-project.ts';
-import { createProgramPlan } from '../rehearsal/program/program-plan.ts';
+import { createProgramPlan, findPlanProblems } from '../rehearsal/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
-import { runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
+import { choosePartitions, runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 
 export type * from './public-types.ts';
@@ -144,14 +144,14 @@ export function runDrill(nameOrFile: string, options: RunDrillOptions = {}): Pro
 
 export type ProbeOptions = {
   /**
-   * The program and its arguments. `{bootstrap}` is replaced with the cluster's address, which is also set as
-   * HIGHWATER_BOOTSTRAP.
+   * The program and its arguments. `{bootstrap}`, `{registry}`, `{port}` (a free port) and `{instance}` are replaced
+   * here, in `env` and in the other commands. They are also set as HIGHWATER_BOOTSTRAP and so on.
    */
   readonly command: readonly string[];
-  /** The topic that the program reads. */
-  readonly in: string;
-  /** The topic that the program writes. Use `check` instead if the program writes its results outside Kafka. */
-  readonly out?: string;
+  /** The topic or topics that the program reads. Use `send` instead if the program only produces. */
+  readonly in?: string | readonly string[];
+  /** The topic or topics that the program writes. Use `check` for results outside Kafka. */
+  readonly out?: string | readonly string[];
   /** The guarantee to verify. Defaults to `at-least-once`. */
   readonly expect?: DeliveryGuarantee;
   readonly env?: Readonly<Record<string, string>>;
@@ -162,6 +162,26 @@ export type ProbeOptions = {
   readonly check?: readonly string[];
   /** A template for the input records' value, with the placeholders `{id}` and `{number}`. */
   readonly record?: string;
+  /** A template for the input records' key. Defaults to `{id}`. */
+  readonly key?: string;
+  /** Templates for the input records' headers, by header name. */
+  readonly headers?: Readonly<Record<string, string>>;
+  /** The form of the record ids. Defaults to `text`, which is `record-` followed by digits. */
+  readonly ids?: 'text' | 'uuid' | 'integer';
+  /** The path of an Avro, Protobuf or JSON Schema file with which the input records are encoded. */
+  readonly schema?: string;
+  /** The Protobuf message type in `schema`. Defaults to the first one. */
+  readonly message?: string;
+  /** The path of a project file whose topics, schemas and seeds are created before the program starts. */
+  readonly file?: string;
+  /** A command that runs once before the program starts, for example to clear a database. */
+  readonly reset?: readonly string[];
+  /** A command that hands `{record}` to a program without an input topic. Exit code 0 acknowledges the record. */
+  readonly send?: readonly string[];
+  /** The first broker's port, for a program whose address is fixed. Not available on a running cluster. */
+  readonly port?: number;
+  /** The schema registry's port. Not available on a running cluster. */
+  readonly registryPort?: number;
   /** The program counts as ready once its output contains this text. */
   readonly ready?: string;
   /** Partition count of both topics. Defaults to 2. */
@@ -176,7 +196,7 @@ export type ProbeOptions = {
  * Runs a program on a temporary cluster and injects faults at its Kafka requests. Reports which records the program
  * loses or duplicates, and why.
  */
-export function probe(options: ProbeOptions): Promise<ProbeReport> {
+export async function probe(options: ProbeOptions): Promise<ProbeReport> {
   return runProbeOnFreshCluster({
     ...probeSettings(options),
     dataDir: makeTemporaryDirectory('highwater-probe-'),
@@ -185,8 +205,12 @@ export function probe(options: ProbeOptions): Promise<ProbeReport> {
 }
 
 function probeSettings({ in: from, out, ...options }: ProbeOptions) {
-  const { expect: promise = 'at-least-once', only = null, partitions = 2, forMs = 300_000 } = options;
-  return { plan: createProgramPlan('program', { ...options, from, to: out }), promise, only, partitions, forMs };
+  const { expect: promise = 'at-least-once', only = null, forMs = 300_000 } = options;
+  const plan = createProgramPlan('program', { ...options, from, to: out });
+  const names: Readonly<Record<string, string>> = { from: 'in', to: 'out' };
+  const [problem] = findPlanProblems(plan, (setting) => `"${names[setting] ?? setting}"`);
+  if (problem !== undefined) throw new TypeError(problem.message);
+  return { plan, promise, only, partitions: choosePartitions(plan, options.partitions), forMs };
 }
 
 function securedAccess({ users, tls, secureInternal }: StartClusterOptions): SecuredAccess {
@@ -259,7 +283,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     clearFaults: () => supervisor.clearFaults(),
     powerLoss: (brokerId, how) => supervisor.powerLoss(brokerId, how),
     runDrill: (nameOrFile, { seed = 1 } = {}) => engine.runDrill(nameOrFile, seed),
-    probe: (asked) => runProbeOnExistingCluster(engine.drillWorld(''), probeSettings(asked)),
+    probe: async (asked) => runProbeOnExistingCluster(engine.drillWorld(''), probeSettings(asked)),
     view: () => engine.view(),
     stop: () => engine.stop(),
     [Symbol.asyncDispose]: () => engine.stop(),

@@ -24,7 +24,7 @@ import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
 import { buildSchemaRegistryOptions } from './schema-registry-options.ts';
 import { DrillHost } from '../rehearsal/drills/drill-host.ts';
-import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
+import type { DrillEnvironment, ProgramSetup } from '../rehearsal/drill-environment.ts';
 import type {
   ClusterRequirements,
   TemporaryCluster,
@@ -43,6 +43,7 @@ import type { ProjectStart } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
 import type { ProjectRun } from './project/project-run.ts';
 import { RehearsalHost, type RehearsalServices } from './rehearse/rehearsal-host.ts';
+import type { Project } from './project/project.ts';
 import { runAllSteps } from './run-all-steps.ts';
 import { ClusterEndpointServices } from './cluster-endpoint-services.ts';
 import { ClusterPublisher } from './cluster-publisher.ts';
@@ -69,6 +70,8 @@ const electionWaitMs = 250;
 
 /** The build puts the drill files next to the broker bundle's folder. */
 const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirname(brokerScript)), 'drills');
+/** A probe's registry is exempt from faults, so that its requests are not mistaken for those of the program. */
+const probeRegistryClientId = 'highwater-ui-registry';
 
 export class Engine implements HostedCluster {
   readonly supervisor: Supervisor;
@@ -212,10 +215,10 @@ export class Engine implements HostedCluster {
 
   /** Starts an ephemeral cluster for one drill or probe. Throws ClusterError if it cannot start. */
   static openFresh(
-    { brokers, profile, configs, schemaRegistry }: ClusterRequirements,
+    { brokers, profile, configs, schemaRegistry, port }: ClusterRequirements,
     place: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
   ): Promise<TemporaryCluster> {
-    return Engine.#openEphemeral({ ...place, brokers, profile, configs, schemaRegistry });
+    return Engine.#openEphemeral({ ...place, brokers, profile, configs, schemaRegistry }, port);
   }
 
   static rehearsalServices(brokerScript: string): RehearsalServices {
@@ -226,8 +229,8 @@ export class Engine implements HostedCluster {
     };
   }
 
-  static async #openEphemeral(options: EngineOptions): Promise<TemporaryCluster> {
-    const engine = await Engine.prepare({ ...options, ephemeral: true, port: 0 });
+  static async #openEphemeral(options: EngineOptions, port = 0): Promise<TemporaryCluster> {
+    const engine = await Engine.prepare({ ...options, ephemeral: true, port });
     try {
       await engine.start();
     } catch (error) {
@@ -275,13 +278,13 @@ export class Engine implements HostedCluster {
   }
 
   /** Starts the schema registry, if the cluster has one. Its code is loaded on demand while the brokers start. */
-  async #provideSchemaRegistry(started: Promise<unknown>): Promise<void> {
+  async #provideSchemaRegistry(started: Promise<unknown>, clientId?: string): Promise<void> {
     const { topology } = this.supervisor;
     if (topology.schemaRegistryPort === undefined) return;
     const { SchemaRegistry } = await import('../registry/server/schema-registry.ts');
     await started;
     const place = buildSchemaRegistryOptions(this.#runtime, topology, this.directory.tls);
-    this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...place });
+    this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...place, clientId });
     await this.#schemaRegistry.start();
   }
 
@@ -300,18 +303,42 @@ export class Engine implements HostedCluster {
     this.#projectReport = await this.#projectRun.apply();
   }
 
+  #programSetup(): ProgramSetup {
+    const applyProject = async (project: Project): Promise<void> => {
+      const { ProjectRun } = await import('./project/project-run.ts');
+      const run = new ProjectRun({
+        project,
+        runtime: this.#runtime,
+        bootstrap: this.#endpoints,
+        directory: this.directory,
+        handlers: this.api().handlers,
+        onProblem: (message) => console.error(`highwater: ${message}`),
+      });
+      await run.apply().finally(() => run.stop());
+    };
+    const enableRegistry = (port: number | null) => this.#enableSchemaRegistry(port, probeRegistryClientId);
+    return {
+      registry: () => this.#schemaRegistry?.handlers ?? null,
+      prepare: async (plan) => {
+        const { prepareProgram } = await import('./project/program-setup.ts');
+        const { handlers } = this.api();
+        return prepareProgram({ disk: this.#runtime.disk, handlers, enableRegistry, applyProject }, plan);
+      },
+    };
+  }
+
   /** The result of applying the project file. Null without one, and until the start completes. */
   get projectReport(): ProjectReport | null {
     return this.#projectReport;
   }
 
   /** Starts a schema registry on the running cluster. Does nothing if there is one. Throws ClusterError. */
-  async #enableSchemaRegistry(): Promise<void> {
+  async #enableSchemaRegistry(port: number | null = null, clientId?: string): Promise<void> {
     const { supervisor } = this;
     if (this.view().schemaRegistryUrl) return;
-    if (supervisor.topology.schemaRegistryPort === undefined) await supervisor.addRegistryPorts();
+    if (supervisor.topology.schemaRegistryPort === undefined) await supervisor.addRegistryPorts(port);
     try {
-      await this.#provideSchemaRegistry(Promise.resolve());
+      await this.#provideSchemaRegistry(Promise.resolve(), clientId);
     } catch (error) {
       await this.#schemaRegistry?.close();
       this.#schemaRegistry = null;
@@ -357,6 +384,7 @@ export class Engine implements HostedCluster {
       control: supervisor,
       bootstrap: this.#endpoints,
       programs: nodePrograms(),
+      programSetup: this.#programSetup(),
       requests: {
         follow: (receive) => this.#subscribe('requests.clients', receive),
         details: (id) => this.#screens.requestDetails(id),

@@ -5,7 +5,24 @@ import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts'
 import { createProbeTopics, probeClusterRequirements } from '../rehearsal/probe/probe-topics.ts';
 import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
 import { RunChangeTracker } from '../rehearsal/drills/run-changes.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import type { ProgramPlan } from '../rehearsal/program/program-plan.ts';
+import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { Engine } from './engine.ts';
+import { readProgramFiles } from './project/program-setup.ts';
+
+const partitionsDefault = 2;
+
+/**
+ * Checks the plan's files, and returns the partition count with which its topics are created. The project file can add
+ * partitions later but cannot remove any, so a smaller count in the file lowers the default. Throws ClusterError or
+ * ProjectFileError.
+ */
+export function choosePartitions(plan: ProgramPlan, given: number | undefined): number {
+  const { project } = readProgramFiles(nodeRuntime().disk, plan);
+  const own = project?.topics.filter(({ name }) => [...plan.inputs, ...plan.outputs].includes(name)) ?? [];
+  return given ?? Math.min(partitionsDefault, ...own.flatMap(({ partitions }) => partitions ?? []));
+}
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
   /** Partition count of the input and output topics. */
@@ -26,7 +43,7 @@ export type TemporaryClusterProbeOptions = ProbeSettings & {
  */
 export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptions): Promise<ProbeReport> {
   const { dataDir, brokerScript } = options;
-  const { world, close } = await Engine.openFresh(probeClusterRequirements, { dataDir, brokerScript });
+  const { world, close } = await Engine.openFresh(probeClusterRequirements(options.plan), { dataDir, brokerScript });
   try {
     return await runProbe(world, options);
   } finally {
@@ -42,6 +59,9 @@ export async function runProbeOnExistingCluster(
   world: DrillEnvironment,
   settings: ProbeSettings,
 ): Promise<ProbeReport> {
+  if (settings.plan.port !== null || settings.plan.registryPort !== null) {
+    throw new ClusterError('BAD_PORT', 'a running cluster keeps its ports', 'pass the port to startCluster instead');
+  }
   const own = new RunChangeTracker(world);
   try {
     return await runProbe({ ...world, control: own.control }, settings);

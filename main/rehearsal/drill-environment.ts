@@ -2,6 +2,9 @@
 // processes.
 
 import type { ClusterDelta, ClusterView, JournalEntry } from '../contract/views.ts';
+import type { SchemaSource } from '../cluster/messages/schema-cache.ts';
+import type { SchemaKind } from '../contract/endpoints/schemas.ts';
+import type { ProgramPlan } from './program/program-plan.ts';
 import type { ClusterControl } from '../cluster/supervisor/cluster-control.ts';
 import type { EventId } from '../core/journal.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
@@ -19,12 +22,32 @@ export type ClientRequestFeed = {
   details(id: number): RequestDetails;
 };
 
+/** A registered schema with which input records are encoded. `message` is a Protobuf message type. */
+export type InputSchema = {
+  readonly subject: string;
+  readonly id: number;
+  readonly kind: SchemaKind;
+  readonly text: string;
+  readonly message: string | null;
+};
+export type InputSchemas = { readonly key: InputSchema | null; readonly value: InputSchema | null };
+
+export type ProgramSetup = {
+  /**
+   * Starts a schema registry if the plan needs one, and applies the plan's project file. Resolves with the schemas of
+   * each input topic.
+   */
+  prepare(plan: ProgramPlan): Promise<ReadonlyMap<string, InputSchemas>>;
+  readonly registry: SchemaSource;
+};
+
 export type DrillEnvironment = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly control: ClusterControl;
   readonly bootstrap: readonly NodeEndpoint[];
   /** Starts the user's programs. */
   readonly programs: Programs;
+  readonly programSetup: ProgramSetup;
   readonly requests: ClientRequestFeed;
   /** Prepended to the drill's topic and group names to avoid collisions. */
   readonly prefix: string;

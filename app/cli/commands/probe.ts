@@ -1,13 +1,12 @@
 // `highwater probe`: runs a user's program against a temporary cluster and injects a fault at each of its requests.
 // Exits with 0 if the program kept the expected delivery guarantee, 1 if not, and 2 for a usage error.
 
-import { errorMessage } from '../../../main/core/error-message.ts';
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
-import { compileValue } from '../../../main/cluster/messages/filter-expression.ts';
+import { recordIdKinds } from '../../../main/contract/program-settings.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
-import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
+import { choosePartitions, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { generateDrillForFirstFinding } from '../../../main/rehearsal/probe/found-drill.ts';
-import { createProgramPlan, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
+import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { renderProbeReportHtml } from '../../../main/rehearsal/probe/report-html.ts';
 import { probeReportText, formatTrialResultLine } from '../../../main/rehearsal/probe/report-text.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
@@ -18,7 +17,7 @@ import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
 
 const forDefault = '5m';
-const partitionsDefault = 2;
+const optionNames: Readonly<Record<string, string>> = { from: 'in', to: 'out', headers: 'header' };
 
 export async function run(args: string[]): Promise<number> {
   const border = args.indexOf('--');
@@ -26,7 +25,7 @@ export async function run(args: string[]): Promise<number> {
   const plan = planOf(parsed, border < 0 ? [] : args.slice(border + 1));
   const promise = deliveryGuarantees.find((each) => each === (stringOption(parsed, 'expect') ?? 'at-least-once'));
   if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
-  const partitions = integerOption(parsed, 'partitions') ?? partitionsDefault;
+  const partitions = choosePartitions(plan, integerOption(parsed, 'partitions'));
   const isJson = parsed.values['json'] === true;
   const end = listenForShutdownSignals();
   const report = await runProbeOnFreshCluster({
@@ -54,33 +53,43 @@ export async function run(args: string[]): Promise<number> {
 }
 
 function planOf(parsed: ParsedArguments, command: readonly string[]): ProgramPlan {
-  const from = stringOption(parsed, 'in');
-  const to = stringOption(parsed, 'out');
-  const check = stringOption(parsed, 'check');
-  if (from === undefined) throw new UsageError('probe needs --in TOPIC: the topic that the program reads');
-  if (to === undefined && check === undefined) throw new UsageError('probe needs --out TOPIC, or --check COMMAND');
-  if (from === to) throw new UsageError('--in and --out must be different topics');
-  if (command.length === 0) throw new UsageError('probe needs the command of the program after "--"');
-  const match = stringOption(parsed, 'match');
-  if (match !== undefined) requireExpression(match);
-  return createProgramPlan('program', {
+  const topics = (name: string) => repeatedOptionValues(parsed, name).flatMap((list) => list.split(','));
+  const shellOption = (name: string): readonly string[] | undefined => {
+    const line = stringOption(parsed, name);
+    return line === undefined ? undefined : shell(line);
+  };
+  const ids = recordIdKinds.find((each) => each === (stringOption(parsed, 'ids') ?? 'text'));
+  if (ids === undefined) throw new UsageError(`--ids must be one of ${recordIdKinds.join(', ')}`);
+  const plan = createProgramPlan('program', {
     command,
-    env: environment(repeatedOptionValues(parsed, 'env')),
-    from,
-    to: stringOption(parsed, 'out'),
-    match,
-    check: check === undefined ? undefined : shell(check),
+    env: pairsOption(parsed, 'env'),
+    from: topics('in'),
+    to: topics('out'),
+    match: stringOption(parsed, 'match'),
+    check: shellOption('check'),
+    reset: shellOption('reset'),
+    send: shellOption('send'),
     record: stringOption(parsed, 'record'),
+    key: stringOption(parsed, 'key'),
+    headers: pairsOption(parsed, 'header'),
+    ids,
+    schema: stringOption(parsed, 'schema'),
+    message: stringOption(parsed, 'message'),
+    file: stringOption(parsed, 'file'),
+    port: portOption(parsed, 'port'),
+    registryPort: portOption(parsed, 'registry-port'),
     ready: stringOption(parsed, 'ready'),
   });
+  const [problem] = findPlanProblems(plan, (setting) => `--${optionNames[setting] ?? setting}`);
+  if (problem !== undefined) throw new UsageError(problem.message);
+  if (command.length === 0) throw new UsageError('probe needs the command of the program after "--"');
+  return plan;
 }
 
-function requireExpression(match: string): void {
-  try {
-    compileValue(match);
-  } catch (error) {
-    throw new UsageError(`--match: ${errorMessage(error)}`);
-  }
+function portOption(parsed: ParsedArguments, name: string): number | undefined {
+  const port = integerOption(parsed, name);
+  if (port === undefined || (port >= 1 && port <= 65_535)) return port;
+  throw new UsageError(`--${name} must be from 1 to 65535, not ${port}`);
 }
 
 /** Wraps a command line so that the system shell runs it. */
@@ -88,11 +97,11 @@ function shell(command: string): readonly string[] {
   return process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c', command] : ['/bin/sh', '-c', command];
 }
 
-function environment(pairs: readonly string[]): Record<string, string> {
+function pairsOption(parsed: ParsedArguments, name: string): Record<string, string> {
   return Object.fromEntries(
-    pairs.map((pair) => {
+    repeatedOptionValues(parsed, name).map((pair) => {
       const equals = pair.indexOf('=');
-      if (equals < 1) throw new UsageError(`--env needs name=value, not "${pair}"`);
+      if (equals < 1) throw new UsageError(`--${name} needs name=value, not "${pair}"`);
       return [pair.slice(0, equals), pair.slice(equals + 1)];
     }),
   );

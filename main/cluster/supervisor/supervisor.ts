@@ -229,13 +229,15 @@ export class Supervisor implements ClusterControl {
   }
 
   /** Assigns and stores the ports of a schema registry that is enabled while the cluster runs. Throws ClusterError. */
-  async addRegistryPorts(): Promise<void> {
+  async addRegistryPorts(port: number | null = null): Promise<void> {
     const { runtime, freePorts, directory, ephemeral } = this.#options;
     const sources = { network: runtime.network, free: freePorts };
     const assign = (picksFree: boolean) =>
       assignRegistryPorts(sources, picksFree ? { port: 0 } : {}, null, this.#topology);
     // Prefer the usual ports beside the brokers', which are reserved for a persistent cluster.
-    const ports = await assign(ephemeral).catch(() => assign(true));
+    const ports = await (port === null
+      ? assign(ephemeral).catch(() => assign(true))
+      : assignRegistryPorts(sources, { schemaRegistryPort: port }, null, this.#topology));
     this.#requireNotStopping();
     this.#topology = { ...this.#topology, ...ports };
     directory.writeTopology(this.#topology);

@@ -2,12 +2,15 @@
 
 import * as v from 'valibot';
 import { deliveryGuarantees, type ProbeReport, type ProbeSummary, type ProbeView } from '../probe-views.ts';
+import { portSchema, recordIdKinds } from '../program-settings.ts';
 
 const words = v.pipe(v.string(), v.minLength(1), v.maxLength(4096));
 const topic = v.pipe(
   v.string(),
   v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic has letters, digits, ".", "_" and "-"'),
 );
+const topics = v.union([topic, v.pipe(v.array(topic), v.maxLength(20))]);
+const helperCommand = v.optional(v.pipe(v.array(v.string()), v.minLength(1)));
 const probeId = v.pipe(v.string(), v.regex(/^[a-z0-9]+$/));
 const nothing = v.object({});
 
@@ -18,10 +21,20 @@ export const probeInputs = {
     /** The working directory. Defaults to the directory in which Highwater was started. */
     directory: v.optional(words),
     env: v.optional(v.record(v.string(), v.string())),
-    from: topic,
-    to: v.optional(topic),
+    from: v.optional(topics),
+    to: v.optional(topics),
     match: v.optional(words),
-    check: v.optional(v.pipe(v.array(v.string()), v.minLength(1))),
+    check: helperCommand,
+    reset: helperCommand,
+    send: helperCommand,
+    key: v.optional(words),
+    headers: v.optional(v.record(v.string(), v.string())),
+    ids: v.optional(v.picklist(recordIdKinds)),
+    schema: v.optional(words),
+    message: v.optional(words),
+    file: v.optional(words),
+    port: v.optional(portSchema),
+    registryPort: v.optional(portSchema),
     record: v.optional(words),
     ready: v.optional(words),
     promise: v.picklist(deliveryGuarantees),

@@ -146,7 +146,7 @@ function loadTopic(name: string, topic: ProjectFileTopic, loading: Loading): Pro
   };
 }
 
-function loadSchema(
+export function loadSchema(
   subject: string,
   reference: ProjectFileTopic['schema'],
   path: YamlPath,

@@ -5,8 +5,8 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { textOfFile } from '../../serde/file-text.ts';
-import { loadProject } from './load-project.ts';
-import type { Project } from './project.ts';
+import { loadProject, loadSchema } from './load-project.ts';
+import type { Project, ProjectSchema } from './project.ts';
 
 /** Throws ClusterError or ProjectFileError. */
 export function readProject(disk: Disk, path: string): Project {
@@ -14,6 +14,22 @@ export function readProject(disk: Disk, path: string): Project {
   // Accept backslashes, so that a file written on Windows works on every system.
   const read = (file: string) => readExistingFile(disk, resolve(directory, file.replaceAll('\\', '/')));
   return loadProject({ where: path, text: readTextFile(disk, path), read });
+}
+
+/** Reads and checks a schema file. `message` selects a Protobuf message type. Throws ClusterError. */
+export function readSchemaFile(disk: Disk, file: string, message: string | null): ProjectSchema | null {
+  return loadSchema('', { file, message: message ?? undefined }, [], {
+    read: (path) => readExistingFile(disk, resolve(path)),
+    problem: (_, text) => {
+      throw new ClusterError('INVALID_SCHEMA', text);
+    },
+    warning: () => undefined,
+  });
+}
+
+/** Resolves a path against a directory. Without a directory, the path stays relative to the working directory. */
+export function resolvePath(directory: string | null, path: string): string {
+  return directory === null ? path : resolve(directory, path);
 }
 
 /** Throws ClusterError. */

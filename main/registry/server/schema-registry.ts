@@ -19,6 +19,8 @@ export type SchemaRegistryOptions = {
   readonly host: string;
   /** The plain HTTP port. 0 selects a free port, and null serves only the secured address. */
   readonly port: number | null;
+  /** The client id of the registry's own requests. Defaults to `schema-registry`. */
+  readonly clientId?: string | undefined;
   /** An additional listener with authentication, TLS or both. */
   readonly secured?: SecuredRegistryListener | null;
 };
@@ -39,9 +41,9 @@ export class SchemaRegistry {
   readonly #servers: HttpServer[] = [];
 
   constructor(options: SchemaRegistryOptions) {
-    const { runtime, bootstrap } = options;
+    const { runtime, bootstrap, clientId = 'schema-registry' } = options;
     this.#options = options;
-    this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'schema-registry' });
+    this.#client = new ClusterClient({ runtime, bootstrap, clientId });
     this.#logged = new LogBackedRegistry(this.#client, runtime.clock);
     this.handlers = createLocalSchemaHandlers(this.#logged);
   }

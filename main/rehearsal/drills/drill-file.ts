@@ -13,6 +13,7 @@ import {
   valueOrSettingsSchema,
 } from './drill-values.ts';
 import { faultSteps, legacyFaultSteps } from './fault-steps.ts';
+import { portSchema } from '../../contract/program-settings.ts';
 import { disturbSchema, programSchema } from './program-schema.ts';
 import { causeKinds } from '../../contract/incident-views.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
@@ -266,6 +267,8 @@ export const drillSchema = v.pipe(
         configs: v.optional(configsSchema, {}),
         /** Starts a schema registry for the user's programs. A drill with `registrars` always has one. */
         schemaRegistry: v.optional(v.boolean(), false),
+        /** The first broker's port, for a program whose address is fixed. By default, a free port is used. */
+        port: v.optional(portSchema),
       }),
       {},
     ),

@@ -267,6 +267,7 @@ function needsOwnCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   if (
     lacksRegistry ||
     plan.programs.length > 0 ||
+    plan.port !== undefined ||
     Object.keys(plan.configs).length > 0 ||
     brokers.length < plan.brokers
   )

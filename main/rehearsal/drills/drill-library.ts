@@ -96,6 +96,8 @@ export function summarizeDrillPlan(plan: DrillPlan): DrillSummary {
     source,
     steps: steps.map((step) => step.text),
     questions: questions.map(({ ask, answers }) => ({ ask, answers: answers.map((answer) => answer.say) })),
-    programs: programs.map(({ command }) => command.join(' ')),
+    programs: programs.flatMap(({ command, reset, send, check }) =>
+      [command, reset, send, check].flatMap((words) => words?.join(' ') ?? []),
+    ),
   };
 }

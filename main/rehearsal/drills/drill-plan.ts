@@ -135,6 +135,8 @@ export type DrillPlan = {
   readonly profile: 'laptop' | 'kafka';
   /** Whether the drill's temporary cluster needs a schema registry. */
   readonly schemaRegistry: boolean;
+  /** The first broker's port in the temporary cluster. By default, a free port is used. */
+  readonly port?: number | undefined;
   readonly configs: Readonly<Record<string, string>>;
   readonly topics: readonly TopicPlan[];
   readonly producers: readonly ProducerPlan[];

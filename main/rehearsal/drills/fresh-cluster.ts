@@ -3,7 +3,7 @@
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
-export type ClusterRequirements = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry'>;
+export type ClusterRequirements = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry' | 'port'>;
 
 export type TemporaryCluster = {
   readonly world: DrillEnvironment;

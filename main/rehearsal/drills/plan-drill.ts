@@ -33,6 +33,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     brokers: cluster.brokers ?? 3,
     profile: cluster.profile ?? 'laptop',
     schemaRegistry: names.hasRegistry,
+    port: cluster.port,
     configs: stringifyConfigValues(cluster.configs ?? {}),
     topics: planTopics(planning),
     producers: planProducers(planning),

@@ -2,27 +2,45 @@
 
 import * as v from 'valibot';
 import { disturbances } from '../../contract/probe-views.ts';
+import { portSchema, recordIdKinds } from '../../contract/program-settings.ts';
 
 const text = v.pipe(v.string(), v.minLength(1));
 const command = v.pipe(v.array(v.string()), v.minLength(1));
+const topics = v.union([text, v.pipe(v.array(text), v.minLength(1))]);
 
 /**
- * A user's program. `{bootstrap}` in its command is replaced by the cluster's address, which is also set as
- * HIGHWATER_BOOTSTRAP.
+ * A user's program. `{bootstrap}`, `{registry}`, `{port}` and `{instance}` are replaced in its commands and in `env`.
  */
 export const programSchema = v.strictObject({
   command,
   env: v.optional(v.record(v.string(), v.string()), {}),
   /** The working directory. Defaults to the directory in which the drill is run. */
   directory: v.optional(text),
-  /** The input topic, to which the drill writes numbered records. */
-  from: text,
-  /** The output topic. */
-  to: v.optional(text),
+  /** The input topic or topics, to which the drill writes numbered records. */
+  from: v.optional(topics),
+  /** The output topic or topics. */
+  to: v.optional(topics),
   /** Where a result contains the id of its input record, such as `value.orderId`. Defaults to the key. */
   match: v.optional(text),
   /** A command that prints the ids of all results, for programs whose results are not in Kafka. */
   check: v.optional(command),
+  /** A command that runs once before the program starts, for example to clear a database. */
+  reset: v.optional(command),
+  /** A command that hands `{record}` to a program that has no input topic. */
+  send: v.optional(command),
+  /** The template for record keys. Defaults to `{id}`. */
+  key: v.optional(v.string()),
+  /** Templates for record headers, by header name. */
+  headers: v.optional(v.record(v.string(), v.string())),
+  ids: v.optional(v.picklist(recordIdKinds)),
+  /** An Avro, Protobuf or JSON Schema file with which the input records are encoded. */
+  schema: v.optional(text),
+  /** The Protobuf message type in `schema`. Defaults to the first one. */
+  message: v.optional(text),
+  /** A project file whose topics, schemas and seeds are created before the program starts. */
+  file: v.optional(text),
+  /** The schema registry's port, for a program in which that address is fixed. */
+  registryPort: v.optional(portSchema),
   /** The template for record values, in which `{id}` and `{number}` are replaced. */
   record: v.optional(v.string()),
   /**

@@ -6,8 +6,22 @@ import type { InputRecord } from '../program/record-feed.ts';
 import type { ProgramResult } from '../program/results.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
-const fed = (offset: number): InputRecord => ({ id: `r${offset}`, number: offset, partition: 0, sentMs: 0, offset });
-const copy = (atMs: number, producerId = 7): ProgramResult => ({ partition: 0, offset: 0, atMs, producerId });
+const fed = (offset: number): InputRecord => ({
+  id: `r${offset}`,
+  number: offset,
+  topic: 'orders',
+  partition: 0,
+  sentMs: 0,
+  offset,
+});
+const copy = (atMs: number, producerId = 7): ProgramResult => ({
+  topic: 'invoices',
+  partition: 0,
+  offset: 0,
+  atMs,
+  seenMs: atMs,
+  producerId,
+});
 const commit = (atMs: number, offset: number, isTransactional = false): ObservedCommit => ({
   atMs,
   topic: 'orders',

@@ -2,23 +2,26 @@ import { expect, test } from 'vitest';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { planDrill } from '../drills/plan-drill.ts';
 import { generateDrillForFirstFinding } from './found-drill.ts';
-import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
+import { createProgramPlan } from '../program/program-plan.ts';
 import { renderProbeReportHtml } from './report-html.ts';
 import { probeReportText } from './report-text.ts';
 
-const plan: ProgramPlan = {
-  name: 'program',
+const plan = createProgramPlan('program', {
   command: ['node', 'service.js', '{bootstrap}', 'a: "b" # c'],
   env: { MODE: 'yes', LEVEL: '1' },
-  directory: null,
   from: 'Orders.v1',
   to: 'invoices_1',
   match: 'value.for',
-  check: null,
-  record: defaultRecordTemplate,
-  ready: null,
-  restarts: true,
-};
+  reset: ['rm', '-f', 'x.db'],
+  key: 'order-{id}',
+  headers: { type: 'Order' },
+  ids: 'uuid',
+  schema: 'order.proto',
+  message: 'Order',
+  file: 'highwater.yaml',
+  port: 29_092,
+  registryPort: 28_081,
+});
 
 const result = {
   outcome: 'sound',

@@ -3,7 +3,7 @@
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
-import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
+import { programDrillEntry, type ProgramPlan } from '../program/program-plan.ts';
 
 export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },
@@ -33,28 +33,16 @@ export function generateDrillForProbeTrial(
   const finding = report.findings.find(({ moments }) => moments.includes(index));
   const kept = `The program keeps ${report.promise} at this moment.`;
   const topic = { partitions, configs: { 'message.timestamp.type': 'LogAppendTime' } };
-  const { name, command, env, directory, from, to, match, check, record, ready, restarts } = plan;
+  const { name, inputs, outputs, port } = plan;
   return stringify(
     {
       name: 'found',
       title: capitalize(describeProbeTrial(found.moment)),
       teaches: finding === undefined ? kept : `${finding.title}.`,
       story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
-      topics: { [from]: topic, ...(to === null ? {} : { [to]: topic }) },
-      programs: {
-        [name]: {
-          command,
-          ...(Object.keys(env).length === 0 ? {} : { env }),
-          ...(directory === null ? {} : { directory }),
-          from,
-          ...(to === null ? {} : { to }),
-          ...(match === null ? {} : { match }),
-          ...(check === null ? {} : { check }),
-          ...(record === defaultRecordTemplate ? {} : { record }),
-          ...(ready === null ? {} : { ready }),
-          ...(restarts ? {} : { restarts }),
-        },
-      },
+      ...(port === null ? {} : { cluster: { port } }),
+      topics: Object.fromEntries([...inputs, ...outputs].map((each) => [each, topic])),
+      programs: { [name]: programDrillEntry(plan) },
       steps: [{ disturb: disturbStep(name, found, report) }],
       expect: expectationsByGuarantee[report.promise],
     },

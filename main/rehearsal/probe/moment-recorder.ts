@@ -101,7 +101,7 @@ export class ProbeTrialRecorder implements ProbeObserver {
     const { cluster, snapshot, startedWallMs, samples, marks } = recording;
     const struckAtMs = struckMs === null ? null : Math.min(elapsedMs, Math.max(0, struckMs - startedWallMs));
     const steps = stepsOf(result, struckAtMs, elapsedMs);
-    const topics = [plan.from, ...(plan.to === null ? [] : [plan.to])];
+    const topics = [...plan.inputs, ...plan.outputs];
     const verdict = this.#judge(result, { recording, steps, topics });
     keep({
       drill: 'probe',

@@ -2,7 +2,6 @@
 // result.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { compileValue } from '../../cluster/messages/filter-expression.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ProbeReport, ProbeView } from '../../contract/probe-views.ts';
@@ -15,7 +14,7 @@ import { probeTrialRunId } from '../drills/run-file.ts';
 import { ProbeTrialRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
 import { createProbeTopics, probeClusterRequirements } from './probe-topics.ts';
-import { createProgramPlan, type ProgramPlan } from '../program/program-plan.ts';
+import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../program/program-plan.ts';
 import { renderProbeReportHtml } from './report-html.ts';
 
 export type ProbeHostOptions = {
@@ -32,6 +31,16 @@ type Start = InputOf<'probe.start'>;
 /** The number of recent output lines that the view keeps. */
 const outputMax = 12;
 const pushMs = 100;
+const settingNames: Readonly<Record<string, string>> = {
+  from: 'an input topic',
+  to: 'an output topic',
+  send: 'a send command',
+  check: 'a command that prints the ids of its results',
+  schema: 'a schema file',
+  headers: 'a header',
+  message: 'a message type',
+  match: 'the id expression',
+};
 
 export class ProbeHost {
   readonly #options: ProbeHostOptions;
@@ -100,25 +109,18 @@ export class ProbeHost {
    * Validates the input up front, and throws ClusterError for mistakes that would otherwise fail later and less
    * clearly.
    */
-  #planOf({ command, from, to, match, check, directory, env, record, ready }: Start): ProgramPlan {
-    const { disk } = this.#options.runtime;
-    if (from === to) throw new ClusterError('SAME_TOPIC', 'the program’s input and output topics must be different');
-    if (to === undefined && check === undefined) {
-      throw new ClusterError(
-        'NO_RESULTS',
-        'there is no topic with the results',
-        'name it, or a command that prints their ids',
-      );
+  #planOf(input: Start): ProgramPlan {
+    const plan = createProgramPlan('program', input);
+    const [problem] = findPlanProblems(plan, (setting) => settingNames[setting] ?? setting);
+    if (problem !== undefined) throw new ClusterError(problem.code, problem.message);
+    if (plan.directory !== null && !this.#options.runtime.disk.isDirectory(plan.directory)) {
+      throw new ClusterError('NO_DIRECTORY', `there is no folder ${plan.directory}`);
     }
-    if (directory !== undefined && !disk.isDirectory(directory)) {
-      throw new ClusterError('NO_DIRECTORY', `there is no folder ${directory}`);
-    }
-    if (match !== undefined) compileValue(match);
-    return createProgramPlan('program', { command, from, to, match, check, directory, env, record, ready });
+    return plan;
   }
 
   async #probe(probeId: string, plan: ProgramPlan, { partitions, promise, forMs }: Start): Promise<void> {
-    const { world, close } = await this.#options.openCluster(probeClusterRequirements);
+    const { world, close } = await this.#options.openCluster(probeClusterRequirements(plan));
     try {
       await createProbeTopics(world, plan, partitions);
       let count = 0;
@@ -171,7 +173,9 @@ export class ProbeHost {
     form: 'html' | 'json' | 'drill',
     index: number | null,
   ): { readonly fileName: string; readonly text: string } {
-    const { report, plan, partitions } = this.#kept.read(probeId);
+    const { report, plan: saved, partitions } = this.#kept.read(probeId);
+    // A probe that an earlier version saved lacks the newer settings.
+    const plan = { ...createProgramPlan(saved.name, saved), ...saved };
     switch (form) {
       case 'html':
         return { fileName: `probe-${probeId}.html`, text: renderProbeReportHtml(report) };

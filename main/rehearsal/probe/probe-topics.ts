@@ -19,12 +19,10 @@ const latest = -1;
 /** How long to retry ListOffsets, since a newly elected leader does not know its high watermark immediately. */
 const listOffsetsTimeoutMs = 5000;
 
-export const probeClusterRequirements: ClusterRequirements = {
-  brokers: 3,
-  profile: 'laptop',
-  configs: {},
-  schemaRegistry: false,
-};
+/** The schema registry is started later, if the program needs one. */
+export function probeClusterRequirements({ port }: ProgramPlan): ClusterRequirements {
+  return { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false, port: port ?? undefined };
+}
 
 /**
  * Creates the topics that are missing. Existing topics must be empty, because other records would be mistaken for the
@@ -32,10 +30,10 @@ export const probeClusterRequirements: ClusterRequirements = {
  */
 export async function createProbeTopics(
   { runtime, bootstrap, view }: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view'>,
-  { name: program, from, to }: ProgramPlan,
+  { name: program, inputs, outputs }: ProgramPlan,
   partitions: number,
 ): Promise<void> {
-  const names = [from, ...(to === null ? [] : [to])];
+  const names = [...inputs, ...outputs];
   const random = seededRandom(program);
   const client = new ClusterClient({ runtime: { ...runtime, random }, bootstrap, clientId: probeClientId });
   // Use the broker's timestamps, so that write times do not depend on the program.
@@ -71,7 +69,7 @@ async function requireUnused(client: ClusterClient, clock: Clock, places: readon
   };
   await pollUntil(clock, look, listOffsetsTimeoutMs);
   const used = ends.find(({ offset }) => offset > 0);
-  const advice = 'a probe needs two topics of its own';
+  const advice = 'a probe needs empty input and output topics';
   if (used !== undefined) throw new ClusterError('TOPIC_HAS_RECORDS', `${used.topic} has records`, advice);
   const unread = ends.find((each) => !isRead(each));
   if (unread === undefined) return;

@@ -24,7 +24,7 @@ test('stop leaves no process running when a restart is in progress', async () =>
     clock: new SimulatedWorld({ seed: 1 }).runtimeFor(1).clock,
     programs: { canFreeze: true, start },
     plan: createProgramPlan('program', { command: ['service'], from: 'orders', to: 'receipts' }),
-    bootstrap: '127.0.0.1:19092',
+    valuesOf: () => ({ bootstrap: '127.0.0.1:19092' }),
     onOutput: () => undefined,
     beforeRestart: () => Promise.resolve(),
   });

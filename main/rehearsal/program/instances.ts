@@ -3,13 +3,15 @@
 
 import type { Program, ProgramExit, Programs } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { fillPlaceholders, type ProgramPlan } from './program-plan.ts';
+import { buildCommand, type PlaceholderValues } from './placeholders.ts';
+import type { ProgramPlan } from './program-plan.ts';
 
 export type ProgramInstancesOptions = {
   readonly clock: Clock;
   readonly programs: Programs;
   readonly plan: ProgramPlan;
-  readonly bootstrap: string;
+  /** Returns the placeholder values for the instance with this number. */
+  readonly valuesOf: (instance: number) => PlaceholderValues;
   /** Receives the program's output lines and lifecycle events. */
   readonly onOutput: (instance: string, text: string, kind: 'output' | 'life') => void;
   /** Called before restarting a process that exited on its own. */
@@ -18,6 +20,8 @@ export type ProgramInstancesOptions = {
 
 type Instance = {
   readonly name: string;
+  /** The lowest number, from 1, that no other running instance had at the start. A restart keeps the number. */
+  readonly number: number;
   readonly program: Program;
   readonly startedMs: number;
   readonly gone: Promise<void>;
@@ -60,20 +64,25 @@ export class ProgramInstances {
     return this.#shortLives >= shortLivesMax;
   }
 
+  /** The number of the running instance that started last, or 1 if none is running. */
+  get newestNumber(): number {
+    return this.#all.findLast(({ isGone }) => !isGone)?.number ?? 1;
+  }
+
   start(): void {
     // A restart may race with `stop`. Do not start a process after `stop`, because nothing would end that process.
     if (this.#isOver) return;
-    const { clock, programs, plan, bootstrap, onOutput } = this.#options;
+    const { clock, programs, plan, valuesOf, onOutput } = this.#options;
     const name = `${plan.name}-${this.#all.length + 1}`;
-    const program = programs.start({
-      command: plan.command.map((part) => fillPlaceholders(part, { bootstrap })),
-      env: { ...plan.env, HIGHWATER_BOOTSTRAP: bootstrap },
-      directory: plan.directory,
-    });
+    const taken = new Set(this.#all.flatMap(({ isGone, number }) => (isGone ? [] : [number])));
+    let number = 1;
+    while (taken.has(number)) number += 1;
+    const program = programs.start(buildCommand(plan.command, plan, valuesOf(number)));
     let goneNow: () => void = () => undefined;
     const gone = new Promise<void>((resolve) => (goneNow = resolve));
     const instance: Instance = {
       name,
+      number,
       program,
       startedMs: clock.monotonicMs(),
       gone,

@@ -6,6 +6,7 @@ import type { ProgramResult } from './results.ts';
 const fed = (number: number, offset: number | null = number): InputRecord => ({
   id: `r${number}`,
   number,
+  topic: 'orders',
   partition: 0,
   sentMs: 1000,
   offset,
@@ -14,7 +15,14 @@ const copies = (of: Readonly<Record<string, readonly number[]>>): Map<string, re
   new Map(
     Object.entries(of).map(([id, offsets]) => [
       id,
-      offsets.map((offset) => ({ partition: 0, offset, atMs: 1000 + offset, producerId: 1 })),
+      offsets.map((offset) => ({
+        topic: 'invoices',
+        partition: 0,
+        offset,
+        atMs: 1000 + offset,
+        seenMs: 1000 + offset,
+        producerId: 1,
+      })),
     ]),
   );
 

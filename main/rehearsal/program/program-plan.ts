@@ -1,21 +1,49 @@
 // Describes how a probe or a drill runs a user's program.
 
+import { compileValue } from '../../cluster/messages/filter-expression.ts';
+import type { RecordIdKind } from '../../contract/program-settings.ts';
+import { errorMessage } from '../../core/error-message.ts';
+
 export type ProgramPlan = {
   readonly name: string;
-  /** `{bootstrap}` is replaced by the cluster's address, which is also set as HIGHWATER_BOOTSTRAP. */
+  /** The program and its arguments. See placeholders.ts for the placeholders in commands and in `env`. */
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
+  /** The working directory of all commands, and the base of `file` and `schema`. */
   readonly directory: string | null;
-  /** The input topic, to which numbered records are written. */
+  /** The topics to which numbered records are written. Empty if `send` drives the program. */
+  readonly inputs: readonly string[];
+  /** The topics in which results are expected. Empty if results are available only through `check`. */
+  readonly outputs: readonly string[];
+  /** The first of `inputs`, or an empty string if there is none. */
   readonly from: string;
-  /** The output topic, or null if results are available only through `check`. */
+  /** The first of `outputs`, or null if there is none. */
   readonly to: string | null;
   /** An expression that extracts the input record's id from a result, or null to use the key. */
   readonly match: string | null;
   /** A command that prints the id of every result, for effects outside Kafka. */
   readonly check: readonly string[] | null;
-  /** The template for record values, in which `{id}` and `{number}` are replaced. */
+  /** A command that runs once before the program starts, for example to clear a database. */
+  readonly reset: readonly string[] | null;
+  /** A command that hands one record to a program that has no input topic. Exit code 0 acknowledges the record. */
+  readonly send: readonly string[] | null;
+  /** The template for record values. With a schema, it overrides the fields of a generated value. */
   readonly record: string;
+  /** The template for record keys. */
+  readonly key: string;
+  /** Templates for record headers, by header name. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly ids: RecordIdKind;
+  /** The path of an Avro, Protobuf or JSON Schema file with which the values of all inputs are encoded. */
+  readonly schema: string | null;
+  /** The Protobuf message type in `schema`, or null for the first one. */
+  readonly message: string | null;
+  /** The path of a project file, whose topics, schemas and seeds are created before the program starts. */
+  readonly file: string | null;
+  /** The first broker's port, or null to use a free port. */
+  readonly port: number | null;
+  /** The schema registry's port, or null to use a free port. */
+  readonly registryPort: number | null;
   /** The program is ready once it prints this text. If null, it is ready once it has processed records. */
   readonly ready: string | null;
   /** Whether the program is restarted when it exits on its own. */
@@ -23,17 +51,98 @@ export type ProgramPlan = {
 };
 
 export const defaultRecordTemplate = '{"id":"{id}","number":{number}}';
+export const defaultKeyTemplate = '{id}';
+
+type Topics = string | readonly string[];
+type PlainSetting = Exclude<keyof ProgramPlan, 'name' | 'command' | 'from' | 'to' | 'inputs' | 'outputs'>;
 
 /** A program's settings as the user gives them, with the optional ones omitted. */
-export type ProgramSettings = Pick<ProgramPlan, 'command' | 'from'> &
-  Partial<{ readonly [Setting in keyof ProgramPlan]: NonNullable<ProgramPlan[Setting]> | undefined }>;
+export type ProgramSettings = {
+  readonly command: readonly string[];
+  readonly from?: Topics | undefined;
+  readonly to?: Topics | null | undefined;
+} & { readonly [Setting in PlainSetting]?: ProgramPlan[Setting] | undefined };
 
-export function createProgramPlan(name: string, input: ProgramSettings): ProgramPlan {
-  const { command, from, env = {}, directory = null, to = null, match = null, check = null } = input;
-  const { record = defaultRecordTemplate, ready = null, restarts = true } = input;
-  return { name, command, env, directory, from, to, match, check, record, ready, restarts };
+export function createProgramPlan(name: string, settings: ProgramSettings): ProgramPlan {
+  const inputs = [...new Set([settings.from ?? []].flat())];
+  const outputs = [...new Set([settings.to ?? []].flat())];
+  return {
+    name,
+    command: settings.command,
+    env: settings.env ?? {},
+    directory: settings.directory ?? null,
+    inputs,
+    outputs,
+    from: inputs[0] ?? '',
+    to: outputs[0] ?? null,
+    match: settings.match ?? null,
+    check: settings.check ?? null,
+    reset: settings.reset ?? null,
+    send: settings.send ?? null,
+    record: settings.record ?? defaultRecordTemplate,
+    key: settings.key ?? defaultKeyTemplate,
+    headers: settings.headers ?? {},
+    ids: settings.ids ?? 'text',
+    schema: settings.schema ?? null,
+    message: settings.message ?? null,
+    file: settings.file ?? null,
+    port: settings.port ?? null,
+    registryPort: settings.registryPort ?? null,
+    ready: settings.ready ?? null,
+    restarts: settings.restarts ?? true,
+  };
 }
 
-export function fillPlaceholders(text: string, values: Readonly<Record<string, string>>): string {
-  return text.replace(/\{(\w+)\}/g, (whole, name: string) => values[name] ?? whole);
+/** Returns the program's entry in a drill file: every setting that is not a default, except the cluster's port. */
+export function programDrillEntry(plan: ProgramPlan): Readonly<Record<string, unknown>> {
+  const topics = (names: readonly string[]): Topics | undefined => (names.length > 1 ? names : names[0]);
+  const defaults = new Map(Object.entries(createProgramPlan(plan.name, { command: [] })));
+  const entry = { ...plan, from: topics(plan.inputs), to: topics(plan.outputs) };
+  const isWritten = ([setting, value]: [string, unknown]): boolean =>
+    !['inputs', 'outputs', 'port'].includes(setting) &&
+    value !== undefined &&
+    JSON.stringify(value) !== JSON.stringify(defaults.get(setting));
+  return Object.fromEntries(Object.entries(entry).filter(isWritten));
+}
+
+export type ProgramSettingName = Exclude<keyof ProgramSettings, 'command'>;
+export type ProgramPlanProblem = {
+  readonly code: string;
+  readonly setting: ProgramSettingName;
+  readonly message: string;
+};
+
+/** Finds settings that are missing or contradict each other. `nameOf` returns the user's name for a setting. */
+export function findPlanProblems(
+  plan: ProgramPlan,
+  nameOf: (setting: ProgramSettingName) => string,
+): readonly ProgramPlanProblem[] {
+  const { inputs, outputs, send, check, schema, message, match } = plan;
+  const problems: ProgramPlanProblem[] = [];
+  const add = (code: string, setting: ProgramSettingName, text: string): void =>
+    void problems.push({ code, setting, message: text });
+  if (inputs.length === 0 && send === null) {
+    add('NO_INPUT', 'from', `a program needs ${nameOf('from')} or ${nameOf('send')}`);
+  }
+  if (inputs.length > 0 && send !== null) {
+    add('TWO_INPUTS', 'send', `${nameOf('from')} and ${nameOf('send')} exclude each other`);
+  }
+  if (outputs.length === 0 && check === null) {
+    add('NO_RESULTS', 'to', `a program needs ${nameOf('to')} or ${nameOf('check')}`);
+  }
+  if (outputs.some((topic) => inputs.includes(topic))) {
+    add('SAME_TOPIC', 'to', `${nameOf('from')} and ${nameOf('to')} must be different topics`);
+  }
+  if (send !== null && schema !== null) add('NO_INPUT', 'schema', `${nameOf('schema')} needs ${nameOf('from')}`);
+  if (send !== null && Object.keys(plan.headers).length > 0) {
+    add('NO_INPUT', 'headers', `${nameOf('headers')} needs ${nameOf('from')}`);
+  }
+  if (message !== null && schema === null)
+    add('NO_SCHEMA', 'message', `${nameOf('message')} needs ${nameOf('schema')}`);
+  try {
+    if (match !== null) compileValue(match);
+  } catch (error) {
+    add('BAD_FILTER', 'match', `${nameOf('match')}: ${errorMessage(error)}`);
+  }
+  return problems;
 }

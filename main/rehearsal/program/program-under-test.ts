@@ -5,17 +5,18 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import { RequestLog } from './request-log.ts';
-import { exitText, ProgramInstances } from './instances.ts';
+import { exitText, type ProgramInstances } from './instances.ts';
 import { removeGroupMembers, findProgramGroups } from './members.ts';
 import { countOutcomes, type OutcomeCounts } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { probeClientId, RecordFeed, type InputRecord } from './record-feed.ts';
-import { CommandResults, TopicResults, type ProgramResults } from './results.ts';
+import { ProgramIo } from './program-io.ts';
+import { inputPartitionName, probeClientId, type RecordFeed, type InputRecord } from './record-feed.ts';
+import type { ProgramResults } from './results.ts';
 import { pause } from '../../runtime/pause.ts';
 
 export type ProbeEnvironment = Pick<
   DrillEnvironment,
-  'runtime' | 'control' | 'bootstrap' | 'view' | 'programs' | 'requests'
+  'runtime' | 'control' | 'bootstrap' | 'view' | 'programs' | 'programSetup' | 'requests'
 >;
 
 export type ProgramUnderTestOptions = {
@@ -56,6 +57,7 @@ export class ProgramUnderTest {
   readonly results: ProgramResults;
   readonly conversation: RequestLog;
   readonly instances: ProgramInstances;
+  readonly #io: ProgramIo;
   readonly #client: ClusterClient;
   readonly #onPoll: (subject: ProgramUnderTest) => void;
   /** Groups that had members before the program started. */
@@ -70,31 +72,19 @@ export class ProgramUnderTest {
     this.plan = plan;
     this.#onPoll = onPoll;
     const runtime = { ...world.runtime, random: seededRandom(plan.name) };
-    const { bootstrap, programs } = world;
-    const { clock } = runtime;
-    this.#client = new ClusterClient({ runtime, bootstrap, clientId: probeClientId });
-    this.feed = new RecordFeed({
-      runtime,
-      bootstrap,
-      topic: plan.from,
-      record: plan.record,
-      handled: () => this.results.copies.size,
-    });
-    const isKnown = (id: string): boolean => this.feed.records.has(id);
-    this.results =
-      plan.check !== null
-        ? new CommandResults(clock, programs, plan, plan.check, isKnown)
-        : new TopicResults(this.#client, clock, plan.to ?? '', plan.match, isKnown);
-    this.conversation = new RequestLog(world.requests);
-    const address = bootstrap.map(({ host, port }) => `${host}:${port}`).join(',');
-    this.instances = new ProgramInstances({
-      clock,
-      programs,
+    this.#client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: probeClientId });
+    this.#io = new ProgramIo({
+      world,
       plan,
-      bootstrap: address,
+      client: this.#client,
+      handled: () => this.results.copies.size,
       onOutput,
       beforeRestart: () => this.endSessions(),
     });
+    this.feed = this.#io.feed;
+    this.results = this.#io.results;
+    this.instances = this.#io.instances;
+    this.conversation = new RequestLog(world.requests);
   }
 
   /** Whether the program has processed at least one record. */
@@ -107,7 +97,7 @@ export class ProgramUnderTest {
    * ProgramNotReadyError.
    */
   async start(): Promise<void> {
-    await this.feed.open();
+    await this.#io.open(() => this.#onPoll(this));
     const { groups } = this.world.view();
     this.#earlierGroups = new Set(groups.flatMap(({ groupId, members }) => (members.length > 0 ? [groupId] : [])));
     this.instances.start();
@@ -126,8 +116,7 @@ export class ProgramUnderTest {
   }
 
   async stop(): Promise<void> {
-    await this.instances.stop();
-    await this.feed.close();
+    await this.#io.close();
     this.conversation.close();
     this.#client.close();
   }
@@ -141,10 +130,7 @@ export class ProgramUnderTest {
   /** Polls for results once, then sleeps briefly. */
   async poll(): Promise<void> {
     this.#onPoll(this);
-    // A read may fail while a broker is going down, and the next poll retries it. A failing check command is fatal.
-    await this.results.poll().catch((error: unknown) => {
-      if (this.plan.check !== null) throw error;
-    });
+    await this.#io.poll();
     const { clock } = this.world.runtime;
     await pause(clock, pollMs);
   }
@@ -177,7 +163,7 @@ export class ProgramUnderTest {
   /** Stops the feed and waits until the program has caught up and is idle. Returns false if it has stalled. */
   async drain(graceMs = quietMs): Promise<boolean> {
     await this.feed.pause();
-    const last = [...new Map([...this.feed.records.values()].map((each) => [each.partition, each])).values()];
+    const last = [...new Map([...this.feed.records.values()].map((each) => [inputPartitionName(each), each])).values()];
     const isDone = await this.#until(() => last.every(({ id }) => this.results.copies.has(id)));
     if (!isDone) return false;
     let seen = -1;
@@ -231,9 +217,9 @@ export class ProgramUnderTest {
   }
 
   #handlesAllSince(sinceMs: number): boolean {
-    const handled = new Set<number>();
-    for (const { id, partition, sentMs } of this.feed.records.values()) {
-      if (sentMs >= sinceMs && this.results.copies.has(id)) handled.add(partition);
+    const handled = new Set<string>();
+    for (const record of this.feed.records.values()) {
+      if (record.sentMs >= sinceMs && this.results.copies.has(record.id)) handled.add(inputPartitionName(record));
     }
     return handled.size >= Math.max(1, this.feed.partitionCount);
   }
@@ -248,6 +234,8 @@ export class ProgramUnderTest {
     if (this.instances.isCrashLooping && lastExit !== null) {
       return new ProgramNotReadyError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
     }
+    const { commandFailure } = this.#io;
+    if (commandFailure !== null) return new ProgramNotReadyError(`${commandFailure}${output}`, null);
     const requests = [...this.conversation.requests.values()];
     if (requests.length === 0) {
       return new ProgramNotReadyError(

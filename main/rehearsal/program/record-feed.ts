@@ -1,27 +1,36 @@
-// Writes numbered records to the program's input topic in small bursts, rotating through the partitions, so that the
-// program always has records both in progress and waiting.
+// Supplies a program with numbered records, so that it always has records both in progress and waiting. Records are
+// written to the input topics in small bursts, rotating through the partitions, or are passed to the `send` command.
 
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { ClientProducer } from '../clients/client-producer.ts';
 import { findProducerPreset } from '../clients/producer-presets.ts';
-import { fillPlaceholders } from './program-plan.ts';
+import type { InputSchemas } from '../drill-environment.ts';
+import type { HelperCommands } from './helper-commands.ts';
+import { createRecordEncoder, recordTexts, type EncodedRecord, type RecordIdentity } from './input-records.ts';
+import type { ProgramPlan } from './program-plan.ts';
+import { createRecordIds } from './record-ids.ts';
 
 export type InputRecord = {
   readonly id: string;
   readonly number: number;
+  /** The input topic, or an empty string for a record that the `send` command delivered. */
+  readonly topic: string;
+  /** Always 0 for a record that the `send` command delivered. */
   readonly partition: number;
   /** Wall-clock time, comparable with the timestamps of results. */
   readonly sentMs: number;
-  /** Null until the record is acknowledged. */
+  /** Null until the record is acknowledged. Records from the `send` command are counted from 0 instead. */
   offset: number | null;
 };
+
+export type InputPartition = Pick<InputRecord, 'topic' | 'partition'>;
 
 export type RecordFeedOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
-  readonly topic: string;
-  readonly record: string;
+  readonly plan: ProgramPlan;
+  readonly commands: HelperCommands;
   /** Returns the number of records that have a result. */
   readonly handled: () => number;
 };
@@ -37,14 +46,38 @@ const slowEveryMs = 1000;
 const ticksPerSecond = Math.round(1000 / everyMs);
 /** Compression is off because not every client supports every codec. */
 const own = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000, lingerMs: 0, compressionType: 'none' } as const;
+const sendTimeoutMs = 15_000;
+/**
+ * `send` commands run one after another. If one takes longer than this, the next starts anyway, because the slow one
+ * may be waiting for a frozen instance.
+ */
+const sendPatienceMs = 2000;
+
+/** Identifies a record's partition among all input topics. */
+export const inputPartitionName = ({ topic, partition }: InputPartition): string => `${topic}-${partition}`;
 
 export class RecordFeed {
   readonly #options: RecordFeedOptions;
   readonly #producer: ClientProducer;
-  /** The records by id, in write order. */
+  /**
+   * The records by id, in write order. A record from the `send` command is added only once the command has succeeded,
+   * because the program has promised nothing before that.
+   */
   readonly records = new Map<string, InputRecord>();
+  /** The partitions of all input topics, which are known after `open`. The `send` command counts as one partition. */
+  partitions: readonly InputPartition[] = [];
+  /** Describes why the latest `send` command failed. Null if it succeeded. */
+  sendFailure: string | null = null;
+  /** Maps each id, and each key that contains an id, to that id. */
+  readonly #ids = new Map<string, string>();
+  readonly #encoders = new Map<string, (identity: RecordIdentity) => EncodedRecord>();
+  /** The running `send` commands, with their start times. */
+  readonly #sends = new Map<Promise<void>, number>();
+  #idOf: (number: number) => string = String;
+  #count = 0;
   #timer: Timer | null = null;
   #turn = 0;
+  #failure: unknown = null;
   /** The number of processed input records at each timer tick of the last second. */
   readonly #handled: number[] = [];
 
@@ -57,19 +90,57 @@ export class RecordFeed {
     this.#producer = new ClientProducer({ runtime, bootstrap, clientId: probeClientId, settings });
   }
 
-  async open(): Promise<void> {
-    await this.#producer.start([this.#options.topic]);
+  /**
+   * `schemas` are those of the input topics, and `earlierIds` are the results of earlier runs. Throws ClusterError if
+   * the records do not fit a schema.
+   */
+  async open(schemas: ReadonlyMap<string, InputSchemas>, earlierIds: Iterable<string>): Promise<void> {
+    const { plan, runtime } = this.#options;
+    this.#idOf = createRecordIds(plan.ids, runtime.clock.wallMs(), earlierIds);
+    if (plan.send !== null) {
+      this.partitions = [{ topic: '', partition: 0 }];
+      return;
+    }
+    for (const topic of plan.inputs) {
+      const encode = createRecordEncoder(plan, schemas.get(topic));
+      // Encode one record now, so that a mistake in a template is reported before the program starts.
+      encode({ id: this.#idOf(1), number: 1, partition: 0 });
+      this.#encoders.set(topic, encode);
+    }
+    await this.#producer.start([...plan.inputs]);
+    this.partitions = plan.inputs.flatMap((topic) =>
+      Array.from({ length: Math.max(1, this.#producer.partitionCount(topic)) }, (_, partition) => ({
+        topic,
+        partition,
+      })),
+    );
   }
 
+  /** The number of partitions of all input topics together. */
   get partitionCount(): number {
-    return this.#producer.partitionCount(this.#options.topic);
+    return this.partitions.length;
+  }
+
+  /** Returns the id of the record that has this id or this key, or null if there is none. */
+  findId(text: string): string | null {
+    return this.#ids.get(text) ?? null;
+  }
+
+  /** Throws if the feed has stopped because a record could not be built. */
+  requireWorking(): void {
+    if (this.#failure !== null) throw this.#failure;
   }
 
   flow(): void {
     if (this.#timer !== null) return;
     const { clock } = this.#options.runtime;
     const next = (): void => {
-      this.#write(this.#turn++ % Math.max(1, this.partitionCount));
+      try {
+        this.#supply();
+      } catch (error) {
+        this.#failure = error;
+        return;
+      }
       const isBehind = this.#isBehind();
       this.#timer = clock.at(clock.monotonicMs() + (isBehind ? slowEveryMs : everyMs), next);
     };
@@ -80,7 +151,7 @@ export class RecordFeed {
   async pause(): Promise<void> {
     this.#timer?.cancel();
     this.#timer = null;
-    await this.#producer.flush();
+    await Promise.all([this.#producer.flush(), ...this.#sends.keys()]);
   }
 
   async close(): Promise<void> {
@@ -96,17 +167,50 @@ export class RecordFeed {
     return this.records.size - handled > Math.max(waitingMin, handled - before);
   }
 
-  #write(partition: number): void {
-    const { topic, record: template, runtime } = this.#options;
-    for (let count = 0; count < burst; count++) {
-      const number = this.records.size + 1;
-      const id = `record-${String(number).padStart(5, '0')}`;
-      const fed: InputRecord = { id, number, partition, sentMs: runtime.clock.wallMs(), offset: null };
-      const value = Buffer.from(fillPlaceholders(template, { id, number: String(number) }));
-      this.records.set(id, fed);
-      this.#producer.send({ topic, partition, key: Buffer.from(id), value }, (outcome) => {
-        if (outcome.type === 'acknowledged') fed.offset = outcome.offset;
-      });
-    }
+  #supply(): void {
+    const place = this.partitions[this.#turn++ % this.partitions.length];
+    if (place === undefined) return;
+    const { send } = this.#options.plan;
+    if (send !== null) return this.#send(send, place);
+    for (let count = 0; count < burst; count++) this.#write(place);
+  }
+
+  #createRecord({ topic, partition }: InputPartition): InputRecord {
+    const { plan, runtime } = this.#options;
+    const number = ++this.#count;
+    const id = this.#idOf(number);
+    const record = { id, number, topic, partition, sentMs: runtime.clock.wallMs(), offset: null };
+    this.#ids.set(id, id);
+    if (plan.key.includes('{id}')) this.#ids.set(recordTexts(plan, record).key, id);
+    return record;
+  }
+
+  #write(place: InputPartition): void {
+    const encode = this.#encoders.get(place.topic);
+    if (encode === undefined) return;
+    const record = this.#createRecord(place);
+    const encoded = encode(record);
+    this.records.set(record.id, record);
+    this.#producer.send({ ...place, ...encoded }, (outcome) => {
+      if (outcome.type === 'acknowledged') record.offset = outcome.offset;
+    });
+  }
+
+  #send(command: readonly string[], place: InputPartition): void {
+    const { plan, commands, runtime } = this.#options;
+    const nowMs = runtime.clock.monotonicMs();
+    if ([...this.#sends.values()].some((startMs) => nowMs - startMs < sendPatienceMs)) return;
+    const record = this.#createRecord(place);
+    const { key, value } = recordTexts(plan, record);
+    const values = { id: record.id, number: String(record.number), key, record: value };
+    const sending = commands.run(command, sendTimeoutMs, values).then(({ failure, isMissing }) => {
+      this.#sends.delete(sending);
+      this.sendFailure = failure;
+      if (isMissing) this.#failure = new Error(`the send command ended with ${failure}`);
+      if (failure !== null) return;
+      record.offset = this.records.size;
+      this.records.set(record.id, record);
+    });
+    this.#sends.set(sending, nowMs);
   }
 }

@@ -4,7 +4,7 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageProducer } from '../../cluster/messages/message-producer.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { TopicResults } from './results.ts';
+import { ProgramResults } from './results.ts';
 
 test("finds a result's id at the end of a large value", async () => {
   // Load the codecs first, because the virtual clock would advance during the real time that this takes.
@@ -28,8 +28,15 @@ test("finds a result's id at the end of a large value", async () => {
   const written = await world.settle(new MessageProducer(client, runtime).many(how, [record], [0]));
   expect(written).toEqual([{ partition: 0, offset: 0 }]);
 
-  const results = new TopicResults(client, runtime.clock, topic, 'value.orderId', (id) => id === 'record-1');
+  const results = new ProgramResults({
+    client,
+    clock: runtime.clock,
+    plan: { outputs: [topic], match: 'value.orderId', check: null },
+    commands: { run: () => Promise.reject(new Error('there is no check')) },
+    registry: () => null,
+    findId: (text) => (text === 'record-1' ? text : null),
+  });
   await world.settle(results.poll());
-  expect(results.copies.get('record-1')).toMatchObject([{ partition: 0, offset: 0 }]);
+  expect(results.copies.get('record-1')).toMatchObject([{ topic, partition: 0, offset: 0 }]);
   client.close();
 });

@@ -1,35 +1,41 @@
-// Collects a program's results, either by reading its output topic with read_committed or by running a command that
-// prints the ids of all results.
+// Collects a program's results by reading its output topics with read_committed, and by running a command that prints
+// the ids of the results outside Kafka.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { compileValue, type FilterScope } from '../../cluster/messages/filter-expression.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
-import { recordScope } from '../../cluster/messages/record-scope.ts';
+import { RecordDecoder } from '../../cluster/messages/record-decoder.ts';
+import { SearchableRecord } from '../../cluster/messages/record-scope.ts';
+import { SchemaCache, type SchemaSource } from '../../cluster/messages/schema-cache.ts';
 import type { RawMessageView, Position } from '../../contract/endpoints/messages.ts';
-import type { Program, Programs } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
+import type { StoredRecord } from '../../wire/records/record.ts';
+import type { HelperCommands } from './helper-commands.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
 export type ProgramResult = {
+  /** The output topic, or null for a result that the check command listed. */
+  readonly topic: string | null;
   /** The result's partition in the output topic, or −1 for a result outside Kafka. */
   readonly partition: number;
   readonly offset: number;
   /** The wall-clock time at which the leader appended the result, or at which the check command first listed it. */
   readonly atMs: number;
+  /** The wall-clock time at which the result was first read. In a transaction, this is after the commit. */
+  readonly seenMs: number;
   /** The id of the producer that wrote the result, or −1 if the producer is not idempotent. */
   readonly producerId: number;
 };
 
-export type ProgramResults = {
-  /** The results in order of appearance, by input record id. */
-  readonly copies: ReadonlyMap<string, readonly ProgramResult[]>;
-  /** The number of results that match no input record. */
-  readonly foreign: number;
-  /** Fetches new results. */
-  poll(): Promise<void>;
+export type ProgramResultsOptions = {
+  readonly client: ClusterClient;
+  readonly clock: Clock;
+  readonly plan: Pick<ProgramPlan, 'outputs' | 'match' | 'check'>;
+  readonly commands: Pick<HelperCommands, 'run'>;
+  readonly registry: SchemaSource;
+  /** Returns the id of the input record that has this id or key, or null if there is none. */
+  readonly findId: (text: string) => string | null;
 };
-
-type IsKnown = (id: string) => boolean;
 
 const readOptions = {
   until: [],
@@ -42,132 +48,148 @@ const readOptions = {
   previewBytes: Infinity,
 } as const;
 
-export class TopicResults implements ProgramResults {
+const checkEveryMs = 400;
+const checkMsMax = 15_000;
+
+export class ProgramResults {
+  /** The results of all output topics and of the check command, in order of appearance, by input record id. */
   readonly copies = new Map<string, ProgramResult[]>();
-  foreign = 0;
+  /** The ids that the check command listed before the program started. */
+  earlierIds: ReadonlySet<string> = new Set();
+  /** Describes why the latest check failed. Null if it succeeded. */
+  checkFailure: string | null = null;
+  readonly #options: ProgramResultsOptions;
   readonly #reader: MessageReader;
-  readonly #client: ClusterClient;
-  readonly #topic: string;
+  readonly #schemas: SchemaCache;
   readonly #idOf: (scope: FilterScope) => unknown;
-  readonly #isKnown: IsKnown;
-  #positions: readonly Position[] | null = null;
+  readonly #positions = new Map<string, readonly Position[]>();
+  #foreignInTopics = 0;
+  #foreignInCheck = 0;
+  #hasCheckResults = false;
+  #nextCheckMs = 0;
 
   /** Throws FilterError if `match` is not a valid expression. */
-  constructor(client: ClusterClient, clock: Clock, topic: string, match: string | null, isKnown: IsKnown) {
-    this.#client = client;
+  constructor(options: ProgramResultsOptions) {
+    const { client, clock, registry, plan } = options;
+    this.#options = options;
     this.#reader = new MessageReader(client, clock);
-    this.#topic = topic;
-    this.#idOf = compileValue(match ?? 'key');
-    this.#isKnown = isKnown;
+    this.#schemas = new SchemaCache(registry, clock);
+    this.#idOf = compileValue(plan.match ?? 'key');
   }
 
+  /** The number of results that match no input record. Results of earlier runs are not counted. */
+  get foreign(): number {
+    return this.#foreignInTopics + this.#foreignInCheck;
+  }
+
+  /** Notes the results that exist before the program starts. */
+  async open(): Promise<void> {
+    this.earlierIds = new Set(await this.#runCheck());
+  }
+
+  /**
+   * Fetches new results. Throws if the check command fails. A topic may be unreadable while a broker is going down, so
+   * a failed read is left to the next poll.
+   */
   async poll(): Promise<void> {
-    if (this.#positions === null) {
-      await this.#client.refresh([this.#topic]);
-      const partitions = this.#client.topic(this.#topic)?.partitions ?? [];
-      this.#positions = partitions.map((_, partition) => ({ partition, offset: 0 }));
-    }
-    const answer = await this.#reader.read({ ...readOptions, topic: this.#topic, positions: this.#positions });
-    this.#positions = answer.positions;
-    for (const message of answer.messages) this.#note(message);
+    await Promise.allSettled(this.#options.plan.outputs.map((topic) => this.#pollTopic(topic)));
+    await this.#pollCheck();
   }
 
-  #note(message: RawMessageView): void {
-    const { partition, offset, timestamp, batch } = message;
-    const id = this.#idIn(message);
-    if (id === null || !this.#isKnown(id)) {
-      this.foreign += 1;
-      return;
+  async #pollTopic(topic: string): Promise<void> {
+    const { client, clock, findId } = this.#options;
+    let positions = this.#positions.get(topic) ?? [];
+    if (positions.length === 0) {
+      await client.refresh([topic]);
+      positions = (client.topic(topic)?.partitions ?? []).map((_, partition) => ({ partition, offset: 0 }));
     }
-    add(this.copies, id, { partition, offset, atMs: Number(timestamp), producerId: batch.producerId });
+    const response = await this.#reader.read({ ...readOptions, topic, positions });
+    const seenMs = clock.wallMs();
+    const decoder = await this.#decoderFor(topic, response.messages);
+    this.#positions.set(topic, response.positions);
+    for (const message of response.messages) {
+      const { partition, offset, timestamp, batch } = message;
+      const text = this.#idIn(new SearchableRecord(partition, storedRecordOf(message), decoder));
+      const id = text === null ? null : findId(text);
+      if (id === null) this.#foreignInTopics += 1;
+      else this.#add(id, { topic, partition, offset, atMs: Number(timestamp), seenMs, producerId: batch.producerId });
+    }
   }
 
-  #idIn({ partition, offset, timestamp, sequence, key, value, headers }: RawMessageView): string | null {
-    const bytes = (text: string | null): Buffer | null => (text === null ? null : Buffer.from(text, 'base64'));
-    const record = {
-      offset,
-      timestamp: Number(timestamp),
-      exactTimestamp: timestamp,
-      sequence,
-      key: bytes(key),
-      value: bytes(value),
-      headers: headers.map((header) => ({ key: header.key, value: bytes(header.value) })),
-      sizeInBytes: 0,
-    };
+  /** Throws if a schema lookup fails, so that the records are read again instead of being counted as foreign. */
+  async #decoderFor(topic: string, messages: readonly RawMessageView[]): Promise<RecordDecoder> {
+    const table = this.#schemas.tableFor(topic);
+    const decoder = new RecordDecoder(topic, undefined, table);
+    const records = messages.map(storedRecordOf);
+    for (let missing = decoder.missingSchemas(records); missing !== null; missing = decoder.missingSchemas(records)) {
+      await this.#schemas.resolve(topic, table, missing);
+    }
+    for (const lookup of [...table.key.known.values(), ...table.value.known.values()]) {
+      if (lookup.status === 'failed') throw new Error(lookup.reason);
+    }
+    return decoder;
+  }
+
+  #idIn(scope: FilterScope): string | null {
     try {
-      const id = this.#idOf(recordScope(partition, record));
-      return typeof id === 'string' || typeof id === 'number' ? String(id) : null;
+      const id = this.#idOf(scope);
+      return ['string', 'number', 'bigint'].includes(typeof id) ? String(id) : null;
     } catch {
       // A record without the requested field is not one of the program's results.
       return null;
     }
   }
-}
 
-export class CommandResults implements ProgramResults {
-  readonly copies = new Map<string, ProgramResult[]>();
-  foreign = 0;
-  readonly #clock: Clock;
-  readonly #programs: Programs;
-  readonly #plan: Pick<ProgramPlan, 'env' | 'directory'>;
-  readonly #command: readonly string[];
-  readonly #isKnown: IsKnown;
-  #nextMs = 0;
-
-  constructor(
-    clock: Clock,
-    programs: Programs,
-    plan: Pick<ProgramPlan, 'env' | 'directory'>,
-    command: readonly string[],
-    isKnown: IsKnown,
-  ) {
-    this.#clock = clock;
-    this.#programs = programs;
-    this.#plan = plan;
-    this.#command = command;
-    this.#isKnown = isKnown;
-  }
-
-  async poll(): Promise<void> {
-    if (this.#clock.monotonicMs() < this.#nextMs) return;
-    const ids = await this.#run();
-    this.#nextMs = this.#clock.monotonicMs() + checkEveryMs;
+  async #pollCheck(): Promise<void> {
+    const { clock, findId } = this.#options;
+    if (clock.monotonicMs() < this.#nextCheckMs) return;
+    const words = await this.#runCheck();
+    this.#nextCheckMs = clock.monotonicMs() + checkEveryMs;
     const counts = new Map<string, number>();
-    for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
-    this.foreign = 0;
+    this.#foreignInCheck = 0;
+    for (const word of words) {
+      const id = findId(word);
+      if (id !== null) counts.set(id, (counts.get(id) ?? 0) + 1);
+      else if (!this.earlierIds.has(word)) this.#foreignInCheck += 1;
+    }
+    this.#hasCheckResults ||= counts.size > 0;
+    const seenMs = clock.wallMs();
     for (const [id, count] of counts) {
-      if (!this.#isKnown(id)) {
-        this.foreign += count;
-        continue;
-      }
-      const atMs = this.#clock.wallMs();
-      for (let known = this.copies.get(id)?.length ?? 0; known < count; known++) {
-        add(this.copies, id, { partition: -1, offset: -1, atMs, producerId: -1 });
+      const known = this.copies.get(id)?.filter(({ topic }) => topic === null).length ?? 0;
+      for (let copy = known; copy < count; copy++) {
+        this.#add(id, { topic: null, partition: -1, offset: -1, atMs: seenMs, seenMs, producerId: -1 });
       }
     }
   }
 
-  #run(): Promise<readonly string[]> {
-    const { env, directory } = this.#plan;
-    const program: Program = this.#programs.start({ command: this.#command, env, directory });
-    const ids: string[] = [];
-    program.onLine((line) => ids.push(...line.split(/[\s,]+/).filter((word) => word !== '')));
-    return new Promise((resolve, reject) => {
-      const timer = this.#clock.at(this.#clock.monotonicMs() + checkMsMax, () => program.signal('SIGKILL'));
-      program.onExit(({ code, problem }) => {
-        timer.cancel();
-        if (code === 0) resolve(ids);
-        else reject(new Error(`the check ended with ${problem ?? `exit code ${code ?? 'none'}`}`));
-      });
-    });
+  /** A check may fail until it has listed its first result, because many programs create their table at startup. */
+  async #runCheck(): Promise<readonly string[]> {
+    const { plan, commands } = this.#options;
+    if (plan.check === null) return [];
+    const { lines, failure, isMissing } = await commands.run(plan.check, checkMsMax);
+    this.checkFailure = failure;
+    if (failure === null) return lines.flatMap((line) => line.split(/[\s,]+/).filter((word) => word !== ''));
+    if (isMissing || this.#hasCheckResults) throw new Error(`the check ended with ${failure}`);
+    return [];
+  }
+
+  #add(id: string, result: ProgramResult): void {
+    const known = this.copies.get(id);
+    if (known === undefined) this.copies.set(id, [result]);
+    else known.push(result);
   }
 }
 
-const checkEveryMs = 400;
-const checkMsMax = 15_000;
-
-function add(copies: Map<string, ProgramResult[]>, id: string, copy: ProgramResult): void {
-  const known = copies.get(id);
-  if (known === undefined) copies.set(id, [copy]);
-  else known.push(copy);
+function storedRecordOf({ offset, timestamp, sequence, key, value, headers }: RawMessageView): StoredRecord {
+  const bytes = (text: string | null): Buffer | null => (text === null ? null : Buffer.from(text, 'base64'));
+  return {
+    offset,
+    timestamp: Number(timestamp),
+    exactTimestamp: timestamp,
+    sequence,
+    key: bytes(key),
+    value: bytes(value),
+    headers: headers.map((header) => ({ key: header.key, value: bytes(header.value) })),
+    sizeInBytes: 0,
+  };
 }

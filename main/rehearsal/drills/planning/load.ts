@@ -1,7 +1,5 @@
 // Plans the topics and clients of a drill file and fills in the defaults.
 
-import { compileValue } from '../../../cluster/messages/filter-expression.ts';
-import { errorMessage } from '../../../core/error-message.ts';
 import {
   findProducerPreset,
   presets,
@@ -9,7 +7,7 @@ import {
   type ProducerSettings,
   type ProducerSettingName,
 } from '../../clients/producer-presets.ts';
-import { createProgramPlan, type ProgramPlan } from '../../program/program-plan.ts';
+import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../program/program-plan.ts';
 import type { TopicPlan } from '../drill-plan.ts';
 import type { CopierPlan, GroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { durationMs } from '../drill-values.ts';
@@ -111,23 +109,12 @@ export function planCopiers({ file, names, problem }: PlanningContext): CopierPl
 export function planPrograms({ file, names, problem }: PlanningContext): ProgramPlan[] {
   return Object.entries(file.programs).map(([name, program]) => {
     const path = ['programs', name];
-    names.topic(program.from, [...path, 'from']);
-    if (program.to !== undefined) names.topic(program.to, [...path, 'to']);
-    if (program.to === undefined && program.check === undefined) problem(path, 'a program needs to or check');
-    if (program.from === program.to) problem([...path, 'to'], 'a program can’t write the topic that it reads');
-    if (program.match !== undefined) {
-      const refusal = expressionProblem(program.match);
-      if (refusal !== null) problem([...path, 'match'], refusal);
+    const plan = createProgramPlan(name, { ...program, port: file.cluster.port });
+    for (const topic of plan.inputs) names.topic(topic, [...path, 'from']);
+    for (const topic of plan.outputs) names.topic(topic, [...path, 'to']);
+    for (const { setting, message } of findPlanProblems(plan, String)) {
+      problem(setting in program ? [...path, setting] : path, message);
     }
-    return createProgramPlan(name, program);
+    return plan;
   });
-}
-
-function expressionProblem(expression: string): string | null {
-  try {
-    compileValue(expression);
-    return null;
-  } catch (error) {
-    return errorMessage(error);
-  }
 }

@@ -1,0 +1,67 @@
+// Runs the short commands that accompany a user's program: `check`, `reset` and `send`.
+
+import type { Program, Programs } from '../../runtime/programs.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import { exitText } from './instances.ts';
+import { buildCommand, type PlaceholderValues } from './placeholders.ts';
+import type { ProgramPlan } from './program-plan.ts';
+
+export type HelperCommandsOptions = {
+  readonly clock: Clock;
+  readonly programs: Programs;
+  readonly plan: Pick<ProgramPlan, 'env' | 'directory'>;
+  /** Returns the placeholder values of the program's newest instance. */
+  readonly values: () => PlaceholderValues;
+};
+
+export type CommandOutcome = {
+  readonly lines: readonly string[];
+  /** Describes how the command failed, including its last output. Null if it exited with code 0. */
+  readonly failure: string | null;
+  /** Whether the command does not exist or is not executable, in which case repeating it cannot help. */
+  readonly isMissing: boolean;
+};
+
+const linesQuoted = 3;
+/** The exit codes with which a shell reports a command that is not executable or not found. */
+const missingCodes = [126, 127];
+
+export class HelperCommands {
+  readonly #options: HelperCommandsOptions;
+  readonly #running = new Map<Program, Promise<CommandOutcome>>();
+  #isStopped = false;
+
+  constructor(options: HelperCommandsOptions) {
+    this.#options = options;
+  }
+
+  /** Runs a command to its end, and kills it after `timeoutMs`. Never rejects. */
+  run(command: readonly string[], timeoutMs: number, more: PlaceholderValues = {}): Promise<CommandOutcome> {
+    if (this.#isStopped) return Promise.resolve({ lines: [], failure: 'the run has ended', isMissing: false });
+    const { clock, programs, plan, values } = this.#options;
+    const program = programs.start(buildCommand(command, plan, { ...values(), ...more }));
+    const lines: string[] = [];
+    program.onLine((line) => void lines.push(line));
+    let isLate = false;
+    const timer = clock.at(clock.monotonicMs() + timeoutMs, () => (isLate = program.signal('SIGKILL')));
+    const outcome = new Promise<CommandOutcome>((resolve) =>
+      program.onExit((exit) => {
+        timer.cancel();
+        const reason = isLate ? `a timeout after ${timeoutMs / 1000} s` : exitText(exit);
+        const failure = [reason, ...lines.slice(-linesQuoted).map((line) => `  ${line}`)].join('\n');
+        const isMissing = exit.problem !== null || missingCodes.includes(exit.code ?? 0);
+        resolve({ lines, failure: exit.code === 0 ? null : failure, isMissing });
+      }),
+    );
+    this.#running.set(program, outcome);
+    return outcome.finally(() => this.#running.delete(program));
+  }
+
+  /** Kills the commands that are still running and refuses new ones. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    const outcomes = [...this.#running.values()];
+    for (const program of this.#running.keys()) program.signal('SIGKILL');
+    await Promise.all(outcomes);
+  }
+}

@@ -1,0 +1,106 @@
+// Builds the key, value and headers of an input record from the plan's templates and the topic's schemas. Pure.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { createValueGenerator } from '../../serde/generator/value-generator.ts';
+import { isObject, JsonNumber, JsonProblem, parseJson, type Json } from '../../serde/json/json-tree.ts';
+import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
+import { addConfluentFraming } from '../../serde/schemas/framing.ts';
+import { createMessageWriter } from '../../serde/schemas/message-writer.ts';
+import { ValueProblem } from '../../serde/schemas/value-problem.ts';
+import type { InputSchema, InputSchemas } from '../drill-environment.ts';
+import { fillPlaceholders } from './placeholders.ts';
+import { defaultRecordTemplate, type ProgramPlan } from './program-plan.ts';
+
+type Templates = Pick<ProgramPlan, 'record' | 'key' | 'headers' | 'ids'>;
+export type RecordIdentity = { readonly id: string; readonly number: number; readonly partition: number };
+
+type RecordTexts = { readonly key: string; readonly value: string };
+export type EncodedRecord = {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly headers: readonly { readonly key: string; readonly value: Uint8Array }[];
+};
+
+function fill(template: string, { id, number, partition }: RecordIdentity): string {
+  return fillPlaceholders(template, { id, number: String(number), partition: String(partition) });
+}
+
+export function recordTexts({ record, key, ids }: Templates, identity: RecordIdentity): RecordTexts {
+  const template = record === defaultRecordTemplate && ids === 'integer' ? record.replace('"{id}"', '{id}') : record;
+  return { key: fill(key, identity), value: fill(template, identity) };
+}
+
+/** The returned function throws ClusterError if a record does not fit its schema. */
+export function createRecordEncoder(
+  plan: Templates,
+  schemas: InputSchemas | undefined,
+): (identity: RecordIdentity) => EncodedRecord {
+  const encodeKey = createPartEncoder(schemas?.key ?? null, false);
+  const encodeValue = createPartEncoder(schemas?.value ?? null, plan.record === defaultRecordTemplate);
+  return (identity) => {
+    const { key, value } = recordTexts(plan, identity);
+    const headers = Object.entries(plan.headers).map(([name, template]) => ({
+      key: name,
+      value: Buffer.from(fill(template, identity)),
+    }));
+    return { key: encodeKey(key), value: encodeValue(value), headers };
+  };
+}
+
+/**
+ * The fields that a template omits are generated once and are the same in every record. If they varied, the program
+ * might filter on them, and its results would no longer be predictable.
+ */
+function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolean): (text: string) => Uint8Array {
+  if (schema === null) return (text) => Buffer.from(text);
+  const { write, places } = createMessageWriter(schema).writing(schema.message);
+  const generated = createValueGenerator(schema, schema.message)(seededRandom('input'));
+  const form = buildFormForSchema(schema, schema.message);
+  const fields = form.kind === 'record' ? form.fields() : [];
+  const readingsOf = (text: string): readonly Json[] => {
+    const given = parseOrText(text);
+    if (!isObject(given)) return given instanceof JsonNumber ? [given, text] : [given];
+    if (!isDefaultTemplate) return [overlay(generated, given)];
+    // The default template fills `id` and `number` only where the schema has them, as numbers or else as strings.
+    const known = [...given].flatMap(([name, value]) => {
+      const field = fields.find((each) => each.name === name);
+      return field === undefined ? [] : [[name, field.type.kind === 'text' ? asText(value) : value] as const];
+    });
+    return [known, known.map(([name, value]) => [name, name === 'id' ? asText(value) : value] as const)].map((each) =>
+      overlay(generated, new Map(each)),
+    );
+  };
+  return (text) => {
+    let problem: ValueProblem | null = null;
+    for (const reading of readingsOf(text)) {
+      try {
+        return addConfluentFraming(schema.id, places, write(reading));
+      } catch (error) {
+        if (!(error instanceof ValueProblem)) throw error;
+        problem ??= error;
+      }
+    }
+    throw new ClusterError(
+      'BAD_RECORD',
+      `${text} does not fit the schema ${schema.subject}: ${problem?.message}`,
+      'change the template (--record or --key), or the form of the ids (--ids uuid or --ids integer)',
+    );
+  };
+}
+
+const asText = (value: Json): Json => (value instanceof JsonNumber ? value.text : value);
+
+function parseOrText(text: string): Json {
+  try {
+    return parseJson(text);
+  } catch (error) {
+    if (error instanceof JsonProblem) return text;
+    throw error;
+  }
+}
+
+function overlay(base: Json | undefined, given: Json): Json {
+  if (!isObject(base) || !isObject(given)) return given;
+  return new Map([...base, ...[...given].map(([name, value]) => [name, overlay(base.get(name), value)] as const)]);
+}

@@ -1,0 +1,100 @@
+// Everything around a user's program: its processes, its input, its results, and their setup and teardown.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
+import { pause } from '../../runtime/pause.ts';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
+import { HelperCommands } from './helper-commands.ts';
+import { ProgramInstances, type ProgramInstancesOptions } from './instances.ts';
+import type { ProgramPlan } from './program-plan.ts';
+import { RecordFeed } from './record-feed.ts';
+import { ProgramResults } from './results.ts';
+
+export type ProgramIoOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'beforeRestart'> & {
+  readonly world: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view' | 'programs' | 'programSetup'>;
+  readonly plan: ProgramPlan;
+  readonly client: ClusterClient;
+  /** Returns the number of records that the program has finished, which sets the pace of the feed. */
+  readonly handled: () => number;
+};
+
+const resetTimeoutMs = 120_000;
+const resetPollMs = 50;
+/** More ports than a probe or a drill has instances running at once. */
+const instancePorts = 8;
+
+export class ProgramIo {
+  readonly instances: ProgramInstances;
+  readonly feed: RecordFeed;
+  readonly results: ProgramResults;
+  readonly #options: ProgramIoOptions;
+  readonly #commands: HelperCommands;
+  readonly #freePorts: FreePortAllocator;
+  #ports: readonly number[] = [];
+
+  constructor(options: ProgramIoOptions) {
+    this.#options = options;
+    const { world, plan, client, handled, onOutput, beforeRestart } = options;
+    const { bootstrap, programs, programSetup } = world;
+    const runtime = { ...world.runtime, random: seededRandom(plan.name) };
+    const { clock } = runtime;
+    const valuesOf = (instance: number) => {
+      const registry = world.view().schemaRegistryUrl;
+      return {
+        bootstrap: bootstrap.map(({ host, port }) => `${host}:${port}`).join(','),
+        instance: String(instance),
+        port: String(this.#ports[instance - 1] ?? 0),
+        ...(registry ? { registry } : {}),
+      };
+    };
+    this.#freePorts = new FreePortAllocator(runtime);
+    this.instances = new ProgramInstances({ clock, programs, plan, valuesOf, onOutput, beforeRestart });
+    const commands = new HelperCommands({ clock, programs, plan, values: () => valuesOf(this.instances.newestNumber) });
+    this.#commands = commands;
+    this.feed = new RecordFeed({ runtime, bootstrap, plan, commands, handled });
+    const findId = (text: string): string | null => this.feed.findId(text);
+    this.results = new ProgramResults({ client, clock, plan, commands, registry: programSetup.registry, findId });
+  }
+
+  /**
+   * Prepares the cluster and the sink for the program's first start. `onPoll` is called while the reset command runs,
+   * and can throw to end the wait. Throws ClusterError.
+   */
+  async open(onPoll: () => void): Promise<void> {
+    const { world, plan } = this.#options;
+    this.#ports = await this.#freePorts.take(instancePorts);
+    const schemas = await world.programSetup.prepare(plan);
+    if (plan.reset !== null) await this.#reset(plan.reset, onPoll);
+    await this.results.open();
+    await this.feed.open(schemas, this.results.earlierIds);
+  }
+
+  /** Fetches new results. Throws if the feed or the check command has failed. */
+  async poll(): Promise<void> {
+    this.feed.requireWorking();
+    await this.results.poll();
+  }
+
+  /** Explains a lack of results by a failing `send` or `check` command. Null if neither is failing. */
+  get commandFailure(): string | null {
+    const [send, check] = [this.feed.sendFailure, this.results.checkFailure];
+    if (send !== null) return `the send command keeps ending with ${send}`;
+    return check === null ? null : `the check keeps ending with ${check}`;
+  }
+
+  /** Resolves when no process of the program or of its commands is left. */
+  async close(): Promise<void> {
+    await Promise.all([this.instances.stop(), this.#commands.stop()]);
+    await Promise.all([this.feed.close(), this.#freePorts.close()]);
+  }
+
+  async #reset(command: readonly string[], onPoll: () => void): Promise<void> {
+    const resetting = this.#commands.run(command, resetTimeoutMs);
+    const { clock } = this.#options.world.runtime;
+    while (!(await Promise.race([resetting, pause(clock, resetPollMs)]))) onPoll();
+    const { failure } = await resetting;
+    if (failure !== null) throw new ClusterError('RESET_FAILED', `the reset command ended with ${failure}`);
+  }
+}
