@@ -1,4 +1,4 @@
-// The services of the probe campaign, each with what is known to be true of it.
+// The services of the probe campaign, each with its known truth.
 
 import { join } from 'node:path';
 import { programsDirectory, type ProgramName } from './programs.ts';
@@ -12,7 +12,7 @@ export type Service = {
   readonly options: readonly string[];
   /** An `untestable` service prevents the selected moments from running, so only an undecided verdict is right. */
   readonly truth: 'sound' | 'weak' | 'untestable';
-  /** What the service does, for the report. */
+  /** A short description for the report. */
   readonly about: string;
   /** The name of the sound service that is the fix for this one, and that must pass its saved drill. */
   readonly fixedBy?: string;

@@ -104,7 +104,7 @@ const shareSessionErrors: ReadonlySet<number> = new Set([
 
 /**
  * Fails a share request before it is carried out. The handler must still run to advance the share session, so it is
- * told which topics to refuse. It neither acquires nor acknowledges their records.
+ * given the topics to refuse. It neither acquires nor acknowledges their records.
  */
 function refuseShareTopics<Request, Response>(injection: Injection<Request, Response>): HandlerResult<Response> {
   const { request, context, error, selects, claim, serve } = injection;
