@@ -1,6 +1,7 @@
 // Computes each broker's status for the stage: its process, its session with the controller and its vote.
 
 import { faultKindDefinition } from '../../../main/core/fault-kinds.ts';
+import type { Fault } from '../../../main/core/faults.ts';
 import { affectsLink, computeLinkCondition, isNetworkFault } from '../../../main/core/link-conditions.ts';
 import { formatList } from '../../text/format.ts';
 import type { ControllerElection, JournalFacts } from './journal-facts.ts';
@@ -50,7 +51,7 @@ export function buildStageBrokers(
       session: estimateSession(id, input, facts),
       vote: describeVote(id, facts, input.nowMs),
       faults: facts.faults.flatMap(({ fault }) =>
-        fault.brokerId === id && !isNetworkFault(fault) ? [faultKindDefinition(fault.kind).state(fault)] : [],
+        fault.brokerId === id && !isNetworkFault(fault) ? [faultLabel(fault)] : [],
       ),
       leaders: counts.get(id)?.leaders ?? 0,
       replicas: counts.get(id)?.replicas ?? 0,
@@ -83,4 +84,9 @@ function describeVote(id: number, facts: JournalFacts, nowMs: number): string | 
   if (election.candidate !== id) return election.voters.has(id) ? `Voted for broker ${election.candidate}` : null;
   const voters = [...new Set([id, ...election.voters])].sort((one, other) => one - other);
   return election.isWon ? `Elected by ${formatList(voters)}` : 'Candidate for controller';
+}
+
+/** The full description of an `error` fault is too long for a broker's card. */
+function faultLabel(fault: Fault): string {
+  return fault.kind === 'error' ? `fails ${fault.api}` : faultKindDefinition(fault.kind).state(fault);
 }
