@@ -32,7 +32,7 @@ import { didYouMean, UsageError } from '../usage.ts';
 const exitCodes: Readonly<Record<GuardVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
 const incompleteNote = 'highwater: --fail-on cannot pass, because some data could not be read';
 
-export function run(args: string[], io = processConsole()): Promise<number> {
+export async function run(args: string[], io = processConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.check);
   rejectCombination(parsed, 'without', 'observe');
   rejectCombination(parsed, 'without', 'ignore');

@@ -7,6 +7,7 @@ import {
   type ShapeLogDir,
 } from '../../contract/cluster-shape.ts';
 import { errorMessage } from '../../core/error-message.ts';
+import { NetworkError } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
@@ -71,7 +72,13 @@ async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps):
   const resourceType = configResourceType.broker;
   const resources = [{ resourceType, resourceName: String(id), configurationKeys: [...shapeBrokerSettings] }];
   const subject = `broker ${id}`;
-  const response = await gaps.attempt('broker-settings', [subject], client.send(id, describeConfigsApi, { resources }));
+  const request = client.send(id, describeConfigsApi, { resources }).catch((error: unknown) => {
+    // This is the first request to each broker. If a broker hangs, all later requests to it fail at once instead of
+    // waiting for their own timeouts.
+    if (error instanceof NetworkError && error.code === 'timeout') client.noteSilent(id, true);
+    throw error;
+  });
+  const response = await gaps.attempt('broker-settings', [subject], request);
   if (response === null) return null;
   const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
   if (!gaps.accepts('broker-settings', errorCode, subject)) return null;

@@ -32,8 +32,8 @@ export async function readCluster(client: ClusterClient, clock: Clock): Promise<
   const gaps = new ShapeGaps();
   const metadata = await client.metadata(metadataTimeoutMs);
   const quorum = await readQuorum(client, gaps);
-  const [brokers, topics, isElrEnabled] = await Promise.all([
-    readBrokers(client, metadata, gaps),
+  const brokers = await readBrokers(client, metadata, gaps);
+  const [topics, isElrEnabled] = await Promise.all([
     readTopics(client, metadata, quorum.isQuorumUnreachable !== true, gaps),
     readIsElrEnabled(client, gaps),
     detectHiddenGroups(client, gaps),

@@ -257,7 +257,8 @@ function checkExpiry(evidence: Evidence, all: readonly Tracked[], committing: Re
     const topics = distinct((offsets ?? []).map(({ topic }) => topic)).filter(
       (name) => !subscribedTopics.includes(name),
     );
-    const since = isEmpty && type === 'classic' && protocolType !== '' ? 'the last member left' : 'the last commit';
+    const since =
+      isEmpty && type === 'classic' && protocolType !== '' ? 'when the last member left' : 'the last commit';
     const cause = isEmpty ? 'no members' : 'no longer subscribed';
     const line = `${groupId} on ${formatList(topics)}: ${cause}, counted from ${since}`;
     return topics.length === 0 ? [] : [{ groupId, topics, line }];

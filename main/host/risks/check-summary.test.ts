@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import { judgeCheck, judgeOutage, summarizeCheck, summarizeOutage } from './check-summary.ts';
+import { reportOf } from './evidence.test-kit.ts';
+import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
+
+const broker = (id: number) => [{ kind: 'broker', id } as const];
+const tight = topicShape('orders', undefined, { 'min.insync.replicas': '3' });
+
+test('a guard fails at or above its level, unless the finding or its check is ignored', () => {
+  const report = reportOf(clusterShape({ topics: [tight] }));
+  expect(judgeCheck(report, 'critical', [])).toBe('passed');
+  expect(judgeCheck(report, 'warning', [])).toBe('failed');
+  expect(judgeCheck(report, 'info', ['single-replica'])).toBe('failed');
+  expect(judgeCheck(report, 'info', ['restart-stops-writes'])).toBe('passed');
+});
+
+test('a guard does not pass if missing data could hide a finding of its level', () => {
+  const report = reportOf(clusterShape(), { gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }] });
+  expect(judgeCheck(report, 'critical', [])).toBe('passed');
+  expect(judgeCheck(report, 'warning', [])).toBe('incomplete');
+  expect(judgeCheck(report, 'warning', ['producers'])).toBe('passed');
+  expect(judgeCheck(report, 'warning', ['producer-ids'])).toBe('passed');
+});
+
+test('the guard of an outage passes only if nothing stops and nothing is unknown', () => {
+  expect(judgeOutage(summarizeOutage(clusterShape(), broker(2)))).toBe('passed');
+  expect(judgeOutage(summarizeOutage(clusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
+  expect(judgeOutage(summarizeOutage(clusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
+});
+
+test('an outage of a broker or rack that does not exist is an error', () => {
+  expect(() => summarizeOutage(clusterShape(), broker(9))).toThrow('this cluster has no broker:9');
+  expect(() => summarizeOutage(clusterShape(), [{ kind: 'rack', name: 'A' }])).toThrow('this cluster has no rack:A');
+});
+
+test('the reports escape names that come from the cluster', () => {
+  const single = topicShape('audit', [[2]]);
+  const shape = clusterShape({ topics: [single], groups: [groupShape('<img src=x>', [single])] });
+  for (const html of [
+    renderCheckReportHtml('<b>', summarizeCheck(reportOf(shape))),
+    renderOutageReportHtml('<b>', summarizeOutage(shape, broker(2))),
+  ]) {
+    expect(html).toContain('&lt;img src=x&gt;');
+    expect(html).not.toContain('<img');
+  }
+});

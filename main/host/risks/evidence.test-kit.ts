@@ -1,0 +1,38 @@
+// Runs the checks on a shape from the test builders.
+
+import type { ClusterShape } from '../../contract/cluster-shape.ts';
+import type { CheckReport, Finding } from '../../contract/findings.ts';
+import { buildCheckReport } from './check-report.ts';
+import type { Evidence } from './evidence.ts';
+
+/** Returns the evidence of an earlier sample that was taken `agoMs` before the shape of the test builders. */
+export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<Evidence, 'earlier'> {
+  return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };
+}
+
+/** By default, nothing changed between the two samples, and no record is old. */
+export function reportOf(shape: ClusterShape, overrides: Partial<Evidence> = {}): CheckReport {
+  return buildCheckReport({
+    shape,
+    logDirs: new Map(),
+    ...earlierSample(shape),
+    maxTimestamps: new Map(),
+    expiringBelow: new Map(),
+    waitingBelow: new Map(),
+    nextRecords: new Map(),
+    producerCounts: new Map(),
+    hangingTransactions: [],
+    gaps: [],
+    ...overrides,
+  });
+}
+
+export function findingIds(shape: ClusterShape, overrides: Partial<Evidence> = {}): string[] {
+  return reportOf(shape, overrides).findings.map(({ id }) => id);
+}
+
+export function findingOf(shape: ClusterShape, id: string, overrides: Partial<Evidence> = {}): Finding {
+  const found = reportOf(shape, overrides).findings.find((each) => each.id === id);
+  if (found === undefined) throw new Error(`no finding ${id} among ${findingIds(shape, overrides).join(', ')}`);
+  return found;
+}

@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest';
+import { clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import type { Settings, ShapeGroup, ShapePartition } from '../../contract/cluster-shape.ts';
+import { earlierSample, findingIds, findingOf } from './evidence.test-kit.ts';
+
+const dayMs = 86_400_000;
+const empty = { memberCount: 0, state: 'Empty', subscribedTopics: [], assignment: [] };
+
+type Options = { group?: Partial<ShapeGroup>; log?: Partial<ShapePartition>; settings?: Settings };
+
+/** Builds a cluster with a group that has these offsets in `orders`, whose partitions end at offset 100. */
+function committedAt(committed: readonly number[], { group, log, settings }: Options = {}) {
+  const partitions = committed.map(() => ({ replicas: [1, 2, 3], ...log }));
+  const orders = topicShape('orders', partitions, settings);
+  const offsets = committed.map((offset, partition) => ({ topic: 'orders', partition, offset }));
+  return clusterShape({ topics: [orders], groups: [groupShape('billing', [orders], { offsets, ...group })] });
+}
+
+describe('retention', () => {
+  test('has overtaken a group whose offset is below the log start', () => {
+    const log = { logStartOffset: 50 };
+    expect(findingOf(committedAt([40], { log }), 'retention-overtakes-group:lost')).toMatchObject({
+      level: 'critical',
+      details: ['billing on orders: 10 offsets deleted unread'],
+    });
+    expect(findingIds(committedAt([50], { log }))).toEqual([]);
+    expect(findingIds(committedAt([40], { log, settings: { 'cleanup.policy': 'compact' } }))).toEqual([]);
+  });
+
+  test('is about to overtake a group that has not read the oldest records', () => {
+    const evidence = { expiringBelow: new Map([['orders-0', 30]]) };
+    expect(findingOf(committedAt([20]), 'retention-overtakes-group:time', evidence).fix.actions).toEqual([
+      { kind: 'set-topic-settings', topic: 'orders', settings: { 'retention.ms': String(14 * dayMs) } },
+    ]);
+    expect(findingIds(committedAt([30]), evidence)).toEqual([]);
+  });
+
+  test('by size is about to overtake a group whose lag fills the limit, or on which the log start gains', () => {
+    const settings = { 'retention.bytes': '10000' };
+    expect(findingIds(committedAt([15], { settings }))).toEqual(['retention-overtakes-group:size']);
+    expect(findingIds(committedAt([25], { settings }))).toEqual([]);
+    const now = committedAt([70], { settings, log: { logStartOffset: 50 } });
+    expect(findingIds(now, earlierSample(committedAt([60], { settings })))).toEqual(['retention-overtakes-group:size']);
+    expect(findingIds(now, earlierSample(committedAt([20], { settings })))).toEqual([]);
+  });
+
+  test('an offset beyond the log end gets a reset command, in which the group id is quoted', () => {
+    const shape = committedAt([101, 100], { group: { groupId: "it's $(x)" } });
+    expect(findingOf(shape, 'retention-overtakes-group:beyond-end').fix.commands).toEqual([
+      String.raw`kafka-consumer-groups.sh --bootstrap-server "$BOOTSTRAP" '--group=it'\''s $(x)' --reset-offsets --to-earliest --topic orders:0 --execute`,
+    ]);
+  });
+});
+
+describe('a stalled group', () => {
+  const waitingBelow = new Map([['orders-0', 90]]);
+
+  test('has lag and no members, unless a consumer without membership commits', () => {
+    const shape = committedAt([40], { group: empty });
+    expect(findingIds(shape)).toContain('stalled-group:no-members');
+    expect(findingIds(shape, earlierSample(committedAt([30], { group: empty })))).toEqual([]);
+  });
+
+  test('is not reported for a lag that may be a transaction marker, or that consists of deleted records', () => {
+    const stalled = 'stalled-group:no-members';
+    const one = committedAt([99], { group: empty });
+    expect(findingIds(one)).not.toContain(stalled);
+    expect(findingIds(one, { nextRecords: new Map([['orders-0@99', 99]]) })).toContain(stalled);
+    const markers = { nextRecords: new Map([['orders-0@97', Infinity]]) };
+    expect(findingIds(committedAt([97], { group: empty }), markers)).not.toContain(stalled);
+    expect(findingIds(committedAt([5], { group: empty, log: { logStartOffset: 100 } }))).not.toContain(stalled);
+  });
+
+  test('has a partition that does not advance while others do', () => {
+    const evidence = { waitingBelow, ...earlierSample(committedAt([40, 80])) };
+    expect(findingOf(committedAt([40, 90]), 'stalled-group:stuck', evidence).affected.partitions).toEqual(['orders-0']);
+    expect(findingIds(committedAt([41, 90]), evidence)).toEqual([]);
+  });
+
+  test('is only suspected after a short observation, and only if its records are old', () => {
+    const shape = committedAt([40]);
+    expect(findingIds(shape)).toEqual([]);
+    expect(findingIds(shape, { waitingBelow })).toEqual(['stalled-group:possibly-stuck']);
+    expect(findingIds(shape, earlierSample(shape, 60_000))).toEqual(['stalled-group:stuck']);
+  });
+
+  test('leaves a partition unassigned in both samples', () => {
+    const assignment = [{ topic: 'orders', partitions: [0] }];
+    const shape = committedAt([100, 100], { group: { assignment } });
+    expect(findingOf(shape, 'stalled-group:unassigned').affected.partitions).toEqual(['orders-1']);
+    const rebalancing = committedAt([100, 100], { group: { assignment, state: 'Reconciling' } });
+    expect(findingIds(shape, earlierSample(rebalancing))).toEqual([]);
+  });
+});
+
+describe('offsets may expire', () => {
+  test.each([
+    [empty, 'no members, counted from when the last member left'],
+    [{ ...empty, type: 'consumer' as const }, 'no members, counted from the last commit'],
+    [{ ...empty, protocolType: '' }, 'no members, counted from the last commit'],
+    [{ subscribedTopics: ['other'] }, 'no longer subscribed, counted from the last commit'],
+  ])('for the group %j', (group, text) => {
+    expect(findingOf(committedAt([100], { group }), 'offsets-expire').details).toEqual([`billing on orders: ${text}`]);
+  });
+
+  test('at the next deployment of a KIP-848 group on an idle partition, but not of a classic group', () => {
+    const idleFor = (days: number) => ({
+      maxTimestamps: new Map([['orders-0', clusterShape().readWallMs - days * dayMs]]),
+    });
+    const modern = committedAt([100], { group: { type: 'consumer' } });
+    expect(findingIds(modern, idleFor(8))).toEqual(['offsets-expire:on-restart']);
+    expect(findingIds(modern, idleFor(6))).toEqual([]);
+    expect(findingIds(committedAt([100]), idleFor(8))).toEqual([]);
+  });
+});

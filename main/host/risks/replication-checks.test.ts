@@ -1,0 +1,212 @@
+import { describe, expect, test } from 'vitest';
+import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import type { ClusterShape, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { FixAction } from '../../contract/findings.ts';
+import { findingIds, findingOf, reportOf } from './evidence.test-kit.ts';
+
+const minimum = (value: number) => ({ 'min.insync.replicas': String(value) });
+const withTopics = (...topics: ShapeTopic[]): ClusterShape => clusterShape({ topics });
+const voters = (...ids: number[]) => ({ leaderId: 1, voters: ids.map((id) => ({ id, isCaughtUp: true })) });
+const inRacks = (racks: string) => [...racks].map((rack, index) => brokerShape(index + 1, rack));
+
+function apply(shape: ClusterShape, actions: readonly FixAction[]): ClusterShape {
+  const moves = actions.flatMap((action) => (action.kind === 'move-replicas' ? action.moves : []));
+  const topics = shape.topics.map(({ name, partitions, explicitSettings }) => {
+    const changes = actions.flatMap((each) => (each.kind === 'set-topic-settings' && each.topic === name ? each : []));
+    const placement = partitions.map(
+      ({ partition, replicas }) =>
+        moves.find((move) => move.topic === name && move.partition === partition) ?? { replicas },
+    );
+    return topicShape(name, placement, { ...explicitSettings, ...changes[0]?.settings });
+  });
+  return { ...shape, topics };
+}
+
+test('a well-configured cluster has no findings, and passes all fifteen checks', () => {
+  const orders = topicShape('orders');
+  const report = reportOf(clusterShape({ topics: [orders], groups: [groupShape('billing', [orders])] }));
+  expect(report).toMatchObject({ findings: [], notChecked: [] });
+  expect(report.passed).toHaveLength(15);
+});
+
+describe('topics with one replica', () => {
+  test('share one finding that names their groups, and are not reported as unwritable', () => {
+    const [audit, logs] = [topicShape('audit', [[2], [2], [3]]), topicShape('logs', [[2]])];
+    const shape = clusterShape({ topics: [audit, logs], groups: [groupShape('archiver', [audit])] });
+    expect(findingIds(shape)).toEqual(['single-replica']);
+    expect(findingOf(shape, 'single-replica')).toMatchObject({
+      title: '2 topics have only one replica',
+      affected: { topics: ['audit', 'logs'], groups: ['archiver'], brokers: [2, 3] },
+      details: [
+        'audit, partitions 0–1: only on broker 2',
+        'audit, partition 2: only on broker 3',
+        'logs: only on broker 2',
+      ],
+      outage: { brokers: [2], rack: null },
+    });
+  });
+
+  test('are no finding on a cluster of one broker', () => {
+    const topics = [
+      topicShape('__consumer_offsets', [[1]], { 'cleanup.policy': 'compact' }),
+      topicShape('audit', [[1]]),
+    ];
+    expect(findingIds(clusterShape({ brokers: [brokerShape(1, 'a')], quorum: voters(1), topics }))).toEqual([]);
+  });
+
+  test('are predicted from the defaults only if topics are created automatically', () => {
+    const withDefaults = (autoCreate: string) => {
+      const settings = { 'default.replication.factor': '1', 'auto.create.topics.enable': autoCreate };
+      return clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
+    };
+    expect(findingIds(withDefaults('true'))).toEqual(['single-replica:defaults']);
+    expect(findingIds(withDefaults('false'))).toEqual([]);
+  });
+});
+
+test.each([
+  [[1, 2, 3], 3, ['restart-stops-writes']],
+  [[1, 2], 2, ['restart-stops-writes']],
+  [[1, 2], 3, ['restart-stops-writes']],
+  [[1, 2, 3], 2, []],
+  [[1, 2, 3], 1, ['single-copy-acks']],
+])('replicas %j with min.insync.replicas=%i give the findings %j', (replicas, value, ids) => {
+  expect(findingIds(withTopics(topicShape('orders', [replicas], minimum(value))))).toEqual(ids);
+});
+
+test('unclean elections make a minimum of 1 critical, but are no finding with a minimum of 2', () => {
+  const unclean = (value: number) =>
+    withTopics(topicShape('orders', undefined, { ...minimum(value), 'unclean.leader.election.enable': 'true' }));
+  expect(reportOf(unclean(1)).findings).toMatchObject([{ id: 'single-copy-acks:unclean', level: 'critical' }]);
+  expect(findingIds(unclean(2))).toEqual([]);
+});
+
+describe('internal topics', () => {
+  test('are judged by their actual replicas, and affect only the groups that are stored in weak partitions', () => {
+    const offsets = topicShape('__consumer_offsets', [[1, 2, 3], [2], [3, 1, 2]], { 'cleanup.policy': 'compact' });
+    const groups = ['a', 'b', 'c'].map((groupId) => groupShape(groupId, []));
+    expect(reportOf(clusterShape({ topics: [offsets], groups })).findings).toMatchObject([
+      { id: 'weak-internal-topic:__consumer_offsets', affected: { groups: ['a'] } },
+    ]);
+  });
+
+  test('are judged by the brokers’ setting only until they exist', () => {
+    const settings = { 'offsets.topic.replication.factor': '1' };
+    const shape = clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
+    expect(findingIds(shape)).toEqual([]);
+    expect(findingIds({ ...shape, topics: [] })).toEqual(['weak-internal-topic:defaults']);
+  });
+});
+
+describe('brokers that are not safe to stop', () => {
+  const withIsr = (inSyncReplicas: number[]) =>
+    withTopics(topicShape('orders', [{ replicas: [1, 2, 3], inSyncReplicas }]));
+
+  test.each([
+    [[1, 2], 'unsafe-to-stop:at-minimum', [1, 2]],
+    [[1], 'unsafe-to-stop:below-minimum', [1, 2, 3]],
+    [[], 'unsafe-to-stop:offline', [1, 2, 3]],
+  ])('the ISR %j gives %s for the brokers %j', (inSyncReplicas, id, brokers) => {
+    expect(reportOf(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
+  });
+
+  test('do not include one that a reassignment is adding', () => {
+    const moving = (inSyncReplicas: number[]) => {
+      const partition = { replicas: [1, 2, 3, 4], inSyncReplicas, move: { adding: [4], removing: [3] } };
+      return clusterShape({ brokers: inRacks('abcc'), topics: [topicShape('orders', [partition])] });
+    };
+    expect(findingIds(moving([1, 2, 3]))).toEqual([]);
+    expect(findingOf(moving([1]), 'unsafe-to-stop:below-minimum').affected.brokers).toEqual([1, 2, 3]);
+  });
+});
+
+describe('racks', () => {
+  const onRacks = (replicas: number[]) =>
+    clusterShape({ brokers: inRacks('abcaab'), topics: [topicShape('orders', [replicas])] });
+
+  test.each([
+    [[1, 4, 5], ['rack-loss:offline:a']],
+    [[1, 4, 2], ['rack-loss:writes:a']],
+    [[1, 4, 2, 6], []],
+  ])('the replicas %j give the findings %j', (replicas, ids) => {
+    expect(findingIds(onRacks(replicas))).toEqual(ids);
+  });
+
+  test('a broker without a rack is a finding only if others have one', () => {
+    const brokers = (rack: string | null) => [brokerShape(1, rack), brokerShape(2, null), brokerShape(3, null)];
+    expect(findingIds(clusterShape({ brokers: brokers('a') }))).toEqual(['rack-loss:no-rack']);
+    expect(findingIds(clusterShape({ brokers: brokers(null) }))).toEqual([]);
+  });
+
+  test('a single rack is one finding', () => {
+    expect(findingIds(clusterShape({ brokers: inRacks('aaa') }))).toEqual(['rack-loss:single-rack']);
+  });
+});
+
+describe('the quorum', () => {
+  const behind = { leaderId: 1, voters: [1, 2, 3].map((id) => ({ id, isCaughtUp: id !== 3 })) };
+
+  test.each([
+    ['two voters', voters(1, 2), ['fragile-quorum:node']],
+    ['a voter that is behind', behind, ['fragile-quorum:node']],
+    ['half of the voters in one rack', voters(1, 2, 3, 4), ['fragile-quorum:rack:a']],
+    ['two of five voters in one rack', voters(1, 2, 3, 4, 5), []],
+  ])('with %s', (_, quorum, ids) => {
+    expect(findingIds(clusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
+  });
+
+  test('of dedicated controllers has unknown racks, and does not pass', () => {
+    const { findings, notChecked, passed } = reportOf(clusterShape({ quorum: voters(101, 102, 103) }));
+    expect(findings).toEqual([]);
+    expect(notChecked).toMatchObject([{ id: 'controller-racks' }]);
+    expect(passed).not.toContain('fragile-quorum');
+  });
+});
+
+describe('fixes', () => {
+  const weak = [
+    topicShape('single', [[1], [2]]),
+    topicShape('tight', [[1, 2, 3]], minimum(3)),
+    topicShape('pair', [[1, 2]]),
+    topicShape('lax', [[1, 4, 2]], { ...minimum(1), 'unclean.leader.election.enable': 'true' }),
+    topicShape('huddled', [[1, 4, 2]]),
+  ];
+
+  test.each(['abca', 'abba'])('leave no replication finding on the racks %s', (racks) => {
+    // Dedicated controllers keep the quorum's findings out of the result.
+    const shape = clusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
+    const actions = reportOf(shape).findings.flatMap(({ fix }) => fix.actions);
+    expect(findingIds(shape).length).toBeGreaterThanOrEqual(4);
+    expect(findingIds(apply(shape, actions))).toEqual([]);
+  });
+
+  test('move the replicas and wait before they raise the minimum', () => {
+    const { commands } = findingOf(withTopics(topicShape('audit', [[2]], minimum(1))), 'single-replica').fix;
+    expect(commands).toEqual([
+      `echo '{"version":1,"partitions":[{"topic":"audit","partition":0,"replicas":[2,1,3]}]}' > reassignment.json`,
+      expect.stringMatching(/^kafka-reassign-partitions.sh .* --execute$/),
+      expect.stringMatching(/^while kafka-reassign-partitions.sh .* --verify/),
+      'kafka-configs.sh --bootstrap-server "$BOOTSTRAP" --alter --topic audit --add-config min.insync.replicas=2',
+    ]);
+  });
+
+  test('do not lower the minimum to 1 on two brokers', () => {
+    const offsets = topicShape('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
+    const shape = clusterShape({ brokers: inRacks('ab'), topics: [offsets] });
+    expect(findingOf(shape, 'weak-internal-topic:__consumer_offsets').fix).toMatchObject({
+      text: expect.stringContaining('need a third broker'),
+      actions: [],
+    });
+  });
+});
+
+test('orders the findings by level, and then by harm', () => {
+  const topics = [
+    topicShape('lax', undefined, minimum(1)),
+    topicShape('tight', undefined, minimum(3)),
+    topicShape('_schemas'),
+    topicShape('single', [[1]]),
+  ];
+  const ids = ['single-replica', 'state-topic-cleanup:policy', 'restart-stops-writes', 'single-copy-acks'];
+  expect(findingIds(withTopics(...topics))).toEqual(ids);
+});

@@ -1,0 +1,130 @@
+// Tests the checks of disks and of log contents.
+
+import { describe, expect, test } from 'vitest';
+import { brokerShape, clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import type { Settings, ShapeLogDir } from '../../contract/cluster-shape.ts';
+import { findingIds, findingOf, reportOf } from './evidence.test-kit.ts';
+
+const withTopic = (name: string, settings: Settings = {}) =>
+  clusterShape({ topics: [topicShape(name, undefined, settings)] });
+
+describe('disks', () => {
+  const dir = { path: '/data', error: null, totalBytes: 100e9, usableBytes: 90e9, replicaBytes: 0 };
+  const withDir = (overrides: Partial<ShapeLogDir>) => {
+    const first = brokerShape(1, 'a', { logDirs: [{ ...dir, ...overrides }] });
+    return clusterShape({ brokers: [first, brokerShape(2, 'b'), brokerShape(3, 'c')] });
+  };
+
+  test.each([
+    [{ usableBytes: 21e9 }, []],
+    [{ usableBytes: 19e9 }, [{ id: 'disk-filling:full', level: 'warning' }]],
+    [{ usableBytes: 4e9 }, [{ id: 'disk-filling:full', level: 'critical' }]],
+    [{ error: 'KAFKA_STORAGE_ERROR', totalBytes: null }, [{ id: 'disk-filling:failed' }]],
+  ])('a directory with %j', (overrides, findings) => {
+    expect(reportOf(withDir(overrides)).findings).toMatchObject(findings);
+  });
+
+  test('a disk of unknown size is not checked', () => {
+    expect(reportOf(withDir({ totalBytes: null })).notChecked).toMatchObject([
+      { id: 'disk-sizes', subjects: ['broker 1'] },
+    ]);
+  });
+
+  test('growth is a finding unless retention limits it first', () => {
+    const sized = (sizeBytes: number) =>
+      new Map([[1, [{ dir, replicas: [{ topic: 'orders', partition: 0, sizeBytes }] }]]]);
+    const growing = (settings: Settings) => {
+      const shape = withTopic('orders', settings);
+      const earlier = { shape: { ...shape, readWallMs: shape.readWallMs - 10_000 }, logDirs: sized(0) };
+      return findingIds(shape, { earlier, logDirs: sized(20e6) });
+    };
+    expect(growing({})).toEqual(['disk-filling:growth']);
+    expect(growing({ 'retention.ms': '3600000' })).toEqual([]);
+    expect(growing({ 'retention.bytes': '1000000000' })).toEqual([]);
+  });
+
+  test.each<[string, Settings, boolean]>([
+    ['events', { 'retention.ms': '-1' }, true],
+    ['events', { 'cleanup.policy': '' }, true],
+    ['events', { 'retention.ms': '-1', 'retention.bytes': '1000' }, false],
+    ['events', { 'retention.ms': '-1', 'cleanup.policy': 'compact, delete' }, false],
+    ['events', { 'retention.ms': '-1', 'remote.storage.enable': 'true', 'local.retention.ms': '1000' }, false],
+    ['app-join-repartition', { 'retention.ms': '-1' }, false],
+    ['__share_group_state', { 'retention.ms': '-1' }, false],
+  ])('%s with %j is unbounded: %s', (name, settings, isUnbounded) => {
+    expect(findingIds(withTopic(name, settings))).toEqual(isUnbounded ? ['disk-filling:unbounded'] : []);
+  });
+});
+
+test('a transaction can be aborted only if every coordinator denies knowing it', () => {
+  const producer = { topic: 'orders', partition: 1, producerId: 7, producerEpoch: 0, coordinatorEpoch: 2 };
+  const findings = (doubt: string | null) =>
+    reportOf(withTopic('orders'), { hangingTransactions: [{ ...producer, firstOffset: 40, lastWallMs: 0, doubt }] })
+      .findings;
+  expect(findings(null)).toMatchObject([
+    { level: 'critical', fix: { actions: [{ kind: 'abort-transaction', ...producer }] } },
+  ]);
+  expect(findings('broker 2 does not answer')).toMatchObject([
+    { level: 'warning', fix: { commands: [], actions: [] } },
+  ]);
+});
+
+describe('state topics', () => {
+  test.each([
+    [['_schemas'], true],
+    [['connect-offsets'], true],
+    [['docker-connect-configs', 'docker-connect-status'], true],
+    [['connect-cluster-offsets', 'connect-cluster-configs'], true],
+    [['mm2-configs.east.internal', 'mm2-status.east.internal'], true],
+    [['vehicle-connect-status'], false],
+    [['connection-status', 'connection-config'], false],
+  ])('%j must not use retention: %s', (names, isState) => {
+    const withPolicy = (policy: string) =>
+      clusterShape({ topics: names.map((name) => topicShape(name, undefined, { 'cleanup.policy': policy })) });
+    expect(reportOf(withPolicy('compact,delete')).findings).toMatchObject(
+      isState ? [{ affected: { topics: names } }] : [],
+    );
+    expect(findingIds(withPolicy('compact'))).toEqual([]);
+  });
+
+  test('a partition of __consumer_offsets above 1 GB means that the cleaner has stopped', () => {
+    const sized = (sizeBytes: number) => {
+      const partitions = [{ replicas: [1, 2, 3], sizeBytes }];
+      return clusterShape({ topics: [topicShape('__consumer_offsets', partitions, { 'cleanup.policy': 'compact' })] });
+    };
+    expect(findingIds(sized(1.1e9))).toEqual(['state-topic-cleanup:cleaner']);
+    expect(findingIds(sized(0.9e9))).toEqual([]);
+  });
+});
+
+test.each([
+  [1200, 1300, ['warning']],
+  [1200, 1200, ['info']],
+  [999, null, []],
+])('%i producer ids, and then %s, give the levels %j', (first, now, levels) => {
+  const { findings } = reportOf(withTopic('orders'), { producerCounts: new Map([['orders-0', { first, now }]]) });
+  expect(findings.map(({ level }) => level)).toEqual(levels);
+});
+
+describe('timestamps', () => {
+  const nowMs = clusterShape().readWallMs;
+  const largest = (timestamp: number) => ({ maxTimestamps: new Map([['orders-0', timestamp]]) });
+
+  test.each([
+    ['two hours ahead', nowMs + 7_200_000, ['timestamps-defeat-retention:future']],
+    ['ten minutes ahead', nowMs + 600_000, []],
+    ['in seconds', nowMs / 1000, ['timestamps-defeat-retention:past']],
+    ['a day old', nowMs - 86_400_000, []],
+  ])('that are %s', (_, timestamp, ids) => {
+    expect(findingIds(withTopic('orders'), largest(timestamp))).toEqual(ids);
+    expect(findingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual([]);
+  });
+
+  test('the fix limits them only if the cluster has the setting', () => {
+    const setting = 'message.timestamp.after.max.ms';
+    const actions = (settings: Settings) =>
+      findingOf(withTopic('orders', settings), 'timestamps-defeat-retention:future', largest(2 * nowMs)).fix.actions;
+    expect(actions({ [setting]: '9223372036854775807' })).toMatchObject([{ settings: { [setting]: '3600000' } }]);
+    expect(actions({})).toEqual([]);
+  });
+});

@@ -1,0 +1,48 @@
+// Tests the options and exit codes of `highwater check` against a real cluster.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { run } from '../../app/cli/commands/check.ts';
+import { runCaptured } from '../../app/cli/console.test-kit.ts';
+import { TestCluster } from '../support/cluster.ts';
+
+let cluster: TestCluster;
+
+beforeAll(async () => {
+  cluster = await TestCluster.up('--ephemeral', '--racks', 'a,b,c', '--topic', 'audit:3:1');
+});
+
+afterAll(() => cluster.down());
+
+const check = (...options: string[]) => runCaptured(run, ['--bootstrap', cluster.ready.bootstrap, ...options]);
+
+test('prints the findings and saves a report, and fails only with --fail-on', async () => {
+  const path = join(cluster.ready.dataDir, 'check.html');
+  const { code, stdout } = await check('--report', path);
+  expect(code).toBe(0);
+  expect(stdout).toContain('CRITICAL  1 topic has only one replica  [single-replica]');
+  expect(stdout).toMatch(/^rack b +Not safe +1 /m);
+  expect(readFileSync(path, 'utf8')).toContain('1 topic has only one replica');
+  const guarded = await check('--fail-on', 'critical', '--json');
+  expect(guarded.code).toBe(1);
+  expect(JSON.parse(guarded.stdout)).toMatchObject({ verdict: 'failed', counts: { brokers: 3, partitions: 3 } });
+});
+
+test('--without predicts an outage, and rejects a broker that does not exist', async () => {
+  const { code, stdout } = await check('--without', 'broker:2', '--fail-on', 'critical', '--json');
+  expect(code).toBe(1);
+  const offline = [expect.stringMatching(/^audit-\d$/)];
+  expect(JSON.parse(stdout)).toMatchObject({ offline, writesRefused: [], groupsStopped: [] });
+  expect(await check('--without', 'broker:9')).toMatchObject({ code: 1, stderr: 'this cluster has no broker:9' });
+});
+
+test.each([
+  ['--without', '2'],
+  ['--fail-on', 'high'],
+  ['--observe', '1h'],
+  ['--ignore', 'single-replica'],
+  ['--ignore', 'single-replcia', '--fail-on', 'info'],
+])('%s %s is a usage error', async (...options) => {
+  expect(await check(...options)).toMatchObject({ code: 2, stdout: '' });
+});
