@@ -14,6 +14,7 @@ export function toOutageCluster(shape: ClusterShape): OutageCluster {
   return {
     brokers: shape.brokers.map(({ id, rack, isRackKnown, isFenced }) => ({ id, rack, isRackKnown, isUp: !isFenced })),
     voters: shape.quorum?.voters ?? null,
+    isQuorumUnreachable: shape.isQuorumUnreachable === true,
     topics: shape.topics.map((topic) => ({
       ...topic,
       partitions: topic.partitions.map((partition) => ({

@@ -53,6 +53,8 @@ export type OutageGroup = {
 export type OutageCluster = {
   readonly brokers: readonly OutageBroker[];
   readonly voters: readonly OutageVoter[] | null;
+  /** True if the quorum has already lost its leader, in which case its voters cannot be read. */
+  readonly isQuorumUnreachable?: boolean;
   /** All topics, including the internal ones. */
   readonly topics: readonly OutageTopic[];
   readonly groups: readonly OutageGroup[];

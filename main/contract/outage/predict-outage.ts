@@ -94,10 +94,11 @@ export function resolveOutage(
 }
 
 function predictQuorum(
-  { brokers, voters }: OutageCluster,
+  { brokers, voters, isQuorumUnreachable }: OutageCluster,
   stopped: ReadonlySet<number>,
   losesRack: boolean,
 ): QuorumOutcome {
+  if (isQuorumUnreachable === true) return { isLost: true };
   if (voters === null || voters.length === 0) {
     return {
       isLost: null,

@@ -27,6 +27,7 @@ test('the guard of an outage passes only if nothing stops and nothing is unknown
   expect(judgeOutage(summarizeOutage(clusterShape(), broker(2)))).toBe('passed');
   expect(judgeOutage(summarizeOutage(clusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
   expect(judgeOutage(summarizeOutage(clusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
+  expect(summarizeOutage(clusterShape({ quorum: null, isQuorumUnreachable: true }), broker(2)).quorumLost).toBe(true);
 });
 
 test('an outage of a broker or rack that does not exist is an error', () => {

@@ -120,7 +120,7 @@ test('reads a fenced broker with its rack and the ELR, and reports a lost quorum
 test('a hung broker is reported as not checked after one timeout', async () => {
   const { cluster, create, check } = await startCluster({ 'broker.session.timeout.ms': '600000' });
   await create('orders', 3);
-  const hung = cluster.controllerId === 3 ? 2 : 3;
+  const hung = (await check()).shape.quorum?.leaderId === 3 ? 2 : 3;
   cluster.world.pause(hung);
   const startMs = cluster.world.nowMs;
   const { notChecked } = await check();
