@@ -19,7 +19,10 @@ export type ProgramExit = {
 export type Program = {
   /** `receive` is called for each line of standard output and standard error. */
   onLine(receive: (line: string) => void): void;
-  /** `receive` is called exactly once, even if the command could not be started. */
+  /**
+   * `receive` is called exactly once, even if the command could not be started. By then, all output has been delivered
+   * and the processes that the program left behind have been killed.
+   */
   onExit(receive: (exit: ProgramExit) => void): void;
   /** Signals the program and all of its children. Returns false if it has exited or the platform lacks the signal. */
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;

@@ -1,32 +1,45 @@
 // Runs the user's programs. Each gets its own process group, so that signals also reach the children of a shell or
-// package manager.
+// package manager. When a program exits, the processes that it leaves behind are killed.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { setTimeout as pause } from 'node:timers/promises';
+import { errorMessage } from '../../core/error-message.ts';
 import { hasStopSignal } from './cooperative-freeze.ts';
+import { ProgramGuardian, signalProcess, type ProcessFamily } from './program-guardian.ts';
 import { buildWindowsCommand } from './windows-command.ts';
 import type { Program, ProgramCommand, ProgramExit, Programs } from '../programs.ts';
 
 const isWindows = process.platform === 'win32';
+/** How long to wait for the rest of a program's output after its exit. An escaped child may keep the pipes open. */
+const outputWaitMs = 2000;
+/** How long the other processes of a group may take to shut down after SIGTERM has ended their parent. */
+const shutdownWaitMs = 30_000;
+const shutdownPollMs = 50;
 
 export function nodePrograms(): Programs {
-  const running = new Set<ChildProcess>();
-  const killAll = (): void => {
-    for (const child of running) signalGroup(child, 'SIGKILL');
-  };
+  const guardian = new ProgramGuardian();
   return {
     canFreeze: hasStopSignal,
     start: (command) => {
-      if (running.size === 0) process.once('exit', killAll);
-      const child = spawnCommand(command);
-      running.add(child);
-      const forget = (): void => {
-        running.delete(child);
-        if (running.size === 0) process.off('exit', killAll);
-      };
-      return new NodeProgram(child, forget);
+      const family = guardian.createFamily();
+      try {
+        return new NodeProgram(spawnCommand({ ...command, env: { ...command.env, ...family.env } }), family);
+      } catch (error) {
+        family.release();
+        return unstartedProgram(errorMessage(error));
+      }
     },
+  };
+}
+
+/** Represents a command that `spawn` rejected at once, for example because it is empty or too long. */
+function unstartedProgram(problem: string): Program {
+  return {
+    onLine: () => undefined,
+    onExit: (receive) => queueMicrotask(() => receive({ code: null, signal: null, problem })),
+    signal: () => false,
   };
 }
 
@@ -55,10 +68,16 @@ class NodeProgram implements Program {
   readonly #child: ChildProcess;
   readonly #onLine: ((line: string) => void)[] = [];
   readonly #onExit: ((exit: ProgramExit) => void)[] = [];
+  readonly #family: ProcessFamily;
   #exit: ProgramExit | null = null;
+  #isShuttingDown = false;
+  /** True once the group has been killed after the program's exit. Its id may then be reused. */
+  #isSwept = false;
 
-  constructor(child: ChildProcess, forget: () => void) {
+  constructor(child: ChildProcess, family: ProcessFamily) {
     this.#child = child;
+    this.#family = family;
+    if (child.pid !== undefined) family.adopt(child.pid);
     for (const stream of [child.stdout, child.stderr]) {
       if (stream === null) continue;
       createInterface({ input: stream }).on('line', (line) => {
@@ -68,11 +87,28 @@ class NodeProgram implements Program {
     const ended = (exit: ProgramExit): void => {
       if (this.#exit !== null) return;
       this.#exit = exit;
-      forget();
+      family.release();
       for (const receive of this.#onExit) receive(exit);
     };
     child.on('error', (error) => ended({ code: null, signal: null, problem: error.message }));
-    child.on('exit', (code, signal) => ended({ code, signal, problem: null }));
+    const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
+    child.on('exit', (code, signal) => void this.#sweep(closed).then(() => ended({ code, signal, problem: null })));
+  }
+
+  /** Kills the processes that the program has left behind, and waits for the end of its output. */
+  async #sweep(outputClosed: Promise<void>): Promise<void> {
+    const { pid } = this.#child;
+    if (pid !== undefined && !isWindows) {
+      // A start script exits on SIGTERM at once, while the service that it started is still shutting down.
+      let isOutputClosed = false;
+      void outputClosed.then(() => (isOutputClosed = true));
+      const isBusy = (): boolean => this.#isShuttingDown && !isOutputClosed && signalProcess(-pid, 0);
+      for (let waitedMs = 0; waitedMs < shutdownWaitMs && isBusy(); waitedMs += shutdownPollMs)
+        await pause(shutdownPollMs);
+      this.signal('SIGKILL');
+    }
+    this.#isSwept = true;
+    await Promise.race([outputClosed, pause(outputWaitMs, undefined, { ref: false })]);
   }
 
   onLine(receive: (line: string) => void): void {
@@ -85,7 +121,12 @@ class NodeProgram implements Program {
   }
 
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean {
-    return this.#exit === null && signalGroup(this.#child, name);
+    if (this.#exit !== null || this.#isSwept) return false;
+    if (name === 'SIGTERM' || name === 'SIGKILL') this.#isShuttingDown = name === 'SIGTERM';
+    const isSent = signalGroup(this.#child, name);
+    // SIGTERM is not repeated for the marked processes, because many programs abort their shutdown on a second one.
+    if (name !== 'SIGTERM') this.#family.signalMarked(name);
+    return isSent;
   }
 }
 

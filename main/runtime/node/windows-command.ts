@@ -25,8 +25,9 @@ export function buildWindowsCommand(
   surroundings: SearchEnvironment,
 ): WindowsCommand {
   // An explicit cmd.exe command line is passed through. The shell strips only the outer quotes.
-  const line = args[shellOptions.length];
-  if (file === shell && line !== undefined && args.slice(0, -1).join() === shellOptions.join()) return inShell(line);
+  const [line, options] = [args.at(-1), args.slice(0, -1)];
+  const isCommandLine = options.filter((option) => option !== '/v:on').join() === shellOptions.join();
+  if (file === shell && line !== undefined && isCommandLine) return inShell(line, options);
   const found = findProgram(file, surroundings);
   if (!/\.(cmd|bat)$/i.test(found ?? file)) return { file, args, isVerbatim: false };
   return inShell(
@@ -34,8 +35,8 @@ export function buildWindowsCommand(
   );
 }
 
-function inShell(line: string): WindowsCommand {
-  return { file: shell, args: [...shellOptions, `"${line}"`], isVerbatim: true };
+function inShell(line: string, options: readonly string[] = shellOptions): WindowsCommand {
+  return { file: shell, args: [...options, `"${line}"`], isVerbatim: true };
 }
 
 /**

@@ -1,0 +1,61 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import type { ProgramExit } from '../programs.ts';
+import { nodePrograms } from './node-programs.ts';
+
+/** Prints the ids of a child in the same process group and of one that has left the group. */
+const leaveChildren = 'sleep 600 & a=$!; b=$(setsid sh -c "sleep 600 >/dev/null 2>&1 & echo \\$!"); echo $a $b';
+const patience = { timeout: 20_000 };
+
+/** A zombie counts as ended, because some containers have no init process that reaps orphans. */
+function isRunning(pid: string): boolean {
+  try {
+    return !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z ');
+  } catch {
+    return false;
+  }
+}
+
+function runScript(script: string) {
+  const program = nodePrograms().start({ command: ['/bin/sh', '-c', script], env: {}, directory: null });
+  const lines: string[] = [];
+  program.onLine((line) => void lines.push(line));
+  return { program, lines, exited: new Promise<ProgramExit>((resolve) => program.onExit(resolve)) };
+}
+
+describe.runIf(process.platform === 'linux')('the processes of a program', { timeout: 60_000 }, () => {
+  test('are killed when the program exits', async () => {
+    const { lines, exited } = runScript(leaveChildren);
+    await exited;
+    const pids = lines.join(' ').split(' ');
+    expect(pids).toHaveLength(2);
+    await expect.poll(() => pids.filter(isRunning), patience).toEqual([]);
+  });
+
+  test('can finish their shutdown after SIGTERM has ended the start script', async () => {
+    const service = `trap 'sleep 0.2; echo stopped; exit' TERM; echo ready; while :; do sleep 0.1; done`;
+    const { program, lines, exited } = runScript(`sh -c "${service}" & wait`);
+    await expect.poll(() => lines, patience).toContain('ready');
+    program.signal('SIGTERM');
+    await exited;
+    expect(lines).toContain('stopped');
+  });
+
+  test('are killed when their owner receives SIGKILL', async () => {
+    const register = fileURLToPath(new URL('../../../build/typescript/register.mjs', import.meta.url));
+    const command = JSON.stringify(['/bin/sh', '-c', `${leaveChildren} $$; wait`]);
+    const script = `const { nodePrograms } = await import(${JSON.stringify(new URL('node-programs.ts', import.meta.url))});
+      nodePrograms().start({ command: ${command}, env: {}, directory: null }).onLine(console.log);`;
+    const owner = spawn(process.execPath, ['--import', register, '--input-type=module', '-e', script]);
+    const pids = String(await once(owner.stdout, 'data'))
+      .trim()
+      .split(' ');
+    const before = pids.filter(isRunning);
+    owner.kill('SIGKILL');
+    expect(before).toHaveLength(3);
+    await expect.poll(() => pids.filter(isRunning), patience).toEqual([]);
+  });
+});

@@ -1,0 +1,144 @@
+// Ends the processes that a user's program leaves behind. Most are in the program's process group. Those that left the
+// group, such as daemons, are recognized by an environment variable that they inherited. A small guardian process does
+// the same if this process is killed: its standard input then closes, which needs no cooperation from this process.
+
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { Socket } from 'node:net';
+
+/** Each input line lists all running process groups. `$1` is the name of the marker variable. */
+const posixGuardian = `
+trap '' HUP INT TERM
+while read -r line; do groups=$line; done
+[ -n "$groups" ] || exit 0
+for group in $groups; do kill -s KILL -- "-$group"; done
+if [ -r /proc/self/environ ]; then marked=$(grep -ls "$1=" /proc/[0-9]*/environ | cut -d/ -f3)
+else marked=$(ps -axEww -o pid=,command= | awk -v name="$1" 'index($0, name "=") { print $1 }'); fi
+for pid in $marked; do kill -s KILL "$pid"; done`;
+
+/**
+ * Windows has no process groups, but a process keeps the id of its parent after the parent has exited. An input line
+ * `PID START` adds a program, and `PID START END` ends its descendants. The times guard against reused process ids.
+ */
+const windowsGuardian = `
+function Stop-Descendants($all, [long]$parent, [long]$from, [long]$until) {
+  foreach ($each in $all) {
+    if ($each.ParentProcessId -ne $parent -or $each.ProcessId -eq $parent -or -not $each.CreationDate) { continue }
+    $created = ([DateTimeOffset]$each.CreationDate).ToUnixTimeMilliseconds()
+    if ($created -lt $from -or $created -gt $until) { continue }
+    Stop-Process -Id $each.ProcessId -Force -ErrorAction SilentlyContinue
+    Stop-Descendants $all $each.ProcessId $created ([long]::MaxValue)
+  }
+}
+$running = @{}
+while ($null -ne ($line = [Console]::In.ReadLine())) {
+  $id, $from, $until = $line.Split(' ')
+  if (-not $until) { $running[$id] = $from; continue }
+  $running.Remove($id)
+  Stop-Descendants (Get-CimInstance Win32_Process) $id $from $until
+}
+$all = Get-CimInstance Win32_Process
+foreach ($id in $running.Keys) { Stop-Descendants $all $id $running[$id] ([long]::MaxValue) }`;
+
+const isWindows = process.platform === 'win32';
+
+/** The processes of one start of a program. */
+export type ProcessFamily = {
+  /** Variables that must be added to the program's environment. */
+  readonly env: Readonly<Record<string, string>>;
+  /** Registers the program's first process. */
+  adopt(pid: number): void;
+  /** Signals the processes that carry the marker, whatever their process group. Does nothing on Windows. */
+  signalMarked(name: NodeJS.Signals): void;
+  /** Call it after the program has exited or has failed to start. */
+  release(): void;
+};
+
+export class ProgramGuardian {
+  /** The token is in the name, so that the processes of a probe that runs inside another carry both markers. */
+  readonly #variable = `HIGHWATER_RUN_${randomBytes(8).toString('hex').toUpperCase()}`;
+  readonly #running = new Set<number>();
+  #process: ChildProcess | null = null;
+  #count = 0;
+
+  /** Call it immediately before the program is spawned. */
+  createFamily(): ProcessFamily {
+    this.#process ??= this.#spawn();
+    const value = `${++this.#count}.`;
+    const older = new Set(listLinuxProcesses());
+    const startMs = Date.now();
+    let leader: number | null = null;
+    return {
+      env: { [this.#variable]: value },
+      adopt: (pid) => {
+        leader = pid;
+        this.#running.add(pid);
+        this.#report(`${pid} ${startMs}`);
+      },
+      signalMarked: (name) => {
+        for (const pid of findMarked(`${this.#variable}=${value}`, older)) signalProcess(pid, name);
+      },
+      release: () => {
+        if (leader !== null && this.#running.delete(leader)) this.#report(`${leader} ${startMs} ${Date.now()}`);
+        if (this.#running.size > 0) return;
+        this.#process?.stdin?.end();
+        this.#process = null;
+      },
+    };
+  }
+
+  #report(windowsLine: string): void {
+    this.#process?.stdin?.write(`${isWindows ? windowsLine : [...this.#running].join(' ')}\n`);
+  }
+
+  #spawn(): ChildProcess {
+    // On Windows, Node ends its direct children when it dies, but not their children. PowerShell therefore runs below
+    // cmd.exe. It cannot be detached instead, because it needs a console.
+    const script = Buffer.from(windowsGuardian, 'utf16le').toString('base64');
+    const [file, args] = isWindows
+      ? ['cmd.exe', ['/d', '/c', 'powershell.exe', '-NoProfile', '-NonInteractive', '-EncodedCommand', script]]
+      : ['/bin/sh', ['-c', posixGuardian, 'highwater-guardian', this.#variable]];
+    const child = spawn(file, args, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows, windowsHide: true });
+    child.on('error', (error) => process.emitWarning(`programs may outlive a killed probe: ${error.message}`));
+    // A write fails only if the guardian has ended. Programs are then still stopped by this process.
+    child.stdin.on('error', () => undefined);
+    child.unref();
+    if (child.stdin instanceof Socket) child.stdin.unref();
+    return child;
+  }
+}
+
+/** Signals a process, or a process group if `pid` is negative. Returns false if there is none. */
+export function signalProcess(pid: number, name: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(pid, name);
+  } catch {
+    return false;
+  }
+}
+
+function listLinuxProcesses(): readonly string[] {
+  return process.platform === 'linux' ? readdirSync('/proc').filter((name) => /^\d+$/.test(name)) : [];
+}
+
+/** `older` lists the processes that existed before the program, which need not be inspected. */
+function findMarked(marker: string, older: ReadonlySet<string>): readonly number[] {
+  if (isWindows) return [];
+  if (process.platform !== 'linux') {
+    const listed = spawnSync('ps', ['-axEww', '-o', 'pid=,command='], { encoding: 'utf8', maxBuffer: 2 ** 26 });
+    const lines = listed.error === undefined ? listed.stdout.split('\n') : [];
+    return lines.filter((line) => line.includes(marker)).map((line) => Number.parseInt(line, 10));
+  }
+  const isMarked = (pid: string): boolean => {
+    try {
+      return readFileSync(`/proc/${pid}/environ`).includes(marker);
+    } catch {
+      // The process has exited or belongs to another user.
+      return false;
+    }
+  };
+  return listLinuxProcesses()
+    .filter((pid) => !older.has(pid) && isMarked(pid))
+    .map(Number);
+}
