@@ -4,14 +4,11 @@ import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import type { Bridge } from '../../../main/contract/contract.ts';
-import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
-import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { DrillLibrary } from '../../../main/rehearsal/drills/drill-library.ts';
-import { createProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { describeGroup } from '../admin/describe-group.ts';
 import { describeTopic } from '../admin/describe-topic.ts';
@@ -21,6 +18,7 @@ import { encodeRecord } from './encode-record.ts';
 import { lagWarnings } from '../../../main/contract/lag-views.ts';
 import { measureLag } from '../admin/describe-group.ts';
 import { explainLag } from './explain-lag.ts';
+import { addProbeTool } from './probe-tool.ts';
 import { readMessages } from './find-records.ts';
 
 export type McpClusterConnection = {
@@ -71,7 +69,7 @@ export function createMcpServer(options: McpServerOptions): McpServer {
   }
   addDrills(server, options);
   if (options.mayChange) addChanges(server, options);
-  if (options.mayRunPrograms) addProbe(server, options);
+  if (options.mayRunPrograms) addProbeTool(server, options.log);
   return server;
 }
 
@@ -347,39 +345,6 @@ function addChanges(server: McpServer, options: McpServerOptions): void {
         count: 1,
       });
       return answer({ ...written, subjects });
-    },
-  );
-}
-
-function addProbe(server: McpServer, { log }: McpServerOptions): void {
-  boundTo(server).registerTool(
-    'probe_program',
-    {
-      description:
-        'Runs a program on a new local cluster, disturbs it at each of its requests, and reports which records it loses or repeats, why, and what to change.',
-      inputSchema: {
-        command: z.array(z.string()).min(1).describe('{bootstrap} in it is the address of the cluster'),
-        in: z.string().describe('the topic that the program reads'),
-        out: z.string().describe('the topic that it writes'),
-        expect: z.enum(deliveryGuarantees).default('at-least-once'),
-        match: z.string().optional().describe('where a result has the id of its record, like value.orderId'),
-        record: z.string().optional().describe('the value of the records; {id} and {number} are filled in'),
-        seconds: z.number().int().min(10).max(600).default(120),
-      },
-      annotations: { readOnlyHint: false, destructiveHint: true },
-    },
-    async ({ command, in: from, out: to, expect: promise, match, record, seconds }) => {
-      log(`highwater mcp: probe_program ${command.join(' ')}`);
-      const { conversation, moments, findings, passed, failure } = await runProbeOnFreshCluster({
-        plan: createProgramPlan('program', { command, from, to, match, record }),
-        promise,
-        only: null,
-        forMs: seconds * 1000,
-        partitions: 2,
-        dataDir: makeTemporaryDirectory('highwater-probe-'),
-        brokerScript,
-      });
-      return answer({ passed, failure, findings, moments, conversation });
     },
   );
 }

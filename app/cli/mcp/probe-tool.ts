@@ -1,0 +1,93 @@
+// The MCP tool `probe_program`. It reports progress, and stops the probe when the request is cancelled.
+
+import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
+import { z } from 'zod';
+import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
+import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
+import { recordIdKinds } from '../../../main/contract/program-settings.ts';
+import { choosePartitions, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
+import { createProgramPlan, findPlanProblems } from '../../../main/rehearsal/program/program-plan.ts';
+import { brokerScript } from '../options.ts';
+
+/** Many clients cancel a request after a minute without progress, and one moment can take longer than that. */
+const progressEveryMs = 10_000;
+
+const text = (description: string) => z.string().optional().describe(description);
+const words = z.array(z.string()).min(1);
+const topics = z.union([z.string(), words]).optional();
+const pairs = z.record(z.string(), z.string()).optional();
+const port = z.number().int().min(1).max(65_535).optional();
+
+const inputSchema = {
+  command: words.describe('{bootstrap}, {registry}, {port} (a free port) and {instance} are replaced in all commands'),
+  in: topics.describe('the topics that the program reads'),
+  out: topics.describe('the topics that it writes'),
+  expect: z.enum(deliveryGuarantees).default('at-least-once'),
+  env: pairs.describe('environment variables, with the same placeholders as the command'),
+  directory: text('the working directory'),
+  match: text('where a result has the id of its record, like value.orderId'),
+  check: words.optional().describe('a command that prints the ids of all results outside Kafka'),
+  reset: words.optional().describe('a command that runs before the program starts, for example to clear a database'),
+  send: words.optional().describe('a command that hands {record} to a program that only produces; replaces in'),
+  record: text('the value of the records; {id} and {number} are filled in'),
+  key: text('the key of the records; default {id}'),
+  headers: pairs.describe('the headers of the records'),
+  ids: z.enum(recordIdKinds).optional().describe('the form of the record ids'),
+  schema: text('an Avro, Protobuf or JSON Schema file with which the records are encoded'),
+  message: text('the Protobuf message type'),
+  file: text('a highwater.yaml with other topics, schemas and seed data'),
+  port: port.describe("the first broker's port, for an address that is fixed in a config file"),
+  registryPort: port.describe("the schema registry's port"),
+  ready: text('no records are written until the program has printed this text'),
+  only: text('tries only the moments whose name has these words'),
+  seconds: z.number().int().min(10).max(600).default(120),
+};
+
+export function addProbeTool(server: McpServer, log: (line: string) => void): void {
+  server.registerTool(
+    'probe_program',
+    {
+      description:
+        'Runs a program on a new local cluster, disturbs it at each of its requests, and reports which records it loses or repeats, why, and what to change.',
+      inputSchema,
+      annotations: { readOnlyHint: false, destructiveHint: true },
+    },
+    async ({ in: from, out: to, expect: promise, only, seconds, ...settings }, { signal, _meta, sendNotification }) => {
+      const plan = createProgramPlan('program', { ...settings, from, to });
+      const names: Readonly<Record<string, string>> = { from: 'in', to: 'out' };
+      const [problem] = findPlanProblems(plan, (setting) => `"${names[setting] ?? setting}"`);
+      if (problem !== undefined) throw new Error(problem.message);
+      const partitions = choosePartitions(plan, undefined);
+      for (const command of [plan.command, plan.reset, plan.send, plan.check]) {
+        if (command !== null) log(`highwater mcp: probe_program ${command.join(' ')}`);
+      }
+      const progressToken = _meta?.progressToken;
+      let [progress, message] = [0, 'starting the cluster'];
+      // The protocol requires `progress` to increase with every notification, so the moments are counted in the message.
+      const notify = (): void => {
+        if (progressToken === undefined || signal.aborted) return;
+        const params = { progressToken, progress: ++progress, message };
+        sendNotification({ method: 'notifications/progress', params }).catch((error: unknown) =>
+          log(`highwater mcp: progress was not sent: ${String(error)}`),
+        );
+      };
+      notify();
+      const timer = setInterval(notify, progressEveryMs);
+      const report = await runProbeOnFreshCluster({
+        plan,
+        promise,
+        only: only ?? null,
+        forMs: seconds * 1000,
+        partitions,
+        dataDir: makeTemporaryDirectory('highwater-probe-'),
+        brokerScript,
+        onStart: (run) => (signal.aborted ? run.abort() : signal.addEventListener('abort', () => run.abort())),
+        onProgress: ({ tried, planned, text: step }) => {
+          message = planned === 0 ? step : `${tried} of ${planned} moments tried; now: ${step}`;
+          notify();
+        },
+      }).finally(() => clearInterval(timer));
+      return { content: [{ type: 'text' as const, text: JSON.stringify(report, null, 1) }] };
+    },
+  );
+}

@@ -1,0 +1,82 @@
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { decodeWithSchema } from '../../serde/decoders/registry-decoder.ts';
+import type { InputSchema } from '../drill-environment.ts';
+import { createRecordEncoder } from './input-records.ts';
+import { buildCommand } from './placeholders.ts';
+import { createProgramPlan, type ProgramSettings } from './program-plan.ts';
+import { createRecordIds } from './record-ids.ts';
+
+const noSettings = { env: {}, directory: null };
+const record = `{"name":"O'Neil  & $(echo x) \`echo y\` *"}`;
+
+test('fills placeholders in the environment, but not the variables of a shell or framework', () => {
+  const plan = { env: { BROKERS: '{bootstrap}', OWN: '${port} {constructor}' }, directory: null };
+  expect(buildCommand(['service', '--port={port}'], plan, { bootstrap: 'b:1', port: '80' })).toMatchObject({
+    command: ['service', '--port=80'],
+    env: { BROKERS: 'b:1', OWN: '${port} {constructor}', HIGHWATER_PORT: '80' },
+  });
+});
+
+test.skipIf(process.platform === 'win32').each(['{record}', '"{record}"', "'{record}'", '"$(printf %s {record})"'])(
+  'a shell receives %s as one word of text',
+  (word) => {
+    const { command, env } = buildCommand(['/bin/sh', '-c', `printf '<%s>' ${word}`], noSettings, { record });
+    expect(execFileSync('/bin/sh', command.slice(1), { env, encoding: 'utf8' })).toBe(`<${record}>`);
+  },
+);
+
+test('cmd.exe receives a value through delayed expansion', () => {
+  expect(
+    buildCommand(['cmd.exe', '/c', 'post {record} "{record}" {id}'], noSettings, { record: '"a"&b', id: '7' }),
+  ).toMatchObject({
+    command: ['cmd.exe', '/v:on', '/c', 'post "!HIGHWATER_RECORD_ESCAPED!" "!HIGHWATER_RECORD_ESCAPED!" 7'],
+    env: { HIGHWATER_RECORD_ESCAPED: '\\"a\\"&b' },
+  });
+});
+
+test.each([
+  ['text', /^record-\d+$/],
+  ['uuid', /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/],
+  ['integer', /^[1-9]\d+$/],
+] as const)('%s ids differ from those of an earlier run', (kind, form) => {
+  const first = [1, 2].map(createRecordIds(kind, 1_800_000_000_000, []));
+  const second = [1, 2].map(createRecordIds(kind, 1_800_000_000_001, first));
+  expect(new Set([...first, ...second]).size).toBe(4);
+  for (const id of second) expect(id).toMatch(form);
+});
+
+function roundTrip(kind: InputSchema['kind'], text: string, settings: Partial<ProgramSettings>, id: string): unknown {
+  const value = { subject: 'orders-value', id: 5, kind, text, message: null };
+  const encode = createRecordEncoder(createProgramPlan('program', { ...settings, command: [] }), { key: null, value });
+  return JSON.parse(decodeWithSchema({ ...value, version: 1 }, encode({ id, number: 3, partition: 0 }).value).text);
+}
+
+const avro = (idType: unknown): string =>
+  JSON.stringify({
+    type: 'record',
+    name: 'Order',
+    fields: [
+      { name: 'id', type: idType },
+      { name: 'city', type: 'string' },
+    ],
+  });
+
+test('the default template sets the fields that the schema has, and the others are generated', () => {
+  expect(roundTrip('AVRO', avro('string'), {}, 'record-1')).toEqual({ id: 'record-1', city: expect.any(String) });
+  expect(roundTrip('AVRO', avro('int'), { ids: 'integer' }, '17')).toMatchObject({ id: 17 });
+  expect(roundTrip('AVRO', avro('string'), { ids: 'integer' }, '17')).toMatchObject({ id: '17' });
+});
+
+test('a template overrides fields of Protobuf and JSON Schema values', () => {
+  const settings = { record: '{"ref":"{id}"}' };
+  const proto = 'syntax = "proto3"; message Order { string ref = 1; string city = 2; }';
+  const json =
+    '{"type":"object","required":["ref","city"],"properties":{"ref":{"type":"string"},"city":{"type":"string"}}}';
+  expect(roundTrip('PROTOBUF', proto, settings, 'a')).toMatchObject({ ref: 'a' });
+  expect(roundTrip('JSON', json, settings, 'a')).toEqual({ ref: 'a', city: expect.any(String) });
+});
+
+test('reports an id that does not fit the schema', () => {
+  expect(() => roundTrip('AVRO', avro('int'), {}, 'record-1')).toThrow('does not fit the schema orders-value: id');
+});
