@@ -25,6 +25,9 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
         testPartition('orders', 1, { leader: 2, inSyncReplicas: [1, 2, 3] }),
         testPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
         testPartition('orders', 3, { leader: 3, inSyncReplicas: [2, 3] }),
+        testPartition('strict', 0, { leader: 2, inSyncMin: 3 }),
+        testPartition('relaxed', 0, { leader: 2, inSyncMin: 2 }),
+        testPartition('__consumer_offsets', 0, { leader: 2, inSyncMin: 3 }),
       ],
       groups: [{ groupId: 'billing', coordinator: 1, partitions: [], members: [] } as unknown as GroupView],
     }),
@@ -34,8 +37,11 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
 test('counts the partitions and records that losing a broker would affect', () => {
   expect(predictBrokerLossImpact(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
     moved: 1,
-    leaderless: 1,
-    shrunk: 2,
+    leaderless: 0,
+    mayBeLeaderless: 1,
+    writesRefused: 2,
+    groupsStopped: 1,
+    shrunk: 5,
     uncommitted: 7,
     groups: 1,
     isController: true,
@@ -45,7 +51,7 @@ test('counts the partitions and records that losing a broker would affect', () =
 
 test('predicts that the quorum loses its majority when one of three voters is already down', () => {
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
-  expect(predictBrokerLossImpact(model, 3)).toMatchObject({ losesMajority: true, moved: 1, leaderless: 0 });
+  expect(predictBrokerLossImpact(model, 3)).toMatchObject({ losesMajority: true, moved: 0, leaderless: 5 });
 });
 
 test('computes the majority over all voters, including those that are down', () => {

@@ -1,14 +1,19 @@
-// Predicts the impact of losing a broker, from the same cluster model that the screens show.
+// Summarizes the predicted impact of losing a broker, from the same cluster model that the screens show.
 
+import { predictEffects, resolveOutage } from '../../../main/contract/outage/predict-outage.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { brokerStatus } from '../../state/matrix-rows.ts';
-import { quorumVoterIds } from '../../state/quorum-voters.ts';
+import { toOutageInput } from '../../state/outage-input.ts';
 
+/** The counts include only the partitions that have the broker in their ISR. */
 export type BrokerLossImpact = {
-  /** Partitions that the broker leads and that another in-sync replica can take over. */
+  /** Partitions that would get another leader. */
   readonly moved: number;
-  /** Partitions for which the broker is the leader and only in-sync replica. They would be offline until it returns. */
+  /** Partitions that would be offline until the broker returns. */
   readonly leaderless: number;
+  /** Partitions that would lose their last in-sync replica, but have another replica that might be elected. */
+  readonly mayBeLeaderless: number;
+  /** Partitions that would keep a leader, but on which writes with acks=all would fail. */
+  readonly writesRefused: number;
   /** Partitions that would lose an in-sync replica but keep at least one. */
   readonly shrunk: number;
   /**
@@ -16,6 +21,8 @@ export type BrokerLossImpact = {
    * written with acks=1 could be lost.
    */
   readonly uncommitted: number;
+  /** Groups that work now and would stop. */
+  readonly groupsStopped: number;
   /** Groups that the broker coordinates, which would need a new coordinator. */
   readonly groups: number;
   readonly isController: boolean;
@@ -25,35 +32,32 @@ export type BrokerLossImpact = {
 
 /** Returns the predicted impact of losing the broker, or null if it is not running. */
 export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): BrokerLossImpact | null {
-  const isUp = (id: number): boolean => {
-    const broker = model.brokers.find((each) => each.id === id);
-    return broker !== undefined && ['active', 'fenced', 'starting'].includes(brokerStatus(broker));
-  };
-  if (!isUp(brokerId)) return null;
-  let moved = 0;
-  let leaderless = 0;
-  let shrunk = 0;
-  let uncommitted = 0;
-  for (const partitions of model.partitions.values()) {
-    for (const { leader, inSyncReplicas, logEndOffset, highWatermark } of partitions) {
-      if (!inSyncReplicas.includes(brokerId)) continue;
-      const left = inSyncReplicas.filter((id) => id !== brokerId).length;
-      if (left > 0) shrunk += 1;
-      if (leader !== brokerId) continue;
-      if (left > 0) moved += 1;
-      else leaderless += 1;
-      if (logEndOffset !== null && highWatermark !== null) uncommitted += Math.max(0, logEndOffset - highWatermark);
+  const cluster = toOutageInput(model);
+  if (!cluster.brokers.some(({ id, isUp }) => id === brokerId && isUp)) return null;
+  const { quorum, conditions } = resolveOutage(cluster, [{ kind: 'broker', id: brokerId }]);
+  const counts = { moved: 0, leaderless: 0, mayBeLeaderless: 0, writesRefused: 0, shrunk: 0 };
+  const { groupsStopped } = predictEffects(cluster, conditions, ({ leader, inSyncReplicas }, outcome) => {
+    if (!inSyncReplicas.includes(brokerId)) return;
+    if (outcome.state === 'offline') counts.leaderless += 1;
+    else if (outcome.state === 'unknown') counts.mayBeLeaderless += 1;
+    else {
+      if (outcome.leader !== leader) counts.moved += 1;
+      if (outcome.state === 'below-minimum' || outcome.state === 'timing-out') counts.writesRefused += 1;
+      counts.shrunk += 1;
     }
+  });
+  const stoppedBefore = new Set(predictEffects(cluster, resolveOutage(cluster, []).conditions).groupsStopped);
+  let uncommitted = 0;
+  for (const { leader, logEndOffset, highWatermark } of [...model.partitions.values()].flat()) {
+    if (leader !== brokerId || logEndOffset === null || highWatermark === null) continue;
+    uncommitted += Math.max(0, logEndOffset - highWatermark);
   }
-  const voters = quorumVoterIds(model);
-  const alive = voters.filter((id) => id !== brokerId && isUp(id)).length;
   return {
-    moved,
-    leaderless,
-    shrunk,
+    ...counts,
     uncommitted,
+    groupsStopped: groupsStopped.filter((groupId) => !stoppedBefore.has(groupId)).length,
     groups: model.groups.filter(({ coordinator }) => coordinator === brokerId).length,
     isController: model.facts.quorum.leaderId === brokerId,
-    losesMajority: voters.includes(brokerId) && alive <= voters.length / 2,
+    losesMajority: quorum.isLost === true,
   };
 }

@@ -5,6 +5,9 @@ import { describeBrokerLossImpact } from './blast-sentences.ts';
 const nothing: BrokerLossImpact = {
   moved: 0,
   leaderless: 0,
+  mayBeLeaderless: 0,
+  writesRefused: 0,
+  groupsStopped: 0,
   shrunk: 0,
   uncommitted: 0,
   groups: 0,
@@ -30,7 +33,7 @@ test('uses the singular for counts of one', () => {
 });
 
 test('does not predict new leaders when the quorum would lose its majority', () => {
-  const said = describeBrokerLossImpact({ ...nothing, moved: 3, isController: true, losesMajority: true });
+  const said = describeBrokerLossImpact({ ...nothing, leaderless: 3, isController: true, losesMajority: true });
   expect(said[0]).toContain('lose its majority');
   expect(said.join(' ')).not.toContain('another');
 });

@@ -5,13 +5,18 @@ import { plural } from '../../text/format.ts';
 
 export function describeBrokerLossImpact(radius: BrokerLossImpact): readonly string[] {
   const { moved, leaderless, shrunk, uncommitted, groups, isController, losesMajority } = radius;
+  const { mayBeLeaderless, writesRefused, groupsStopped } = radius;
   const lines = [
     losesMajority
       ? 'The quorum would lose its majority: no controller, no elections.'
       : isController && 'The active controller: another one is elected.',
-    leaderless > 0 && `${plural(leaderless, 'partition')} without a leader: no other replica is in sync.`,
-    moved > 0 && !losesMajority && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
-    moved > 0 && losesMajority && `${plural(moved, 'partition keeps', 'partitions keep')} a dead leader.`,
+    leaderless > 0 &&
+      `${plural(leaderless, 'partition')} without a leader${losesMajority ? '' : ': no other replica is in sync'}.`,
+    mayBeLeaderless > 0 &&
+      `${plural(mayBeLeaderless, 'partition')} without an in-sync replica: offline unless another can be elected.`,
+    writesRefused > 0 && `${plural(writesRefused, 'partition')} on which writes with acks=all fail.`,
+    groupsStopped > 0 && `${plural(groupsStopped, 'group stops', 'groups stop')}.`,
+    moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
     shrunk > 0 && `${plural(shrunk, 'partition loses', 'partitions lose')} an in-sync replica.`,
     uncommitted > 0 && `${plural(uncommitted, 'record')} not replicated yet: those of acks=1 would be lost.`,
     groups > 0 && `${plural(groups, 'group needs', 'groups need')} a new coordinator.`,

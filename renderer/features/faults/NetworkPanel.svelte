@@ -25,7 +25,7 @@
   import Switch from '../../ui/Switch.svelte';
   import NetworkGrid from './NetworkGrid.svelte';
 
-  const { actions, cluster, router } = getPage();
+  const { actions, router } = getPage();
   const model = getModel();
 
   const faults = $derived(model.current.facts.faults);
@@ -39,26 +39,7 @@
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
   const conditionAt = $derived((link: NetworkLink) => draftedLinkCondition(faults, draft, link));
 
-  /**
-   * The cluster's min.insync.replicas. Assume the default of local clusters until a broker reports the actual value.
-   */
-  let minInSync = $state(Math.min(2, model.current.brokers.length));
-  $effect(() => {
-    const broker = model.current.brokers.find((each) => each.process === 'running');
-    if (broker === undefined || minInSyncAsked) return;
-    minInSyncAsked = true;
-    cluster.bridge.request('broker.configs', { brokerId: broker.id }).then(
-      ({ configs }) => {
-        minInSync = Number(configs.find(({ name }) => name === 'min.insync.replicas')?.value ?? minInSync);
-      },
-      () => undefined,
-    );
-  });
-  let minInSyncAsked = false;
-
-  const outlook = $derived(
-    describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt, minInSync), minInSync),
-  );
+  const outlook = $derived(describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt)));
   const noFaultsPreset = {
     label: 'No network faults',
     hint: 'resets every link',

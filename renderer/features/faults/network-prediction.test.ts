@@ -21,7 +21,7 @@ const model = buildClusterModel(
   }),
 );
 const outlook = (draft: DraftLinkConditions) =>
-  predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? faultFreeLink, 2);
+  predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? faultFreeLink);
 function preset(label: string): DraftLinkConditions {
   const found = buildNetworkPresets(model).find((each) => each.label === label);
   if (found === undefined) throw new Error(`no preset ${label}`);
@@ -51,7 +51,6 @@ test('the quorum size includes a dead voter but not an added broker', () => {
     predictNetworkEffects(
       buildClusterModel(testClusterView({ brokers, quorum })),
       (link) => draft.get(linkKey(link)) ?? faultFreeLink,
-      2,
     ).controllers;
   expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
   // With two of five voters down, a node has a majority only if it reaches the other two running voters.
@@ -82,6 +81,16 @@ test('without any majority, no leaders change and acks=all writes block', () => 
 test('predicts no election when a leader is unreachable only for clients', () => {
   const draft = new Map([[linkKey({ from: 'clients', to: 2 }), { ...faultFreeLink, isCut: true }]]);
   expect(outlook(draft)).toMatchObject({ unreachable: 1, moved: 0, keepsController: true });
+});
+
+test('uses each topic’s own min.insync.replicas', () => {
+  const partitions = [2, 3].map((inSyncMin) => testPartition(`minimum-${inSyncMin}`, 0, { inSyncMin }));
+  const view = testClusterView({ brokers: [1, 2, 3].map(broker), quorum: model.facts.quorum, partitions });
+  const prediction = predictNetworkEffects(buildClusterModel(view), ({ from }) => ({
+    ...faultFreeLink,
+    isCut: from === 3,
+  }));
+  expect(prediction).toMatchObject({ fenced: [3], belowMinInSync: 1 });
 });
 
 test('slow links add their round-trip time to acks=all writes', () => {

@@ -1,9 +1,10 @@
 // Predicts the effects of network faults before they are applied: which nodes can become the controller, which brokers
 // are fenced, and which partitions are affected.
 
+import { predictEffects } from '../../../main/contract/outage/predict-outage.ts';
 import type { LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { brokerStatus } from '../../state/matrix-rows.ts';
+import { toOutageInput } from '../../state/outage-input.ts';
 import type { NetworkLink } from './network-plan.ts';
 import { quorumVoterIds } from '../../state/quorum-voters.ts';
 
@@ -16,7 +17,7 @@ export type NetworkPrediction = {
   readonly fenced: readonly number[];
   /** Number of partitions that get a new leader. */
   readonly moved: number;
-  /** Number of partitions with no in-sync replica left that could lead. */
+  /** Number of partitions with no in-sync replica left. They are offline unless another replica can be elected. */
   readonly leaderless: number;
   /** Number of partitions that fall below min.insync.replicas and reject acks=all writes. */
   readonly belowMinInSync: number;
@@ -31,10 +32,9 @@ export type NetworkPrediction = {
 export function predictNetworkEffects(
   model: ClusterModel,
   conditionOf: (link: NetworkLink) => LinkCondition,
-  minInSync: number,
 ): NetworkPrediction {
-  const up = model.brokers.filter((broker) => ['active', 'fenced', 'starting'].includes(brokerStatus(broker)));
-  const ids = up.map(({ id }) => id);
+  const cluster = toOutageInput(model);
+  const ids = cluster.brokers.filter(({ isUp }) => isUp).map(({ id }) => id);
   // Two endpoints can communicate only if neither direction is cut, because a request and its response travel in
   // opposite directions.
   const isOpen = (one: NetworkLink['from'], other: NetworkLink['to']): boolean =>
@@ -53,30 +53,28 @@ export function predictNetworkEffects(
   const fenced = controller === null ? [] : ids.filter((id) => !isOpen(id, controller));
   const counts = { moved: 0, leaderless: 0, belowMinInSync: 0, stuck: 0, unreachable: 0 };
   let addedMs = 0;
-  for (const partitions of model.partitions.values()) {
-    for (const { leader, inSyncReplicas, replicas } of partitions) {
-      if (!ids.includes(leader)) continue;
-      const canLead = inSyncReplicas.filter((id) => ids.includes(id) && !fenced.includes(id));
-      const nextLeader = controller === null || canLead.includes(leader) ? leader : canLead[0];
-      if (nextLeader === undefined) {
-        counts.leaderless += 1;
-        continue;
-      }
-      if (nextLeader !== leader) counts.moved += 1;
-      if (!isOpen('clients', nextLeader)) counts.unreachable += 1;
-      const followed = inSyncReplicas.filter((id) => ids.includes(id) && isOpen(id, nextLeader));
-      if (controller === null) {
-        if (followed.length < inSyncReplicas.filter((id) => ids.includes(id)).length) counts.stuck += 1;
-      } else if (followed.filter((id) => !fenced.includes(id)).length < Math.min(minInSync, replicas.length)) {
-        counts.belowMinInSync += 1;
-      }
-      for (const id of followed) {
-        if (id === nextLeader) continue;
-        const wayMs =
-          conditionOf({ from: id, to: nextLeader }).delayMs + conditionOf({ from: nextLeader, to: id }).delayMs;
-        addedMs = Math.max(addedMs, wayMs);
-      }
+  const lost = cluster.brokers.filter(({ id, isUp }) => !isUp || fenced.includes(id));
+  const conditions = {
+    lostBrokers: new Set(lost.map(({ id }) => id)),
+    hasController: controller !== null,
+    canReplicate: isOpen,
+  };
+  predictEffects(cluster, conditions, (partition, outcome) => {
+    // A partition that has no running leader now is not affected by the network.
+    if (!ids.includes(partition.leader)) return;
+    if (outcome.state === 'offline' || outcome.state === 'unknown') {
+      counts.leaderless += 1;
+      return;
     }
-  }
+    const { leader, inSyncReplicas, state } = outcome;
+    if (leader !== partition.leader) counts.moved += 1;
+    if (!isOpen('clients', leader)) counts.unreachable += 1;
+    if (state === 'timing-out') counts.stuck += 1;
+    if (state === 'below-minimum') counts.belowMinInSync += 1;
+    for (const id of inSyncReplicas.filter((each) => each !== leader)) {
+      const roundTripMs = conditionOf({ from: id, to: leader }).delayMs + conditionOf({ from: leader, to: id }).delayMs;
+      addedMs = Math.max(addedMs, roundTripMs);
+    }
+  });
   return { controllers, keepsController, fenced, ...counts, addedMs };
 }

@@ -16,7 +16,7 @@ export function linkConditionText(link: LinkCondition): string {
   return faults.map(networkMatrixLabel).join(' ');
 }
 
-export function describeNetworkPrediction(outlook: NetworkPrediction, minInSync: number): readonly string[] {
+export function describeNetworkPrediction(outlook: NetworkPrediction): readonly string[] {
   const { controllers, keepsController, fenced, moved, leaderless, belowMinInSync, stuck, unreachable, addedMs } =
     outlook;
   const lines = [
@@ -24,11 +24,12 @@ export function describeNetworkPrediction(outlook: NetworkPrediction, minInSync:
       ? 'No broker reaches a majority of the voters: no controller, no elections, no new topics.'
       : !keepsController &&
         `The controller loses its majority: ${formatList(controllers.map((id) => `broker ${id}`))} can be elected.`,
-    leaderless > 0 && `${plural(leaderless, 'partition')} without a leader: no replica in sync can be reached.`,
+    leaderless > 0 &&
+      `${plural(leaderless, 'partition')} without a reachable in-sync replica: offline unless another can be elected.`,
     stuck > 0 &&
       `${plural(stuck, 'partition')} with replicas that can’t be removed from the ISR: acks=all waits and times out.`,
     belowMinInSync > 0 &&
-      `${plural(belowMinInSync, 'partition')} below min.insync.replicas (${minInSync}): acks=all writes are rejected.`,
+      `${plural(belowMinInSync, 'partition')} below min.insync.replicas: acks=all writes are rejected.`,
     fenced.length > 0 &&
       `The controller gets no heartbeats from ${formatList(fenced.map((id) => `broker ${id}`))}: fenced when the session ends.`,
     moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
