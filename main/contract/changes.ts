@@ -18,6 +18,7 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'cluster.snapshot': 'none',
   'health.shape': 'none',
   'health.check': 'none',
+  'health.report': 'none',
   'topic.create': 'change',
   'topic.validate': 'none',
   'topics.delete': 'loss',

@@ -74,7 +74,7 @@ export type ShapeQuorum = {
 
 export type ShapeTopic = {
   readonly name: string;
-  /** Absent if the cluster does not report topic ids. */
+  /** Kafka before 2.8 has no topic ids, and reports the id that is all zeros. */
   readonly topicId?: string;
   /** True for Kafka's own topics, such as `__consumer_offsets`. False for `_schemas`. */
   readonly isInternal: boolean;

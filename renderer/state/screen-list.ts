@@ -113,6 +113,22 @@ const screenList = [
     task: 'manage',
   },
   {
+    name: 'health',
+    label: 'Health',
+    hint: 'Risks in this cluster, and how to fix them',
+    words: 'check findings audit risks report',
+    key: 'f',
+    task: 'manage',
+    parts: [
+      {
+        label: 'What if',
+        hint: 'What stops without a broker or a rack',
+        words: 'outage safe to restart rolling zone',
+        query: { tab: 'what-if' },
+      },
+    ],
+  },
+  {
     name: 'access',
     label: 'Access',
     hint: 'Quotas, users and access control lists',

@@ -1,10 +1,12 @@
 // UI state of a cluster's page: collapsed topics, selections and open dialogs. Most filters are stored in the URL
 // instead.
 
+import type { ReplicaMove } from '../../main/contract/findings.ts';
 import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
-/** The replicas to reassign: those of the named topics, or all replicas on one broker. */
-export type ReassignmentDialogTarget = { readonly topics: readonly string[] } | { readonly offBroker: number };
+/** The replicas to reassign: those of the named topics, optionally with a proposed plan, or all on one broker. */
+export type ReassignmentDialogTarget =
+  { readonly topics: readonly string[]; readonly moves?: readonly ReplicaMove[] } | { readonly offBroker: number };
 
 export class ClusterUiState {
   /** Topics whose partitions are collapsed. */

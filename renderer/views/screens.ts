@@ -22,6 +22,7 @@ const views: Readonly<Record<ScreenName, ScreenView>> = {
   groups: { load: () => view(import('./GroupsScreen.svelte')) },
   connectors: { load: () => view(import('./ConnectorsScreen.svelte')) },
   brokers: { load: () => view(import('./BrokersScreen.svelte')) },
+  health: { load: () => view(import('./HealthScreen.svelte')) },
   access: { load: () => view(import('./AccessScreen.svelte')) },
   learn: { constants: ['drill.list'], load: () => view(import('./LearnScreen.svelte')) },
   drills: { constants: ['drill.list'], load: () => view(import('./DrillsScreen.svelte')) },

@@ -38,8 +38,8 @@ export async function readTopics(
   gaps: ShapeGaps,
 ): Promise<readonly ShapeTopic[]> {
   const listed = metadata.topics
-    .flatMap(({ name, errorCode, isInternal, partitions }) =>
-      name !== null && gaps.accepts('topics', errorCode, name) ? [{ name, isInternal, partitions }] : [],
+    .flatMap(({ name, topicId, errorCode, isInternal, partitions }) =>
+      name !== null && gaps.accepts('topics', errorCode, name) ? [{ name, topicId, isInternal, partitions }] : [],
     )
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const described = await gaps.attempt('eligible-leaders', [], describePartitions(client));
@@ -47,7 +47,7 @@ export async function readTopics(
   const moves = canListMoves ? await gaps.attempt('moves', [], readMoves(client)) : null;
   const names = listed.map(({ name }) => name);
   const settings = await readSettings(client, names, gaps);
-  return listed.map(({ name, isInternal, partitions }): ShapeTopic => {
+  return listed.map(({ name, topicId, isInternal, partitions }): ShapeTopic => {
     const { explicitSettings = null, effectiveSettings = null } = settings.get(name) ?? {};
     const minimum = Number(effectiveSettings?.['min.insync.replicas']);
     const unclean = effectiveSettings?.['unclean.leader.election.enable'];
@@ -56,6 +56,7 @@ export async function readTopics(
     }
     return {
       name,
+      topicId,
       isInternal: isInternal || isInternalTopic(name),
       explicitSettings,
       effectiveSettings,

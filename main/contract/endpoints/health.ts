@@ -15,9 +15,20 @@ export const healthInputs = {
   'health.check': v.object({
     observeMs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(observeMsMax))),
   }),
+  /** Renders the latest check as HTML. If `without` names brokers or racks, it renders their outage instead. */
+  'health.report': v.object({
+    clusterName: v.string(),
+    without: v.array(
+      v.variant('kind', [
+        v.object({ kind: v.literal('broker'), id: v.pipe(v.number(), v.integer()) }),
+        v.object({ kind: v.literal('rack'), name: v.string() }),
+      ]),
+    ),
+  }),
 } as const;
 
 export type HealthOutputs = {
   'health.shape': ClusterShape;
   'health.check': CheckReport;
+  'health.report': { readonly html: string };
 };

@@ -1,12 +1,16 @@
 // Serves the `health.*` endpoints of a local or external cluster.
 
+import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HealthOutputs } from '../../contract/endpoints/health.ts';
+import type { CheckReport } from '../../contract/findings.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { readCluster } from '../../cluster/shape/read-shape.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { buildCheckReport } from './check-report.ts';
+import { summarizeCheck, summarizeOutage } from './check-summary.ts';
+import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
 import { readEvidence } from './read-evidence.ts';
 
 export class HealthHandlers {
@@ -15,6 +19,8 @@ export class HealthHandlers {
   readonly #clients = new Set<ClusterClient>();
   readonly #pauses = new Set<() => void>();
   #isClosed = false;
+  /** The latest check is kept so that a saved report has the findings that the screen shows. */
+  #latestReport: CheckReport | null = null;
 
   /** Each request gets its own client from `connect`, so that its large responses do not delay other screens. */
   constructor(clock: Clock, connect: () => ClusterClient) {
@@ -24,13 +30,27 @@ export class HealthHandlers {
 
   handlers(): Pick<EndpointHandlers, keyof HealthOutputs> {
     return {
-      'health.shape': () => this.#withClient(async (client) => (await readCluster(client, this.#clock)).shape),
-      'health.check': ({ observeMs }) =>
-        this.#withClient(async (client) => {
-          const pause = (ms: number) => this.#pause(ms);
-          return buildCheckReport(await readEvidence(client, { clock: this.#clock, observeMs, pause }));
-        }),
+      'health.shape': () => this.#readShape(),
+      'health.check': ({ observeMs }) => this.#check(observeMs),
+      'health.report': async ({ clusterName, without }) => ({
+        html:
+          without.length > 0
+            ? renderOutageReportHtml(clusterName, summarizeOutage(await this.#readShape(), without))
+            : renderCheckReportHtml(clusterName, summarizeCheck(this.#latestReport ?? (await this.#check(undefined)))),
+      }),
     };
+  }
+
+  #readShape(): Promise<ClusterShape> {
+    return this.#withClient(async (client) => (await readCluster(client, this.#clock)).shape);
+  }
+
+  #check(observeMs: number | undefined): Promise<CheckReport> {
+    return this.#withClient(async (client) => {
+      const pause = (ms: number) => this.#pause(ms);
+      this.#latestReport = buildCheckReport(await readEvidence(client, { clock: this.#clock, observeMs, pause }));
+      return this.#latestReport;
+    });
   }
 
   close(): void {

@@ -11,6 +11,7 @@ import Flask from '@lucide/svelte/icons/flask-conical';
 import Flame from '@lucide/svelte/icons/flame';
 import GraduationCap from '@lucide/svelte/icons/graduation-cap';
 import Grid from '@lucide/svelte/icons/grid-3x3';
+import HeartPulse from '@lucide/svelte/icons/heart-pulse';
 import KeyRound from '@lucide/svelte/icons/key-round';
 import Layers from '@lucide/svelte/icons/layers';
 import Mail from '@lucide/svelte/icons/message-square-text';
@@ -31,6 +32,7 @@ export const screenIcons: Readonly<Record<ScreenName, Icon>> = {
   groups: Users,
   connectors: Cable,
   brokers: Server,
+  health: HeartPulse,
   access: KeyRound,
   learn: GraduationCap,
   drills: Flame,

@@ -73,7 +73,9 @@
     untrack(() => {
       [plan, stuck, sent, refusal, note] = [new Map(), [], new Map(), null, ''];
       factor = null;
-      if (request !== null && 'offBroker' in request) generatePlan({ kind: 'empty', brokerId: request.offBroker });
+      if (request === null) return;
+      if ('offBroker' in request) generatePlan({ kind: 'empty', brokerId: request.offBroker });
+      else plan = new Map(request.moves?.map((move) => [partitionViewName(move), move.replicas]));
     });
   });
 

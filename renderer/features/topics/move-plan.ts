@@ -15,7 +15,8 @@ export type ReassignmentGoal =
   | { readonly kind: 'factor'; readonly factor: number }
   | { readonly kind: 'empty'; readonly brokerId: number };
 
-export const partitionViewName = ({ topic, partition }: PartitionView): string => partitionName(topic, partition);
+export const partitionViewName = ({ topic, partition }: Pick<PartitionView, 'topic' | 'partition'>): string =>
+  partitionName(topic, partition);
 
 export function replicaBrokerIds(partition: PartitionView): readonly number[] {
   return partition.replicas.map((replica) => replica.brokerId);

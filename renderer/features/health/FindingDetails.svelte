@@ -1,0 +1,87 @@
+<!-- One finding: what would happen, how to fix it, and what it affects. -->
+<script lang="ts">
+  import { checkNames, type Finding } from '../../../main/contract/findings.ts';
+  import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
+  import { getPage } from '../../state/context.ts';
+  import { formatList } from '../../text/format.ts';
+  import Button from '../../ui/Button.svelte';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+  import FindingFix from './FindingFix.svelte';
+  import { levelStyles } from './health-styles.ts';
+  import { findingSubjects } from './subjects.ts';
+  import SubjectTable from './SubjectTable.svelte';
+  import { writeTargets } from './what-if-address.ts';
+
+  const { finding }: { finding: Finding } = $props();
+  const { router } = getPage();
+
+  const level = $derived(levelStyles[finding.level]);
+  /** The outage that demonstrates the finding. The list is empty if the finding is not about an outage. */
+  const targets = $derived.by((): OutageTarget[] => {
+    const { brokers = [], rack = null } = finding.outage ?? {};
+    return rack === null ? brokers.map((id) => ({ kind: 'broker', id })) : [{ kind: 'rack', name: rack }];
+  });
+</script>
+
+<article aria-label={finding.title}>
+  <div class="summary">
+    <header>
+      <p class="caption">
+        <StateGlyph shape={level.shape} tone={level.tone} size={10} />{level.label} · {checkNames[finding.check]}
+      </p>
+      <h2>{finding.title}</h2>
+    </header>
+    <p class="consequence">{finding.consequence}</p>
+    {#if targets.length > 0}
+      <div class="outage-actions">
+        <Button
+          size="small"
+          onclick={() => router.go('health', [], { tab: 'what-if', without: writeTargets(targets) })}
+        >
+          Show what stops without {formatList(targets.map(targetName))}
+        </Button>
+      </div>
+    {/if}
+    <FindingFix {finding} />
+  </div>
+  <SubjectTable lists={findingSubjects(finding)} />
+</article>
+
+<style>
+  article {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    overflow-y: auto;
+    background: var(--surface-1);
+  }
+  .summary {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 12px;
+    padding: 12px 16px 16px;
+    overflow-wrap: anywhere;
+  }
+  .caption {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    margin-bottom: 2px;
+  }
+  h2 {
+    font-size: var(--size-headline);
+    line-height: 20px;
+    font-weight: 600;
+  }
+  .consequence {
+    max-width: 90ch;
+    margin-top: -4px;
+  }
+  .outage-actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+</style>

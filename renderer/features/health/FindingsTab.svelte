@@ -1,0 +1,118 @@
+<!-- The findings of a check in order of harm, beside the details of the selected one. -->
+<script lang="ts">
+  import { checkNames, findingLevels, type CheckReport } from '../../../main/contract/findings.ts';
+  import { getPage } from '../../state/context.ts';
+  import { plural } from '../../text/format.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+  import FindingDetails from './FindingDetails.svelte';
+  import { levelStyles } from './health-styles.ts';
+
+  const { report }: { report: CheckReport } = $props();
+  const { router } = getPage();
+
+  const { findings, notChecked, passed } = $derived(report);
+  const selected = $derived(findings.find(({ id }) => id === router.query('finding')) ?? findings[0]);
+  const incomplete = $derived(new Set(notChecked.flatMap(({ checks }) => checks)).size);
+</script>
+
+{#snippet coverage()}
+  {plural(passed.length, 'check')} passed.
+  {#if notChecked.length > 0}
+    <a href={router.href('health', [], { tab: 'not-checked' })}>{plural(incomplete, 'check')} could not be completed.</a
+    >
+  {/if}
+{/snippet}
+
+{#if selected === undefined}
+  <EmptyState title={notChecked.length === 0 ? 'No findings' : 'No findings in what could be checked'}>
+    {@render coverage()}
+  </EmptyState>
+{:else}
+  <div class="findings">
+    <nav aria-label="Findings">
+      {#each findingLevels as level (level)}
+        {@const { label, shape, tone } = levelStyles[level]}
+        {@const ofLevel = findings.filter((finding) => finding.level === level)}
+        {#if ofLevel.length > 0}
+          <h2 class="caption">{label}</h2>
+          <ul>
+            {#each ofLevel as { id, title, check } (id)}
+              <li>
+                <button
+                  type="button"
+                  aria-current={id === selected.id}
+                  data-no-terms
+                  onclick={() => router.setQuery({ finding: id, list: null, q: null })}
+                >
+                  <StateGlyph {shape} {tone} size={10} />
+                  <span class="title">{title}</span>
+                  <span class="check">{checkNames[check]}</span>
+                </button>
+              </li>
+            {/each}
+          </ul>
+        {/if}
+      {/each}
+      <p class="coverage">{@render coverage()}</p>
+    </nav>
+    {#key selected.id}<FindingDetails finding={selected} />{/key}
+  </div>
+{/if}
+
+<style>
+  .findings {
+    display: flex;
+    flex: 1;
+    min-height: 0;
+  }
+  nav {
+    flex: none;
+    width: clamp(240px, 32%, 400px);
+    overflow-y: auto;
+    background: var(--surface-1);
+    border-right: 1px solid var(--line-strong);
+  }
+  h2 {
+    padding: 12px 16px 4px;
+  }
+  button {
+    display: grid;
+    grid-template-columns: 10px minmax(0, 1fr);
+    align-items: baseline;
+    gap: 2px 8px;
+    width: 100%;
+    padding: 8px 16px;
+    text-align: left;
+    overflow-wrap: anywhere;
+  }
+  button:hover {
+    background: var(--surface-3);
+  }
+  button:focus-visible {
+    outline-offset: -2px;
+  }
+  button[aria-current='true'] {
+    background: var(--accent-soft);
+    box-shadow: inset 2px 0 var(--accent);
+  }
+  .title {
+    font-weight: 500;
+  }
+  .check {
+    grid-column: 2;
+    font-size: var(--size-caption);
+    line-height: 14px;
+    color: var(--text-2);
+  }
+  .coverage {
+    margin-top: 8px;
+    padding: 12px 16px;
+    font-size: var(--size-table);
+    color: var(--text-2);
+    border-top: 1px solid var(--line);
+  }
+  a {
+    color: var(--accent-text);
+  }
+</style>

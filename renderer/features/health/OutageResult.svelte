@@ -1,0 +1,80 @@
+<!-- The prediction for the chosen brokers and racks: the counts, their meaning, and the partitions and groups. -->
+<script lang="ts">
+  import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
+  import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';
+  import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { predictOutage } from '../../../main/contract/outage/predict-outage.ts';
+  import { describePrediction, targetName } from '../../../main/rehearsal/timeline/check-words.ts';
+  import { formatCount, formatList } from '../../text/format.ts';
+  import Button from '../../ui/Button.svelte';
+  import PanelHead from '../../ui/PanelHead.svelte';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
+  import { outageSubjects } from './subjects.ts';
+  import SubjectTable from './SubjectTable.svelte';
+
+  type Props = { shape: ClusterShape; targets: readonly OutageTarget[]; onclear: () => void };
+  const { shape, targets, onclear }: Props = $props();
+
+  const cluster = $derived(toOutageCluster(shape));
+  const prediction = $derived(predictOutage(cluster, targets));
+  const tiles = $derived.by((): MetricTile[] => {
+    const { quorumLost, already, unknown } = prediction;
+    const mayMissPartitions = unknown.partitions.length > 0 || cluster.incomplete?.includes('topics') === true;
+    const mayMissGroups = unknown.groups.length > 0 || cluster.incomplete?.includes('groups') === true;
+    const tile = (label: string, list: keyof typeof already, isLowerBound: boolean): MetricTile => {
+      const count = prediction[list].length;
+      const before = new Set(already[list]);
+      const alreadyCount = prediction[list].filter((name) => before.has(name)).length;
+      return {
+        label,
+        value: !isLowerBound ? formatCount(count) : count === 0 ? 'Unknown' : `≥ ${formatCount(count)}`,
+        tone: count > 0 ? 'lost' : isLowerBound ? 'degraded' : undefined,
+        note: alreadyCount > 0 ? `${formatCount(alreadyCount)} already` : undefined,
+      };
+    };
+    return [
+      tile('Partitions offline', 'offline', mayMissPartitions),
+      tile('Writes fail', 'writesRefused', mayMissPartitions),
+      tile('Groups stopped', 'groupsStopped', mayMissGroups),
+      quorumLost === null
+        ? { label: 'Quorum', value: 'Unknown', tone: 'degraded' }
+        : { label: 'Quorum', value: quorumLost ? 'Lost' : 'Holds', tone: quorumLost ? 'lost' : undefined },
+    ];
+  });
+</script>
+
+<section aria-label="Prediction">
+  <PanelHead title="Without {formatList(targets.map(targetName))}">
+    {#snippet actions()}
+      <Button size="small" onclick={onclear}>Clear</Button>
+    {/snippet}
+  </PanelHead>
+  <Tiles {tiles} label="Effects" />
+  <ul aria-live="polite">
+    {#each describePrediction(prediction) as sentence (sentence)}<li>{sentence}</li>{/each}
+    {#each prediction.unknown.reasons as reason (reason)}<li class="unknown">{reason}</li>{/each}
+  </ul>
+  <SubjectTable lists={outageSubjects(prediction)} />
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    overflow-y: auto;
+    background: var(--surface-1);
+    --head-inset: 16px;
+  }
+  ul {
+    display: grid;
+    gap: 4px;
+    padding: 12px 16px;
+  }
+  ul:not(:has(li)) {
+    padding: 0;
+  }
+  .unknown {
+    color: var(--degraded-text);
+  }
+</style>

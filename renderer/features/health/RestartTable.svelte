@@ -1,0 +1,70 @@
+<!-- The result of stopping each broker and each rack in turn, which shows what is safe to restart now. -->
+<script lang="ts">
+  import type { OutageTableRow } from '../../../main/contract/outage/outage-table.ts';
+  import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { describeVerdict, targetName, verdictLabels } from '../../../main/rehearsal/timeline/check-words.ts';
+  import { formatCount, plural } from '../../text/format.ts';
+  import DataTable, { type Column } from '../../ui/DataTable.svelte';
+  import PanelHead from '../../ui/PanelHead.svelte';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { verdictGlyphs } from './health-styles.ts';
+
+  type Props = {
+    rows: readonly OutageTableRow[];
+    selected: OutageTarget | null;
+    onselect: (target: OutageTarget) => void;
+  };
+  const { rows, selected, onselect }: Props = $props();
+
+  const brokers = $derived(rows.filter(({ target }) => target.kind === 'broker'));
+  const safeCount = $derived(brokers.filter(({ verdict }) => verdict === 'safe').length);
+  const count = (
+    id: 'offline' | 'writesRefused' | 'groupsStopped',
+    label: string,
+    width: number,
+    tip: string,
+  ): Column<OutageTableRow> => ({
+    id,
+    label,
+    width,
+    tip: `${tip}, not counting those that already do`,
+    align: 'end',
+    text: (row) => formatCount(row[id]),
+    sortBy: (row) => row[id],
+  });
+  const columns: readonly Column<OutageTableRow>[] = [
+    { id: 'target', label: 'Without', width: 96, text: ({ target }) => targetName(target) },
+    { id: 'verdict', label: 'Restart', width: 116, cell: verdictCell, sortBy: ({ verdict }) => verdict },
+    count('offline', 'Offline', 68, 'Partitions that would go offline'),
+    count('writesRefused', 'Writes fail', 84, 'Partitions that would fail writes with acks=all'),
+    count('groupsStopped', 'Groups stop', 96, 'Groups that would stop'),
+    { id: 'notes', label: 'Other effects', width: 100, grow: true, quiet: true, text: describeVerdict },
+  ];
+</script>
+
+{#snippet verdictCell({ verdict }: OutageTableRow)}
+  {@const { shape, tone } = verdictGlyphs[verdict]}
+  <span class="verdict"><StateGlyph {shape} {tone} size={10} />{verdictLabels[verdict]}</span>
+{/snippet}
+
+<PanelHead
+  title="Safe to restart now"
+  meta="{formatCount(safeCount)} of {plural(brokers.length, 'broker')}, one at a time"
+/>
+<DataTable
+  {rows}
+  {columns}
+  label="Safe to restart now"
+  keyOf={({ target }) => formatOutageTarget(target)}
+  selectedKey={selected === null ? null : formatOutageTarget(selected)}
+  onselect={({ target }) => onselect(target)}
+/>
+
+<style>
+  .verdict {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,104 @@
+<!-- The cluster's brokers, grouped by rack. Clicking a broker or a rack adds it to the what-if or removes it. -->
+<script lang="ts">
+  import type { OutageBroker } from '../../../main/contract/outage/outage-cluster.ts';
+  import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { groupBy } from '../../../main/core/group-by.ts';
+  import { compareNames } from '../../text/name-order.ts';
+  import StateGlyph from '../../ui/StateGlyph.svelte';
+
+  type Props = {
+    brokers: readonly OutageBroker[];
+    targets: readonly OutageTarget[];
+    ontoggle: (target: OutageTarget) => void;
+  };
+  const { brokers, targets, ontoggle }: Props = $props();
+
+  const racks = $derived([...groupBy(brokers, ({ rack }) => rack)].sort(([a], [b]) => compareNames(a ?? '', b ?? '')));
+  const chosen = $derived(new Set(targets.map(formatOutageTarget)));
+  const isChosen = (target: OutageTarget): boolean => chosen.has(formatOutageTarget(target));
+</script>
+
+<div class="picker" role="group" aria-label="Brokers and racks to take down" data-no-terms>
+  {#each racks as [name, members] (name)}
+    {@const isRackChosen = name !== null && isChosen({ kind: 'rack', name })}
+    <div class="rack" class:named={name !== null} class:lost={isRackChosen}>
+      {#if name !== null}
+        <button type="button" class="name" aria-pressed={isRackChosen} onclick={() => ontoggle({ kind: 'rack', name })}>
+          Rack {name}
+        </button>
+      {/if}
+      {#each members as { id, isUp } (id)}
+        {@const isPressed = isChosen({ kind: 'broker', id })}
+        {@const isLost = isPressed || isRackChosen}
+        <button
+          type="button"
+          class="broker"
+          class:lost={isLost}
+          aria-pressed={isPressed}
+          onclick={() => ontoggle({ kind: 'broker', id })}
+        >
+          <StateGlyph
+            shape={isLost ? 'cross' : isUp ? 'disc' : 'ring'}
+            tone={isLost ? 'lost' : isUp ? 'ok' : 'muted'}
+            size={10}
+          />
+          Broker {id}{isUp ? '' : ' (down)'}
+        </button>
+      {/each}
+    </div>
+  {/each}
+</div>
+
+<style>
+  .picker,
+  .rack {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px;
+  }
+  .picker {
+    flex: none;
+    gap: 8px;
+    max-height: 25vh;
+    padding: 8px 16px;
+    overflow-y: auto;
+    background: var(--surface-1);
+    border-bottom: 1px solid var(--line-strong);
+  }
+  .named {
+    padding: 4px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-panel);
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    height: 28px;
+    padding: 0 8px;
+    white-space: nowrap;
+    border-radius: var(--radius-control);
+  }
+  .name {
+    font-weight: 600;
+  }
+  .broker {
+    background: var(--surface-2);
+    border: 1px solid var(--line-strong);
+  }
+  button:hover {
+    background: var(--surface-3);
+  }
+  .rack.lost,
+  .broker.lost {
+    border: 1px dashed var(--lost);
+  }
+  .broker.lost {
+    background: var(--lost-soft);
+  }
+  .broker.lost,
+  .name[aria-pressed='true'] {
+    color: var(--lost-text);
+  }
+</style>

@@ -1,0 +1,59 @@
+<!-- Predicts what stops without the brokers and racks that the user picks. It changes nothing in the cluster. -->
+<script lang="ts">
+  import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
+  import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';
+  import { predictEachOutage } from '../../../main/contract/outage/outage-table.ts';
+  import { brokersOfTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
+  import { getPage } from '../../state/context.ts';
+  import { formatList } from '../../text/format.ts';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import SplitPane from '../../ui/SplitPane.svelte';
+  import OutageResult from './OutageResult.svelte';
+  import RestartTable from './RestartTable.svelte';
+  import TargetPicker from './TargetPicker.svelte';
+  import { readTargets, toggleTarget, writeTargets } from './what-if-address.ts';
+
+  const { shape }: { shape: ClusterShape } = $props();
+  const { router } = getPage();
+
+  const cluster = $derived(toOutageCluster(shape));
+  const rows = $derived(predictEachOutage(cluster));
+  const without = $derived(router.query('without'));
+  const asked = $derived(readTargets(without));
+  const exists = (target: OutageTarget): boolean => brokersOfTarget(cluster.brokers, target).length > 0;
+  const targets = $derived(asked.targets.filter(exists));
+  const missing = $derived([
+    ...asked.targets.filter((target) => !exists(target)).map(targetName),
+    ...asked.malformed.map((text) => `“${text}”`),
+  ]);
+  let resultWidth = $state(520);
+
+  const choose = (next: readonly OutageTarget[]): void => router.setQuery({ without: writeTargets(next) });
+</script>
+
+<TargetPicker brokers={cluster.brokers} {targets} ontoggle={(target) => choose(toggleTarget(targets, target))} />
+<SplitPane bind:size={resultWidth} least={360} leastFirst={360} label="Width of the prediction">
+  {#snippet first()}
+    <RestartTable
+      {rows}
+      selected={targets.length === 1 ? (targets[0] ?? null) : null}
+      onselect={(target) => choose([target])}
+    />
+  {/snippet}
+  {#snippet second()}
+    {#if missing.length > 0}
+      <EmptyState title="This cluster has no {formatList(missing)}">
+        The page’s address names a broker or rack that does not exist, so there is no prediction.
+        {#snippet actions()}<Button onclick={() => choose(targets)}>Remove from the what-if</Button>{/snippet}
+      </EmptyState>
+    {:else if targets.length === 0}
+      <EmptyState title="What stops if a broker or a rack goes down?">
+        Click one or more brokers or racks above. This is only a prediction: nothing is stopped.
+      </EmptyState>
+    {:else}
+      <OutageResult {shape} {targets} onclear={() => choose([])} />
+    {/if}
+  {/snippet}
+</SplitPane>

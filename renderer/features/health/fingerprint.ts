@@ -1,0 +1,26 @@
+// Condenses the replication state of the live cluster into one number, which changes when a prediction may change.
+
+import { isBrokerUp } from '../../../main/contract/broker-status.ts';
+import type { ClusterModel } from '../../state/cluster-model.ts';
+
+/** Offsets and rates are left out, because they change all the time and do not affect what an outage stops. */
+export function replicationFingerprint({ brokers, facts, groups, partitions }: ClusterModel): number {
+  let hash = 0;
+  const add = (value: number): void => {
+    hash = (Math.imul(hash, 1_000_003) + value + 2) | 0;
+  };
+  for (const broker of brokers) add(isBrokerUp(broker) ? broker.id : -1);
+  add(facts.quorum.leaderId ?? -1);
+  for (const { id, role } of facts.quorum.nodes) add(role === 'unreachable' ? -1 : id);
+  add(groups.length);
+  for (const list of partitions.values()) {
+    for (const { leader, inSyncMin, replicas, inSyncReplicas } of list) {
+      add(leader);
+      add(inSyncMin ?? -1);
+      for (const { brokerId } of replicas) add(brokerId);
+      add(-1);
+      for (const id of inSyncReplicas) add(id);
+    }
+  }
+  return hash;
+}

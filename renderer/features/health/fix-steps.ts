@@ -1,0 +1,38 @@
+// Turns a finding's fix into what the screen offers: a script to copy, and the dialogs and pages that apply the fix.
+
+import type { Finding } from '../../../main/contract/findings.ts';
+import type { Query, ScreenName } from '../../state/route.ts';
+import type { ReassignmentDialogTarget } from '../../state/screen.svelte.ts';
+
+export type FixPage = {
+  readonly label: string;
+  readonly screen: ScreenName;
+  readonly path: readonly string[];
+  readonly query: Query;
+};
+
+/** The commands read the cluster's address from `$BOOTSTRAP`, so the script sets it first. */
+export function fixScript(commands: readonly string[], bootstrap: string): string {
+  const address = /^[\w.,:-]+$/.test(bootstrap) ? bootstrap : `'${bootstrap.replaceAll("'", `'\\''`)}'`;
+  return [`BOOTSTRAP=${address}`, ...commands].join('\n');
+}
+
+/** Returns the reassignment that the fix proposes, or null if it moves no replicas. */
+export function fixReassignment({ fix }: Finding): ReassignmentDialogTarget | null {
+  const moves = fix.actions.flatMap((action) => (action.kind === 'move-replicas' ? action.moves : []));
+  return moves.length === 0 ? null : { topics: [...new Set(moves.map(({ topic }) => topic))], moves };
+}
+
+/** Returns the page of each topic setting that the fix changes, with that setting's editor open. */
+export function fixSettingPages({ fix }: Finding): FixPage[] {
+  return fix.actions.flatMap((action) =>
+    action.kind !== 'set-topic-settings'
+      ? []
+      : Object.entries(action.settings).map(([config, value]): FixPage => ({
+          label: `Set ${config} to ${value} on ${action.topic}…`,
+          screen: 'topics',
+          path: [action.topic],
+          query: { tab: 'configs', config },
+        })),
+  );
+}

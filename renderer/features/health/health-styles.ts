@@ -1,0 +1,20 @@
+// The glyphs of the levels of findings and of the verdicts on restarts.
+
+import type { FindingLevel } from '../../../main/contract/findings.ts';
+import type { OutageTableRow } from '../../../main/contract/outage/outage-table.ts';
+import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
+
+type Style = { readonly label: string; readonly shape: GlyphShape; readonly tone: GlyphTone };
+
+export const levelStyles: Readonly<Record<FindingLevel, Style>> = {
+  critical: { label: 'Critical', shape: 'cross', tone: 'lost' },
+  warning: { label: 'Warning', shape: 'triangle', tone: 'degraded' },
+  info: { label: 'Info', shape: 'hollow-diamond', tone: 'muted' },
+};
+
+export const verdictGlyphs: Readonly<Record<OutageTableRow['verdict'], Omit<Style, 'label'>>> = {
+  safe: { shape: 'disc', tone: 'ok' },
+  unsafe: { shape: 'cross', tone: 'lost' },
+  unknown: { shape: 'half', tone: 'degraded' },
+  down: { shape: 'ring', tone: 'muted' },
+};

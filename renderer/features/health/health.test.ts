@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { clusterShape, groupShape, topicShape } from '../../../main/contract/cluster-shape.test-kit.ts';
+import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';
+import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+import { predictOutage } from '../../../main/contract/outage/predict-outage.ts';
+import type { PartitionView } from '../../../main/contract/views.ts';
+import { buildClusterModel } from '../../state/cluster-model.ts';
+import { testClusterView, testPartition } from '../../state/fixtures.test-data.ts';
+import { replicationFingerprint } from './fingerprint.ts';
+import { fixScript } from './fix-steps.ts';
+import { outageSubjects, subjectPlace } from './subjects.ts';
+import { readTargets, writeTargets } from './what-if-address.ts';
+
+test('the address keeps rack names that contain the separator, and reports malformed entries', () => {
+  const targets: OutageTarget[] = [
+    { kind: 'broker', id: 2 },
+    { kind: 'rack', name: 'a,b %2C' },
+  ];
+  expect(readTargets(`${writeTargets(targets)},broker:2,zone:1`)).toEqual({ targets, malformed: ['zone:1'] });
+});
+
+test('the fingerprint changes with an ISR or a minimum, but not with offsets', () => {
+  const of = (changes: Partial<PartitionView>): number =>
+    replicationFingerprint(buildClusterModel(testClusterView({ partitions: [testPartition('t', 0, changes)] })));
+  expect(of({ highWatermark: 7 })).toBe(of({}));
+  expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
+});
+
+test('the lists of an outage give each cause, and mark what is already broken', () => {
+  const topic = topicShape('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
+  const shape = clusterShape({ topics: [topic], groups: [groupShape('billing', [topic])] });
+  const rows = outageSubjects(predictOutage(toOutageCluster(shape), [{ kind: 'broker', id: 1 }])).flatMap(
+    (list) => list.rows,
+  );
+  expect(rows.map((row) => [subjectPlace(row), row.note])).toEqual([
+    [['topics', ['my-topic', '0']], 'Offline'],
+    [['topics', ['my-topic', '1']], 'Offline (already now)'],
+    [['groups', ['billing']], 'Cannot read my-topic-0, my-topic-1 (already now)'],
+  ]);
+});
+
+test('the script of a fix quotes an address that the shell would interpret', () => {
+  expect(fixScript(['fix'], 'a:1,b:2')).toBe('BOOTSTRAP=a:1,b:2\nfix');
+  expect(fixScript(['fix'], '[::1]:9092')).toBe("BOOTSTRAP='[::1]:9092'\nfix");
+});

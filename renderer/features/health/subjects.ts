@@ -1,0 +1,85 @@
+// The rows of the Health screen's lists: the topics, partitions, groups and brokers that a finding or an outage affects.
+
+import type { Finding } from '../../../main/contract/findings.ts';
+import type { StoppedGroup } from '../../../main/contract/outage/group-outcome.ts';
+import type { OutagePrediction } from '../../../main/contract/outage/predict-outage.ts';
+import { formatCount } from '../../text/format.ts';
+
+export type Subject = {
+  /** A `text` row is a line of evidence, which has no page of its own. */
+  readonly kind: 'topic' | 'partition' | 'group' | 'broker' | 'text';
+  readonly name: string;
+  readonly note?: string;
+};
+
+export type SubjectList = { readonly id: string; readonly label: string; readonly rows: readonly Subject[] };
+
+const namesInNoteMax = 3;
+
+/** Returns the screen and path of the subject's page, or null if it has none. */
+export function subjectPlace({ kind, name }: Subject): ['topics' | 'groups' | 'brokers', string[]] | null {
+  if (kind === 'text') return null;
+  if (kind !== 'partition') return [`${kind}s`, [name]];
+  // A topic's name may contain dashes, so the partition number starts after the last one.
+  const dash = name.lastIndexOf('-');
+  return ['topics', [name.slice(0, dash), name.slice(dash + 1)]];
+}
+
+export function findingSubjects({ details, affected }: Finding): SubjectList[] {
+  const list = (label: string, kind: Subject['kind'], names: readonly (string | number)[]): SubjectList => ({
+    id: kind,
+    label,
+    rows: names.map((name) => ({ kind, name: String(name) })),
+  });
+  return [
+    list('Evidence', 'text', details),
+    list('Topics', 'topic', affected.topics),
+    list('Partitions', 'partition', affected.partitions),
+    list('Groups', 'group', affected.groups),
+    list('Brokers', 'broker', affected.brokers),
+  ].filter(({ rows }) => rows.length > 0);
+}
+
+/** Lists what an outage affects, with the most severe effects first. */
+export function outageSubjects(prediction: OutagePrediction): SubjectList[] {
+  const { already, unknown } = prediction;
+  const partitions = (names: readonly string[], note: string, before: readonly string[] = []): Subject[] => {
+    const known = new Set(before);
+    return names.map((name) => ({ kind: 'partition', name, note: known.has(name) ? `${note} (already now)` : note }));
+  };
+  const stoppedBefore = new Set(already.groupsStopped);
+  const groups = (names: readonly string[], note: string): Subject[] =>
+    names.map((name) => ({ kind: 'group', name, note }));
+  return [
+    {
+      id: 'partitions',
+      label: 'Partitions',
+      rows: [
+        ...partitions(prediction.offline, 'Offline', already.offline),
+        ...partitions(prediction.uncleanElections, 'Unclean election: acknowledged records may be lost'),
+        ...partitions(prediction.writesRefused, 'Writes with acks=all fail', already.writesRefused),
+        ...partitions(unknown.partitions, 'Unknown'),
+      ],
+    },
+    {
+      id: 'groups',
+      label: 'Groups',
+      rows: [
+        ...prediction.groupCauses.map((group): Subject => ({
+          kind: 'group',
+          name: group.groupId,
+          note: `${describeStop(group)}${stoppedBefore.has(group.groupId) ? ' (already now)' : ''}`,
+        })),
+        ...groups(prediction.groupsStarved, 'Runs, but gets no new records from partitions that refuse writes'),
+        ...groups(unknown.groups, 'Unknown'),
+      ],
+    },
+  ].filter(({ rows }) => rows.length > 0);
+}
+
+function describeStop({ cause, partitions }: StoppedGroup): string {
+  const more = partitions.length - namesInNoteMax;
+  const names = `${partitions.slice(0, namesInNoteMax).join(', ')}${more > 0 ? ` and ${formatCount(more)} more` : ''}`;
+  if (cause === 'coordinator') return `Cannot commit or join: ${names} accepts no writes`;
+  return cause === 'share-state' ? `Cannot store its delivery state in ${names}` : `Cannot read ${names}`;
+}

@@ -1,0 +1,26 @@
+// Stores the brokers and racks of a what-if in the page's address, as in `?without=broker:2,rack:a`.
+
+import {
+  formatOutageTarget,
+  parseOutageTarget,
+  type OutageTarget,
+} from '../../../main/contract/outage/outage-targets.ts';
+
+/** A rack's name may contain the separator, so commas and the escape character are escaped. */
+export function writeTargets(targets: readonly OutageTarget[]): string {
+  return targets.map((target) => formatOutageTarget(target).replace(/[%,]/g, encodeURIComponent)).join(',');
+}
+
+export function readTargets(text: string): { readonly targets: OutageTarget[]; readonly malformed: string[] } {
+  const parts = [...new Set(text.split(','))].filter((part) => part !== '');
+  const parse = (part: string) => parseOutageTarget(part.replace(/%2[5C]/g, decodeURIComponent));
+  return {
+    targets: parts.flatMap((part) => parse(part) ?? []),
+    malformed: parts.filter((part) => parse(part) === null),
+  };
+}
+
+export function toggleTarget(targets: readonly OutageTarget[], target: OutageTarget): OutageTarget[] {
+  const others = targets.filter((each) => formatOutageTarget(each) !== formatOutageTarget(target));
+  return others.length < targets.length ? others : [...targets, target];
+}

@@ -1,0 +1,127 @@
+<!-- The Health screen: the findings of a check, the what-if for brokers and racks, and what could not be checked. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { countFindings } from '../../main/rehearsal/timeline/check-words.ts';
+  import FindingsTab from '../features/health/FindingsTab.svelte';
+  import { replicationFingerprint } from '../features/health/fingerprint.ts';
+  import { HealthState } from '../features/health/health-state.svelte.ts';
+  import NotCheckedTab from '../features/health/NotCheckedTab.svelte';
+  import { readTargets } from '../features/health/what-if-address.ts';
+  import WhatIfTab from '../features/health/WhatIfTab.svelte';
+  import { getModel, getPage } from '../state/context.ts';
+  import { RequestState } from '../state/loaded.svelte.ts';
+  import { formatDateTimeSeconds } from '../text/date-time.ts';
+  import Button from '../ui/Button.svelte';
+  import EmptyState from '../ui/EmptyState.svelte';
+  import PageHead from '../ui/PageHead.svelte';
+  import RefusalBox from '../ui/RefusalBox.svelte';
+  import { saveFile } from '../ui/save-file.ts';
+  import Tabs from '../ui/Tabs.svelte';
+
+  const { cluster, router } = getPage();
+  const model = getModel();
+  /** The pause before the what-if reads a changed cluster again. An external cluster's polling interval replaces it. */
+  const rereadDelayMs = 500;
+
+  const fingerprint = $derived(replicationFingerprint(model.current));
+  const health = new HealthState(cluster.bridge, () => fingerprint);
+  const tab = $derived(
+    ['what-if', 'not-checked'].find((id) => id === router.query('tab')) ??
+      (router.query('without') === '' ? 'findings' : 'what-if'),
+  );
+  const report = $derived(health.check.value?.value ?? null);
+  const shape = $derived(health.shape.value?.value ?? null);
+  const shown = $derived(tab === 'what-if' ? health.shape : health.check);
+  const readWallMs = $derived((tab === 'what-if' ? shape : report?.shape)?.readWallMs);
+  const isOutdated = $derived(health.isOutdated(shown));
+
+  onMount(() => void health.runCheck());
+  $effect(() => {
+    if (tab === 'what-if') untrack(() => void health.readShape());
+  });
+  // An operator restarts a broker on the strength of the what-if, so it follows the cluster without being asked.
+  $effect(() => {
+    if (tab !== 'what-if' || !isOutdated || health.shape.loading) return;
+    const delayMs = untrack(() => model.current.facts.external?.everyMs ?? rereadDelayMs);
+    const timer = setTimeout(() => void health.readShape(), delayMs);
+    return () => clearTimeout(timer);
+  });
+
+  const saving = new RequestState<void>();
+  /** Saves the open what-if if there is one, and otherwise the findings. */
+  async function saveReport(): Promise<void> {
+    const { targets } = readTargets(tab === 'what-if' ? router.query('without') : '');
+    const clusterName = model.current.facts.bootstrap;
+    const { html } = await cluster.bridge.request('health.report', { clusterName, without: targets });
+    saveFile(targets.length === 0 ? 'highwater-health.html' : 'highwater-what-if.html', 'text/html', html);
+  }
+
+  function checkAgain(): void {
+    void health.runCheck();
+    if (tab === 'what-if') void health.readShape();
+  }
+</script>
+
+<main aria-busy={shown.value === null && shown.refusal === null}>
+  <PageHead title="Health">
+    {#snippet facts()}
+      {#if report !== null}<span>{countFindings(report.findings)}</span>{/if}
+      {#if readWallMs !== undefined}<span>read at {formatDateTimeSeconds(readWallMs)}</span>{/if}
+    {/snippet}
+    {#snippet actions()}
+      <Button
+        size="small"
+        tip="One HTML file that opens without Highwater"
+        disabled={report === null || saving.loading}
+        onclick={() => void saving.load(saveReport())}>Save report</Button
+      >
+      <Button size="small" disabled={health.check.loading} onclick={checkAgain}>
+        {health.check.loading ? 'Checking…' : 'Check again'}
+      </Button>
+    {/snippet}
+  </PageHead>
+  {#if saving.refusal !== null}<RefusalBox refusal={saving.refusal} />{/if}
+  <Tabs
+    label="Views of the cluster’s health"
+    current={tab}
+    onchange={(id) => router.setQuery({ tab: id === 'findings' ? null : id, without: null, list: null, q: null })}
+    tabs={[
+      { id: 'findings', label: 'Findings', count: report?.findings.length },
+      { id: 'what-if', label: 'What if' },
+      { id: 'not-checked', label: 'Not checked', count: report?.notChecked.length },
+    ]}
+  >
+    {#snippet actions()}
+      <span class="outdated truncate" role="status">
+        {#if isOutdated}
+          The cluster has changed since it was read. {tab === 'what-if'
+            ? 'Reading it again…'
+            : 'Check again to update the findings.'}
+        {/if}
+      </span>
+    {/snippet}
+    {#if shown.refusal !== null}
+      <div class="refusal"><RefusalBox refusal={shown.refusal} onretry={checkAgain} /></div>
+    {:else if tab === 'what-if' && shape !== null}
+      <WhatIfTab {shape} />
+    {:else if tab === 'what-if' || report === null}
+      <EmptyState title="Reading the cluster…">The check only reads. It changes nothing in the cluster.</EmptyState>
+    {:else if tab === 'not-checked'}
+      <NotCheckedTab {report} />
+    {:else}
+      <FindingsTab {report} />
+    {/if}
+  </Tabs>
+</main>
+
+<style>
+  .outdated {
+    font-size: var(--size-table);
+    color: var(--degraded-text);
+  }
+  .refusal {
+    flex: 1;
+    padding: 16px;
+    background: var(--surface-1);
+  }
+</style>
