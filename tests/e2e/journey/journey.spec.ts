@@ -1,6 +1,7 @@
 // Tests the whole app on one long-lived cluster with every feature enabled, both as a local cluster and as an external
 // connection. It finds bugs that appear only when features are combined. Add each new screen or feature here.
 
+import { readFile } from 'node:fs/promises';
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { navigateToHash } from '../../support/go-in-page.ts';
@@ -91,6 +92,33 @@ for (const [kind, prefix] of [
           }
         });
       }
+    });
+
+    test('Health finds a weak topic, proposes its fix, and predicts the loss of its broker', async ({
+      page,
+      journey,
+    }) => {
+      const topic = `fragile-${kind}`;
+      await journey.admin.createTopics({ topics: [{ topic, replicaAssignment: [{ partition: 0, replicas: [2] }] }] });
+      await journey.cluster.untilInformed();
+      await open(page, journey, 'health?finding=single-replica');
+      await expect(page.getByRole('grid', { name: 'Affected' })).toContainText(topic);
+      await page.getByRole('button', { name: 'Move replicas…' }).click();
+      await expect(page.getByRole('dialog').getByRole('checkbox', { checked: true })).toHaveCount(3);
+      await page.keyboard.press('Escape');
+
+      await page.getByRole('tab', { name: 'What if' }).click();
+      const restarts = page.getByRole('grid', { name: 'Safe to restart now' });
+      await expect.poll(() => column(restarts, 'Restart')).toEqual(['Safe', 'Not safe', 'Safe']);
+      await page.getByRole('button', { name: 'Broker 2' }).click();
+      await expect(page).toHaveURL(/without=broker%3A2/);
+      await expect(page.getByRole('row', { name: `${topic}-0 Offline` })).toBeVisible();
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Save report' }).click();
+      expect(await readFile(await (await download).path(), 'utf8')).toContain(`${topic}-0`);
+
+      await journey.admin.deleteTopics({ topics: [topic] });
+      await expect(page.getByText('Nothing stops.')).toBeVisible();
     });
 
     if (kind === 'local') {
