@@ -277,7 +277,7 @@ export const commands = {
       [
         '--in TOPIC --out TOPIC -- COMMAND…',
         'Runs your program on a new cluster, disturbs it at each of its requests (kills it after a commit, drops a ' +
-          'response, …) and counts lost and repeated records. Exit code 1 if it breaks the expected guarantee. ' +
+          'response, …) and counts lost and repeated records. Exit code 1 if it breaks the expected guarantee, and 3 if undecided. ' +
           '{bootstrap}, {registry}, {port} (a free port) and {instance} are replaced in commands and in --env.',
       ],
     ],

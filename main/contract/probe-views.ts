@@ -6,7 +6,20 @@ export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-onc
 export type DeliveryGuarantee = (typeof deliveryGuarantees)[number];
 
 /** The faults that a probe can inject at one of the program's requests. */
-export const disturbances = ['kill', 'drop', 'late', 'refuse', 'broker', 'freeze', 'join'] as const;
+export const disturbances = [
+  'kill',
+  'drop',
+  'late',
+  'refuse',
+  'broker',
+  'freeze',
+  'join',
+  'term',
+  'poison',
+  'unreplicated',
+  'error',
+  'fatal',
+] as const;
 export type Disturbance = (typeof disturbances)[number];
 
 /**
@@ -32,10 +45,14 @@ export type ApiUsageSummary = {
 
 export type RecordOutcome = {
   readonly id: string;
+  /** The input topic. Absent in older reports. */
+  readonly topic?: string;
   readonly partition: number;
   readonly offset: number | null;
   /** The number of results that the program produced for this input record. */
   readonly copies: number;
+  /** The number of results that this record has in an undisturbed run. Absent in older reports, where it is 1. */
+  readonly expected?: number;
   /** Time from writing the record to its first result, or null if there is no result. */
   readonly handledMs: number | null;
 };
@@ -44,9 +61,14 @@ export type ProbeMomentResult = {
   readonly moment: ProbeMoment;
   /**
    * `sound` means that the delivery guarantee held, and `broken` that it did not. `not reached` means that the program
-   * never sent the request.
+   * never sent the request. `undecided` means that the trial produced no evidence either way, and `note` gives the reason.
    */
-  readonly outcome: 'sound' | 'broken' | 'not reached';
+  readonly outcome: 'sound' | 'broken' | 'not reached' | 'undecided';
+  /** Why the trial is undecided, or an observation that does not violate the guarantee. */
+  readonly note?: string;
+  /** How often the fault was injected, and how many of those attempts violated the guarantee. Absent in older reports. */
+  readonly attempts?: number;
+  readonly failedAttempts?: number;
   readonly elapsedMs: number;
   /** Number of records written during this trial. */
   readonly records: number;
@@ -76,6 +98,9 @@ export type ProbeFinding = {
   readonly moments: readonly number[];
 };
 
+/** `undecided` means that no violation was found, but the evidence is not sufficient to pass the program. */
+export type ProbeOutcome = 'passed' | 'broken' | 'undecided';
+
 export type ProbeReport = {
   readonly command: readonly string[];
   readonly from: string;
@@ -84,6 +109,10 @@ export type ProbeReport = {
   /** The client software that the program reported, for example `kafkajs 2.2.4`. */
   readonly clients: readonly string[];
   readonly passed: boolean;
+  /** Absent in older reports. `probeOutcome` derives it for those. */
+  readonly outcome?: ProbeOutcome;
+  /** Why the outcome is undecided although the probe did not fail. */
+  readonly undecided?: string;
   /** Why the probe could not start or finish, or null if it finished. */
   readonly failure: string | null;
   readonly startedWallMs: number;
@@ -118,6 +147,7 @@ export type ProbeSummary = Pick<
   'command' | 'from' | 'to' | 'promise' | 'passed' | 'startedWallMs' | 'elapsedMs'
 > & {
   readonly probeId: string;
+  readonly outcome: ProbeOutcome;
   /** A one-sentence summary. */
   readonly summary: string;
 };

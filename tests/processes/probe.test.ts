@@ -76,7 +76,7 @@ test('reports why a program could not be started', async () => {
     'no-such-program',
   );
   expect(stdout).toContain('the program could not be started: spawn no-such-program ENOENT');
-  expect(code).toBe(1);
+  expect(code).toBe(3);
 });
 
 test('an aborted probe leaves no fault on the running cluster', async () => {

@@ -1,5 +1,6 @@
 // `highwater probe`: runs a user's program against a temporary cluster and injects a fault at each of its requests.
-// Exits with 0 if the program kept the expected delivery guarantee, 1 if not, and 2 for a usage error.
+// Exits with 0 if the program kept the expected delivery guarantee, 1 if it broke it, 2 for a usage error, and 3
+// if the probe could not decide.
 
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { recordIdKinds } from '../../../main/contract/program-settings.ts';
@@ -9,6 +10,7 @@ import { generateDrillForFirstFinding } from '../../../main/rehearsal/probe/foun
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { renderProbeReportHtml } from '../../../main/rehearsal/probe/report-html.ts';
 import { probeReportText, formatTrialResultLine } from '../../../main/rehearsal/probe/report-text.ts';
+import { probeOutcome } from '../../../main/rehearsal/timeline/probe-words.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, integerOption, stringOption, repeatedOptionValues } from '../options.ts';
@@ -16,6 +18,7 @@ import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
 
+const exitCodes = { passed: 0, broken: 1, undecided: 3 } as const;
 const forDefault = '5m';
 const optionNames: Readonly<Record<string, string>> = { from: 'in', to: 'out', headers: 'header' };
 
@@ -49,7 +52,7 @@ export async function run(args: string[]): Promise<number> {
   const [save, html] = [stringOption(parsed, 'save'), stringOption(parsed, 'report')];
   if (save !== undefined && found !== null) writeFile(save, found);
   if (html !== undefined) writeFile(html, renderProbeReportHtml(report));
-  return report.passed ? 0 : 1;
+  return exitCodes[probeOutcome(report)];
 }
 
 function planOf(parsed: ParsedArguments, command: readonly string[]): ProgramPlan {

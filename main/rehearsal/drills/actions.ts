@@ -11,7 +11,7 @@ import type { DrillAction, BrokerActionKind, DrillPlan, LinkPeer } from './drill
 import { removeEarlierTopic } from './earlier-run.ts';
 import type { RunEnvironment } from './run-changes.ts';
 import type { BrokerRole } from './roles.ts';
-import { runTrial } from '../program/trial.ts';
+import { disturbProgram } from './disturb-step.ts';
 
 export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
@@ -158,19 +158,12 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
       await program.restart();
       return 'started again';
     case 'programWorks':
-      if (!(await program.recover(0)))
+      if (!(await program.recover()))
         throw new ClusterError('STANDS_STILL', `${action.program} is not processing records`);
       program.feed.flow();
       return 'processing records';
-    case 'disturb': {
-      const { moment, isAtStart } = action;
-      // Let the program finish its in-flight records first, so that the trial starts with no backlog.
-      await program.drain();
-      const { counts, struckMs, stoodStill } = await runTrial(program, moment, isAtStart);
-      if (struckMs === null) return `it sent no ${moment.api}`;
-      const { records, lost, twice } = counts;
-      return `${records} records, ${lost.length} lost, ${twice.length} duplicated${stoodStill ? ', stalled' : ''}`;
-    }
+    case 'disturb':
+      return disturbProgram(program, action);
   }
 }
 

@@ -75,7 +75,15 @@ export type DrillAction =
   | { readonly kind: 'restartClient' | 'rollBackClient'; readonly client: string }
   | { readonly kind: 'quota'; readonly producer: string; readonly bytesPerSecond: number | null }
   | { readonly kind: 'startCopier' | 'crashCopier' | 'freezeCopier' | 'thawCopier'; readonly copier: string }
-  | { readonly kind: 'disturb'; readonly program: string; readonly moment: ProbeMoment; readonly isAtStart: boolean }
+  | {
+      readonly kind: 'disturb';
+      readonly program: string;
+      readonly moment: ProbeMoment;
+      readonly isAtStart: boolean;
+      readonly tries: number;
+      /** The measure that ends the tries as soon as it is not zero. */
+      readonly until: 'recordsLost' | 'recordsTwice' | 'standstills' | null;
+    }
   | { readonly kind: 'killProgram' | 'programWorks'; readonly program: string }
   | { readonly kind: 'config'; readonly topic: string; readonly set: Readonly<Record<string, string>> }
   | { readonly kind: 'elect'; readonly of: PartitionName; readonly isUnclean: boolean };

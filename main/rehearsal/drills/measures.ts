@@ -34,6 +34,7 @@ const perClient = [
   'recordsLost',
   'recordsTwice',
   'standstills',
+  'earlyCommits',
   'registered',
   'schemasLost',
   'registryUnavailableMs',

@@ -11,29 +11,76 @@ export type ProbeFailureCause =
   | 'not-fenced'
   | 'open-transaction'
   | 'stands-still'
+  | 'weak-acks'
+  | 'drops-batch'
   | 'unknown-loss';
 
-type Library = 'kafkajs' | 'java' | 'librdkafka' | 'kafka-python' | 'other';
+/** The properties of a program that determine which advice applies to it. */
+export type ProgramTraits = {
+  /** Text that may name a library or framework: the client software, the client ids, the command and the output. */
+  readonly hints: readonly string[];
+  /** Whether all results are outside Kafka, for example in a database. */
+  readonly hasExternalSink: boolean;
+  readonly usesShareGroup: boolean;
+  /** Whether the program gets its records through the `send` command instead of a topic. */
+  readonly onlyProduces: boolean;
+};
 
 type Context = {
-  readonly when: string;
-  readonly clients: readonly string[];
+  /** The description of the trial that shows the cause, or null if only the undisturbed run shows it. */
+  readonly when: string | null;
+  readonly traits: ProgramTraits;
   readonly lastWords: string | null;
 };
 
-type ByLibrary = Readonly<Partial<Record<Library, string>>> & { readonly other: string };
+/** Frameworks come before the libraries that they are built on. */
+const libraries = [
+  ['spring', /spring/],
+  ['faststream', /faststream/],
+  ['nestjs', /nestjs/],
+  ['sarama', /sarama/],
+  ['kafka-go', /segmentio|kafka-go\b(?<!confluent-kafka-go)/],
+  ['franz-go', /\bkgo\b/],
+  ['kafkajs', /kafkajs/],
+  ['java', /apache-kafka-java/],
+  ['librdkafka', /librdkafka|confluent/],
+  ['kafka-python', /kafka-python/],
+] as const;
+
+type Library = (typeof libraries)[number][0];
+
+type ByLibrary = Readonly<Partial<Record<Library | 'share' | 'external' | 'producer', string>>> & {
+  readonly other: string;
+};
 
 const commitAfter: ByLibrary = {
+  share:
+    'Set share.acknowledgement.mode=explicit, and call acknowledge() for a record only after its result is stored.',
+  external:
+    'Commit the offset only after the database transaction or the call has succeeded, and turn automatic commits off if they come earlier. With several workers, commit only up to the oldest unfinished record.',
+  spring: 'Wait for the write in the listener (kafkaTemplate.send(…).get()), so that the container commits after it.',
+  faststream: 'Set ack_policy=AckPolicy.NACK_ON_ERROR on the subscriber. The default policy commits on a timer.',
+  nestjs: 'Await the write in the handler: await lastValueFrom(client.emit(…)).',
+  sarama: 'Call session.MarkMessage only after the write is acknowledged, for example by a SyncProducer.',
+  'kafka-go': 'Use FetchMessage, and call CommitMessages after the write. ReadMessage commits as soon as it reads.',
+  'franz-go': 'Use kgo.DisableAutoCommit(), wait for ProduceSync, then call CommitRecords.',
   kafkajs:
     'Await producer.send() inside eachMessage, so that the automatic commit comes after it. Or set autoCommit: false and call consumer.commitOffsets() after the write.',
   java: 'Set enable.auto.commit=false, wait for the writes (producer.flush()), then call consumer.commitSync().',
   librdkafka:
     'Set enable.auto.commit to false, call producer.flush(), then commit(asynchronous=False). Or set enable.auto.offset.store to false and store each offset once its result is delivered.',
   'kafka-python': 'Set enable_auto_commit=False, wait for the writes (producer.flush()), then call consumer.commit().',
-  other: 'Commit the offset only after the write is acknowledged. Turn automatic commits off if they come earlier.',
+  other:
+    'Commit the offset only after the write is acknowledged. Turn automatic commits off if they come earlier. With several workers, commit only up to the oldest unfinished record.',
 };
 
 const stopOnErrors: ByLibrary = {
+  share: 'Check the result of each write. After an error, acknowledge the record with RELEASE.',
+  external: 'Check the result of each write to the sink. After an error don’t commit: process the record again.',
+  producer: 'Wait for the acknowledgement of each write, and report an error to the caller if it fails.',
+  spring:
+    'Let the exception of kafkaTemplate.send(…).get() leave the listener, and give DefaultErrorHandler an unlimited back-off or a DeadLetterPublishingRecoverer. By default it logs the record and commits after ten attempts.',
+  faststream: 'Set ack_policy=AckPolicy.NACK_ON_ERROR, and let the exception leave the handler.',
   kafkajs: 'Let the error of producer.send() leave eachMessage: kafkajs then reads the record again.',
   java: 'Check the future or the callback of producer.send(). After an error don’t commit: seek back to the record.',
   librdkafka: 'Check the delivery report of each write. After an error don’t commit: seek back to the record.',
@@ -57,7 +104,20 @@ const idempotence: ByLibrary = {
   other: 'Turn the idempotent producer on (enable.idempotence=true).',
 };
 
+const allReplicas: ByLibrary = {
+  spring: 'Set spring.kafka.producer.acks=all.',
+  faststream: 'Create the broker with acks="all" and enable_idempotence=True.',
+  sarama: 'Set Producer.RequiredAcks to sarama.WaitForAll.',
+  'kafka-go': 'Set RequiredAcks to kafka.RequireAll on the Writer.',
+  'franz-go': 'Use kgo.RequiredAcks(kgo.AllISRAcks()).',
+  kafkajs: 'Send with acks: -1.',
+  'kafka-python': "Set acks='all'.",
+  other: 'Set acks=all and enable.idempotence=true.',
+};
+
 const transactions: ByLibrary = {
+  external:
+    'Make the write idempotent, for example with a unique key on the record’s id, or store the offset in the same database transaction.',
   kafkajs:
     'Use a producer with a transactionalId, and transaction.sendOffsets() with the results. Or make the effect harmless when repeated.',
   java: 'Set transactional.id and write results and offsets in one transaction (sendOffsetsToTransaction). Or make the effect harmless when repeated.',
@@ -66,6 +126,9 @@ const transactions: ByLibrary = {
   other:
     'Write results and offsets in one transaction (transactional.id). Or make the effect harmless when repeated, for example by a unique key.',
 };
+
+const storeFirst =
+  'Confirm a record only after its write is acknowledged, or store it in an outbox and mark it as sent after the acknowledgement.';
 
 const sameId: ByLibrary = {
   kafkajs: 'Use the same transactionalId after every restart.',
@@ -79,50 +142,65 @@ const endOnFailure: ByLibrary = {
 };
 
 const texts: Readonly<Record<ProbeFailureCause, (context: Context) => Omit<ProbeFinding, 'cause' | 'moments'>>> = {
-  'commits-first': ({ when, clients }) => ({
+  'commits-first': ({ when, traits }) => ({
     title: 'It commits before it writes',
-    why: `The offset of a record was committed before its result was written. ${sentence(when)}, so the result was never written, and the group does not read the record again.`,
-    advice: pick(commitAfter, clients),
+    why:
+      when === null
+        ? 'In the undisturbed run, the brokers received commits for records whose results did not exist yet. A crash in between loses those records.'
+        : `The offset of a record was committed before its result was written. ${sentence(when)}, so the result was never written, and the group does not read the record again.`,
+    advice: pick(commitAfter, traits),
   }),
-  'goes-on-after-errors': ({ when, clients }) => ({
+  'goes-on-after-errors': ({ when, traits }) => ({
     title: 'It continues after a failed write',
     why: `A write failed (${when}), the program committed the record anyway, and never wrote its result.`,
-    advice: pick(stopOnErrors, clients),
+    advice: pick(stopOnErrors, traits),
   }),
-  'starts-at-end': ({ when, clients }) => ({
+  'starts-at-end': ({ when, traits }) => ({
     title: 'Without a committed offset it starts at the end',
     why: `${sentence(when)}, before it had committed anything in this partition. After the restart it read from the end of the log, and skipped the records in between.`,
-    advice: pick(fromBeginning, clients),
+    advice: pick(fromBeginning, traits),
   }),
-  'not-idempotent': ({ when, clients }) => ({
+  'not-idempotent': ({ when, traits }) => ({
     title: 'Its retries write the same result again',
     why: `A result had been written when its producer lost the connection (${when}). The producer sent it again, and the broker could not detect the duplicate.`,
-    advice: pick(idempotence, clients),
+    advice: pick(idempotence, traits),
   }),
-  'two-writes': ({ when, clients }) => ({
+  'two-writes': ({ when, traits }) => ({
     title: 'Result and offset are not written atomically',
     why: `${sentence(when)}, when a result was written and its offset was not committed. The record was handled again.`,
-    advice: pick(transactions, clients),
+    advice: pick(transactions, traits),
   }),
-  'not-fenced': ({ when, clients }) => ({
+  'not-fenced': ({ when, traits }) => ({
     title: 'Two instances can write at the same time',
     why: `The program uses transactions, and a record was still handled twice (${when}): the older instance was not fenced.`,
-    advice: pick(sameId, clients),
+    advice: pick(sameId, traits),
   }),
-  'open-transaction': ({ when, clients }) => ({
+  'open-transaction': ({ when, traits }) => ({
     title: 'A dead instance leaves its transaction open',
     why: `${sentence(when)}, in the middle of a transaction. read_committed consumers are blocked by it until transaction.timeout.ms has passed, since the new instance did not end it.`,
-    advice: pick(sameId, clients),
+    advice: pick(sameId, traits),
   }),
-  'stands-still': ({ when, clients, lastWords }) => ({
+  'stands-still': ({ when, traits, lastWords }) => ({
     title: 'It stops processing',
     why: `After this it processed no records until it was restarted: ${when}.${lastWords === null ? '' : ` Its last output: ${lastWords}`}`,
-    advice: pick(endOnFailure, clients),
+    advice: pick(endOnFailure, traits),
   }),
-  'unknown-loss': ({ when }) => ({
+  'weak-acks': ({ when, traits }) => ({
+    title: 'It does not wait for replication',
+    why: `Its Produce requests do not use acks=all. ${sentence(when)}, so a result that the program considered written was lost.`,
+    advice: pick(allReplicas, traits),
+  }),
+  'drops-batch': () => ({
+    title: 'A malformed record makes it skip others',
+    why: 'After a record that it could not parse, it committed past valid records without processing them.',
+    advice: 'Handle errors for each record separately, and skip or dead-letter only the record that failed.',
+  }),
+  'unknown-loss': ({ when, traits }) => ({
     title: 'Records are lost',
     why: `Records were not handled (${when}). The program’s requests do not show the cause.`,
-    advice: 'Save the case with --save and look at its requests on the Requests screen while it runs.',
+    advice: traits.onlyProduces
+      ? storeFirst
+      : 'Save the case with --save and inspect its requests on the Requests screen while it runs.',
   }),
 };
 
@@ -130,19 +208,21 @@ export function explainCause(cause: ProbeFailureCause, context: Context): Omit<P
   return texts[cause](context);
 }
 
-function pick(advice: ByLibrary, clients: readonly string[]): string {
-  return advice[libraryOf(clients)] ?? advice.other;
-}
-
-function libraryOf(clients: readonly string[]): Library {
-  const names = clients.join(' ').toLowerCase();
-  if (names.includes('kafkajs')) return 'kafkajs';
-  if (names.includes('apache-kafka-java')) return 'java';
-  if (names.includes('librdkafka') || names.includes('confluent')) return 'librdkafka';
-  return names.includes('kafka-python') ? 'kafka-python' : 'other';
+function pick(advice: ByLibrary, { hints, hasExternalSink, usesShareGroup, onlyProduces }: ProgramTraits): string {
+  const text = hints.join(' ').toLowerCase();
+  const candidates = [
+    usesShareGroup ? advice.share : undefined,
+    hasExternalSink ? advice.external : undefined,
+    onlyProduces ? advice.producer : undefined,
+    ...libraries.map(([library, pattern]) => (pattern.test(text) ? advice[library] : undefined)),
+  ];
+  return candidates.find((each) => each !== undefined) ?? advice.other;
 }
 
 /** Turns a trial's description, such as `killed after …`, into the start of a sentence. */
-function sentence(when: string): string {
-  return when.startsWith('killed') ? `The program was ${when}` : when.charAt(0).toUpperCase() + when.slice(1);
+function sentence(when: string | null): string {
+  if (when === null) return 'The program was disturbed';
+  return /^(killed|stopped|frozen)/.test(when)
+    ? `The program was ${when}`
+    : when.charAt(0).toUpperCase() + when.slice(1);
 }

@@ -1,71 +1,30 @@
 import { expect, test } from 'vitest';
-import type { ProbeMoment, RecordOutcome } from '../../contract/probe-views.ts';
-import type { ObservedCommit } from '../program/request-log.ts';
-import { diagnoseCause, detectCommitOrder, type ProbeEvidence } from './explain.ts';
-import type { InputRecord } from '../program/record-feed.ts';
-import type { ProgramResult } from '../program/results.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
+import { commit } from '../program/evidence.test-kit.ts';
+import { explainCause, type ProgramTraits } from './advice.ts';
+import { buildFindings, diagnoseCause, type ProbeEvidence } from './explain.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
-const fed = (offset: number): InputRecord => ({
-  id: `r${offset}`,
-  number: offset,
-  topic: 'orders',
-  partition: 0,
-  sentMs: 0,
-  offset,
-});
-const copy = (atMs: number, producerId = 7): ProgramResult => ({
-  topic: 'invoices',
-  partition: 0,
-  offset: 0,
-  atMs,
-  seenMs: atMs,
-  producerId,
-});
-const commit = (atMs: number, offset: number, isTransactional = false): ObservedCommit => ({
-  atMs,
-  topic: 'orders',
-  partition: 0,
-  offset,
-  isTransactional,
-});
-const fate = (offset: number, copies: number): RecordOutcome => ({
-  id: `r${offset}`,
-  partition: 0,
-  offset,
-  copies,
-  handledMs: null,
-});
-const evidence = (change: Partial<ProbeEvidence>): ProbeEvidence => ({
-  habit: 'writes first',
-  from: 'orders',
-  commits: [],
-  copies: new Map(),
-  lastMs: 100,
-  ...change,
-});
+const evidence: ProbeEvidence = { commitsEarly: false, commits: [], producers: [], lastMs: 100 };
+const missing = { id: 'r5', topic: 'orders', partition: 0, offset: 5, copies: 0, handledMs: null };
 const lost = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
-  diagnoseCause({ moment, stoodStill: false, lost: [fate(5, 0)], twice: [] }, evidence(change));
+  diagnoseCause({ moment, stoodStill: false, lost: [missing] }, { ...evidence, ...change });
 const twice = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
-  diagnoseCause({ moment, stoodStill: false, lost: [], twice: [fate(5, 2)] }, evidence(change));
-
-test('detectCommitOrder decides by the majority of records, so one early commit does not change the result', () => {
-  const records = [fed(0), fed(1), fed(2)];
-  const copies = new Map([
-    ['r0', [copy(10)]],
-    ['r1', [copy(20)]],
-    ['r2', [copy(30)]],
-  ]);
-  const after = [commit(12, 1), commit(19, 2), commit(33, 3)];
-  expect(detectCommitOrder(records, copies, after, 'orders')).toBe('writes first');
-  const before = [commit(8, 1), commit(18, 2), commit(33, 3)];
-  expect(detectCommitOrder(records, copies, before, 'orders')).toBe('commits first');
-  expect(detectCommitOrder(records, copies, [], 'orders')).toBe('never commits');
-  expect(detectCommitOrder(records, copies, [commit(12, 1, true)], 'orders')).toBe('in transactions');
-});
+  diagnoseCause({ moment, stoodStill: false, lost: [] }, { ...evidence, ...change });
+const traits: ProgramTraits = {
+  hints: ['librdkafka'],
+  hasExternalSink: false,
+  usesShareGroup: false,
+  onlyProduces: false,
+};
 
 test("diagnoses commits-first if a lost record's offset was committed before the program was killed", () => {
   expect(lost(killed, { commits: [commit(99, 6), commit(400, 9)] })).toBe('commits-first');
+});
+
+test('diagnoses commits-first if a share consumer acknowledged a lost record before it was killed', () => {
+  const moment = { ...killed, api: 'ShareAcknowledge' };
+  expect(lost(moment, { commits: [commit(99, 6, { firstOffset: 5 })] })).toBe('commits-first');
 });
 
 test('diagnoses starts-at-end if the record was lost in a partition that had no committed offset', () => {
@@ -82,8 +41,30 @@ test('diagnoses goes-on-after-errors if the program committed an offset after a 
   expect(lost(failing, { commits: [commit(12_000, 6)] })).toBe('goes-on-after-errors');
 });
 
-test('diagnoses duplicates as not-idempotent after a lost response, and as two-writes after the program was killed', () => {
-  const answerLost: ProbeMoment = { disturbance: 'drop', api: 'Produce', when: 'after' };
-  expect(twice(answerLost, { copies: new Map([['r5', [copy(1, -1), copy(2, -1)]]]) })).toBe('not-idempotent');
-  expect(twice(killed, { copies: new Map([['r5', [copy(1), copy(2)]]]) })).toBe('two-writes');
+test('diagnoses weak-acks if a result with acks=1 is lost together with its leader', () => {
+  const moment: ProbeMoment = { disturbance: 'unreplicated', api: 'Produce', when: 'before' };
+  expect(lost(moment, { producers: [{ acks: 1, isIdempotent: false }] })).toBe('weak-acks');
+});
+
+test('diagnoses duplicates as not-idempotent after a lost response, and as two-writes after a kill', () => {
+  const producers = [{ acks: -1, isIdempotent: false }];
+  expect(twice({ disturbance: 'drop', api: 'Produce', when: 'after' }, { producers })).toBe('not-idempotent');
+  expect(twice(killed, { producers })).toBe('two-writes');
+});
+
+test('reports commits that overtake their results even if no trial lost a record', () => {
+  expect(buildFindings([], traits, true)).toMatchObject([{ cause: 'commits-first', moments: [] }]);
+  expect(buildFindings([], traits, false)).toEqual([]);
+});
+
+test.each<[Partial<ProgramTraits>, string]>([
+  [{}, 'producer.flush()'],
+  [{ hasExternalSink: true }, 'database transaction'],
+  [{ usesShareGroup: true }, 'acknowledge()'],
+  [{ hints: ['apache-kafka-java', ':: Spring Boot ::'] }, 'kafkaTemplate'],
+  [{ hints: ['aiokafka', 'faststream-0.6'] }, 'AckPolicy'],
+  [{ hints: ['confluent-kafka-go'] }, 'enable.auto.offset.store'],
+])('the advice for %j mentions %s', (change, text) => {
+  const { advice } = explainCause('commits-first', { when: null, traits: { ...traits, ...change }, lastWords: null });
+  expect(advice).toContain(text);
 });

@@ -2,20 +2,17 @@
 // them. A loss that the evidence does not explain is reported as unknown.
 
 import type { ProbeFinding, ProbeMoment, ProbeMomentResult, RecordOutcome } from '../../contract/probe-views.ts';
-import type { ObservedCommit } from '../program/request-log.ts';
-import { explainCause, type ProbeFailureCause } from './advice.ts';
+import { findFirstCommit, type ObservedCommit } from '../program/observed-commits.ts';
+import type { ProducerSettings } from '../program/request-log.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
-import type { InputRecord } from '../program/record-feed.ts';
-import type { ProgramResult } from '../program/results.ts';
-
-/** The order in which the undisturbed program writes results and commits offsets. */
-export type CommitOrder = 'commits first' | 'writes first' | 'in transactions' | 'never commits';
+import { explainCause, type ProbeFailureCause, type ProgramTraits } from './advice.ts';
 
 export type ProbeEvidence = {
-  readonly habit: CommitOrder;
-  readonly from: string;
+  /** Whether the undisturbed program committed records before their results existed. */
+  readonly commitsEarly: boolean;
   readonly commits: readonly ObservedCommit[];
-  readonly copies: ReadonlyMap<string, readonly ProgramResult[]>;
+  /** The settings with which the program writes its results. */
+  readonly producers: readonly ProducerSettings[];
   /**
    * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
    * intercepted.
@@ -23,81 +20,60 @@ export type ProbeEvidence = {
   readonly lastMs: number;
 };
 
+type Broken = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
+  /** The lost records that violate the guarantee. */
+  readonly lost: readonly RecordOutcome[];
+};
+
 /** Record timestamps have a resolution of one millisecond. */
 const clockGrainMs = 1;
 
-export function detectCommitOrder(
-  records: Iterable<InputRecord>,
-  copies: ReadonlyMap<string, readonly ProgramResult[]>,
-  commits: readonly ObservedCommit[],
-  from: string,
-): CommitOrder {
-  if (commits.some(({ isTransactional }) => isTransactional)) return 'in transactions';
-  let [first, after] = [0, 0];
-  for (const { id, partition, offset } of records) {
-    const copy = copies.get(id)?.[0];
-    const commit = firstCommitPastOffset(commits, from, partition, offset);
-    if (copy === undefined || commit === null) continue;
-    if (commit.atMs < copy.atMs) first += 1;
-    else after += 1;
-  }
-  if (first + after === 0) return 'never commits';
-  return first > after ? 'commits first' : 'writes first';
+export function hasWeakAcks(producers: readonly ProducerSettings[]): boolean {
+  return producers.some(({ acks }) => acks !== -1);
 }
 
-/** Returns the first commit beyond the given offset, or null. */
-export function firstCommitPastOffset(
-  commits: readonly ObservedCommit[],
-  topic: string,
-  partition: number,
-  offset: number | null,
-): ObservedCommit | null {
-  if (offset === null) return null;
-  const covers = (each: ObservedCommit): boolean =>
-    each.topic === topic && each.partition === partition && each.offset > offset;
-  return commits.find(covers) ?? null;
-}
-
-type Broken = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
-  readonly lost: readonly RecordOutcome[];
-  readonly twice: readonly RecordOutcome[];
-};
-
-export function diagnoseCause({ moment, stoodStill, lost, twice }: Broken, evidence: ProbeEvidence): ProbeFailureCause {
-  const { habit } = evidence;
-  if (stoodStill) return habit === 'in transactions' && hasDied(moment) ? 'open-transaction' : 'stands-still';
+export function diagnoseCause({ moment, stoodStill, lost }: Broken, evidence: ProbeEvidence): ProbeFailureCause {
   const [missing] = lost;
   if (missing !== undefined) return causeOfLoss(moment, missing, evidence);
-  const isSameWrite = twice.some(({ id }) => evidence.copies.get(id)?.every(({ producerId }) => producerId < 0));
-  if (moment.api === 'Produce' && !hasDied(moment) && isSameWrite) return 'not-idempotent';
-  return habit === 'in transactions' ? 'not-fenced' : 'two-writes';
+  const usesTransactions = evidence.commits.some(({ isTransactional }) => isTransactional);
+  if (stoodStill) return usesTransactions && hasDied(moment) ? 'open-transaction' : 'stands-still';
+  const mayResend = moment.api === 'Produce' && ['drop', 'late', 'broker', 'refuse'].includes(moment.disturbance);
+  if (mayResend && evidence.producers.some(({ isIdempotent }) => !isIdempotent)) return 'not-idempotent';
+  return usesTransactions ? 'not-fenced' : 'two-writes';
 }
 
-function causeOfLoss(
-  moment: ProbeMoment,
-  { partition, offset }: RecordOutcome,
-  evidence: ProbeEvidence,
-): ProbeFailureCause {
-  const { habit, commits, from, lastMs } = evidence;
-  const commit = firstCommitPastOffset(commits, from, partition, offset);
-  const before = commits.some((each) => each.topic === from && each.partition === partition && each.atMs <= lastMs);
-  if (commit === null) return 'unknown-loss';
-  const wasCommitted = commit.atMs <= lastMs + clockGrainMs;
-  if (hasDied(moment)) {
-    if (wasCommitted) return 'commits-first';
-    return before ? 'unknown-loss' : 'starts-at-end';
+function causeOfLoss(moment: ProbeMoment, record: RecordOutcome, evidence: ProbeEvidence): ProbeFailureCause {
+  const { commitsEarly, commits, producers, lastMs } = evidence;
+  const { disturbance, api } = moment;
+  if (['unreplicated', 'broker'].includes(disturbance) && hasWeakAcks(producers)) return 'weak-acks';
+  // With acks=0 the program cannot notice that a write has failed.
+  if (api === 'Produce' && producers.some(({ acks }) => acks === 0)) return 'weak-acks';
+  if (disturbance === 'poison') return commitsEarly ? 'commits-first' : 'drops-batch';
+  const { topic = '', partition, offset } = record;
+  const commit = findFirstCommit(commits, { topic, partition, offset });
+  if (!hasDied(moment)) {
+    if (commitsEarly) return 'commits-first';
+    return api === 'Produce' ? 'goes-on-after-errors' : 'unknown-loss';
   }
-  return habit === 'commits first' ? 'commits-first' : 'goes-on-after-errors';
+  if (commitsEarly || (commit !== null && commit.atMs <= lastMs + clockGrainMs)) return 'commits-first';
+  const hadCommitted = commits.some(
+    (each) => each.topic === topic && each.partition === partition && each.atMs <= lastMs,
+  );
+  return commit === null || hadCommitted ? 'unknown-loss' : 'starts-at-end';
 }
 
 function hasDied({ disturbance }: ProbeMoment): boolean {
-  return disturbance === 'kill';
+  return disturbance === 'kill' || disturbance === 'term';
 }
 
-/** Returns one finding per cause, starting with the cause of the most failed trials. */
+/**
+ * Returns one finding per cause, starting with the cause of the most failed trials. `hasUnsafeOrder` adds the finding
+ * that the program commits first, even if no trial shows it.
+ */
 export function buildFindings(
   moments: readonly ProbeMomentResult[],
-  clients: readonly string[],
+  traits: ProgramTraits,
+  hasUnsafeOrder: boolean,
 ): readonly ProbeFinding[] {
   const byCause = new Map<ProbeFailureCause, number[]>();
   moments.forEach(({ outcome, cause }, index) => {
@@ -105,14 +81,24 @@ export function buildFindings(
     const name = cause as ProbeFailureCause;
     byCause.set(name, [...(byCause.get(name) ?? []), index]);
   });
-  const found = [...byCause].map(([cause, indexes]): ProbeFinding => {
-    const first = moments[indexes[0] ?? 0];
-    const when = first === undefined ? '' : describeProbeTrial(first.moment);
-    return {
-      cause,
-      moments: indexes,
-      ...explainCause(cause, { when, clients, lastWords: first?.lastWords ?? null }),
-    };
+  if (hasUnsafeOrder && !byCause.has('commits-first')) byCause.set('commits-first', []);
+  const rate = (index: number): number => estimateFailureRate(moments[index] ?? {});
+  const found = [...byCause].map(([cause, all]): ProbeFinding => {
+    const indexes = all.toSorted((a, b) => rate(b) - rate(a));
+    const first = moments[indexes[0] ?? -1];
+    const when = first === undefined ? null : describeProbeTrial(first.moment);
+    return { cause, moments: indexes, ...explainCause(cause, { when, traits, lastWords: first?.lastWords ?? null }) };
   });
   return found.sort((a, b) => b.moments.length - a.moments.length);
+}
+
+/**
+ * Estimates how often one attempt at a trial fails. The estimate is cautious, and rises with each confirmation: one
+ * failure in one attempt gives 1/3, and two in two give 1/2.
+ */
+export function estimateFailureRate({
+  attempts = 1,
+  failedAttempts = 1,
+}: Pick<ProbeMomentResult, 'attempts' | 'failedAttempts'>): number {
+  return failedAttempts / (attempts + 2);
 }

@@ -84,6 +84,8 @@ test('saves the first finding as a valid drill file that repeats the failed tria
       program: 'program',
       moment: { disturbance: 'kill', api: 'JoinGroup', when: 'after' },
       isAtStart: true,
+      tries: 16,
+      until: 'recordsLost',
     },
   ]);
   expect(drill.expectations.map(({ measure }) => measure)).toEqual(['recordsLost', 'standstills']);

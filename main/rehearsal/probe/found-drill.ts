@@ -3,6 +3,7 @@
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { estimateFailureRate } from './explain.ts';
 import { programDrillEntry, type ProgramPlan } from '../program/program-plan.ts';
 
 export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
@@ -11,14 +12,28 @@ export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonl
   'at-most-once': { recordsTwice: 0, standstills: 0 },
 };
 
+/** A drill repeats its trial until the chance of missing the fault is below this. */
+const missRate = 0.002;
+const triesMax = 40;
+
 /** Returns the drill for the first trial of the first finding, or null if there are no findings. */
 export function generateDrillForFirstFinding(
   report: ProbeReport,
   plan: ProgramPlan,
   partitions: number,
 ): string | null {
-  const first = report.findings[0]?.moments[0];
-  return first === undefined ? null : generateDrillForProbeTrial(report, plan, partitions, first);
+  const [finding] = report.findings;
+  if (finding === undefined) return null;
+  const [first] = finding.moments;
+  if (first !== undefined) return generateDrillForProbeTrial(report, plan, partitions, first);
+  // No trial lost a record, so the drill checks the order of the commits and the results instead.
+  return formatDrill(plan, partitions, {
+    title: finding.title,
+    teaches: `${finding.title}.`,
+    story: `${finding.why} ${finding.advice}`,
+    steps: [{ programWorks: plan.name }],
+    expect: { earlyCommits: 0 },
+  });
 }
 
 /** Returns the drill for the trial at `index` in the report's `moments`, or null if there is none. */
@@ -32,22 +47,40 @@ export function generateDrillForProbeTrial(
   if (found === undefined) return null;
   const finding = report.findings.find(({ moments }) => moments.includes(index));
   const kept = `The program keeps ${report.promise} at this moment.`;
+  return formatDrill(plan, partitions, {
+    title: capitalize(describeProbeTrial(found.moment)),
+    teaches: finding === undefined ? kept : `${finding.title}.`,
+    story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
+    steps: [{ disturb: { ...disturbStep(plan.name, found, report), ...repetitionOf(found, report.promise) } }],
+    expect: expectationsByGuarantee[report.promise],
+  });
+}
+
+type DrillParts = Readonly<Record<'title' | 'teaches' | 'story' | 'steps' | 'expect', unknown>>;
+
+function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...texts }: DrillParts): string {
   const topic = { partitions, configs: { 'message.timestamp.type': 'LogAppendTime' } };
   const { name, inputs, outputs, port } = plan;
   return stringify(
     {
       name: 'found',
-      title: capitalize(describeProbeTrial(found.moment)),
-      teaches: finding === undefined ? kept : `${finding.title}.`,
-      story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
+      ...texts,
       ...(port === null ? {} : { cluster: { port } }),
       topics: Object.fromEntries([...inputs, ...outputs].map((each) => [each, topic])),
       programs: { [name]: programDrillEntry(plan) },
-      steps: [{ disturb: disturbStep(name, found, report) }],
-      expect: expectationsByGuarantee[report.promise],
+      steps,
+      expect,
     },
     { lineWidth: 120, aliasDuplicateObjects: false },
   );
+}
+
+/** Returns how often the drill tries a failed trial, based on how often the probe's attempts failed. */
+function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
+  if (found.outcome !== 'broken') return {};
+  const tries = Math.min(triesMax, Math.ceil(Math.log(missRate) / Math.log(1 - estimateFailureRate(found))));
+  if (found.lost > 0 && promise !== 'at-most-once') return { tries, until: 'recordsLost' };
+  return { tries, until: found.stoodStill ? 'standstills' : 'recordsTwice' };
 }
 
 function disturbStep(program: string, { moment }: ProbeMomentResult, { conversation }: ProbeReport) {

@@ -61,7 +61,7 @@ export class ProbeTrialRecorder implements ProbeObserver {
     this.#recording = { cluster, startedWallMs, snapshot: { ...snapshot, events: [] }, samples: [], marks: [], end };
   }
 
-  poll({ results, feed, instances }: ProgramUnderTest): void {
+  poll({ results, feed, instances, ledger }: ProgramUnderTest): void {
     const recording = this.#recording;
     if (recording === null) return;
     const { samples } = recording;
@@ -75,7 +75,8 @@ export class ProbeTrialRecorder implements ProbeObserver {
     const group = {
       consumed,
       consumedPerSecond: known === undefined ? 0 : Math.round((consumed - known.consumed) / seconds),
-      lag: Math.max(0, feed.records.size - consumed),
+      lag: [...feed.records.values()].filter((record) => !results.copies.has(record.id) && !ledger.isFinished(record))
+        .length,
       members: instances.running,
     };
     samples.push({ atMs, producers: {}, groups: { [name]: group } });
@@ -150,9 +151,17 @@ export class ProbeTrialRecorder implements ProbeObserver {
     const { events, originMs } = cluster;
     const topics = new Set(run.topics);
     return {
-      passed: outcome !== 'broken',
-      summary: `${outcome === 'broken' ? `Breaks ${promise}` : `Keeps ${promise}`}: ${describeTrialImpact(result)}.`,
-      failure: outcome === 'not reached' ? 'the program did not send this request' : null,
+      passed: outcome !== 'broken' && outcome !== 'undecided',
+      summary:
+        outcome === 'broken' || outcome === 'sound'
+          ? `${outcome === 'broken' ? 'Breaks' : 'Keeps'} ${promise}: ${describeTrialImpact(result)}.`
+          : `${capitalize(describeTrialImpact(result))}.`,
+      failure:
+        outcome === 'not reached'
+          ? 'the program did not send this request'
+          : outcome === 'undecided'
+            ? (result.note ?? null)
+            : null,
       expectations,
       measures,
       producers: [],

@@ -18,7 +18,8 @@ test('lists each trial once, starting with kills around commits and writes', () 
     step('Produce'),
     step('OffsetCommit'),
   ];
-  const moments = listProbeTrials(steps, true);
+  const features = { steps, promise: 'at-least-once', canFreeze: true, hasWeakAcks: false } as const;
+  const moments = listProbeTrials(features);
   expect(moments.slice(0, 4).map(describeProbeTrial)).toEqual([
     'killed after it committed its offsets',
     'killed after it wrote a result',
@@ -31,6 +32,15 @@ test('lists each trial once, starting with kills around commits and writes', () 
   expect(texts.join()).not.toContain('Metadata');
   expect(texts.filter((text) => text.includes('writes fail'))).toHaveLength(1);
   expect(texts.join()).toContain('frozen past its session');
+  expect(texts).toContain('stopped with SIGTERM before it writes a result');
+  expect(texts).toContain('its commit request gets a fatal error');
+  expect(texts.at(-1)).toContain('poison');
+  expect(texts.join()).not.toContain('replicated');
+  expect(listProbeTrials({ ...features, hasWeakAcks: true })[4]?.disturbance).toBe('unreplicated');
   // On a platform that cannot freeze processes, the freeze trials must be omitted rather than counted as passed.
-  expect(listProbeTrials(steps, false).map(describeProbeTrial).join()).not.toContain('frozen');
+  expect(
+    listProbeTrials({ ...features, canFreeze: false })
+      .map(describeProbeTrial)
+      .join(),
+  ).not.toContain('frozen');
 });

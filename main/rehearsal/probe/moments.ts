@@ -1,15 +1,23 @@
 // Lists the trials ("moments") of a probe, starting with those most likely to lose or duplicate records. Each injects
 // one fault before or after one kind of request.
 
-import type { ApiUsageSummary, Disturbance, ProbeMoment } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary, DeliveryGuarantee, Disturbance, ProbeMoment } from '../../contract/probe-views.ts';
 
 /**
  * The APIs that decide whether a record is lost or duplicated. Faults at these requests are the most likely to expose a
  * bug in the program.
  */
-const decisive = ['OffsetCommit', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
+const decisive = ['OffsetCommit', 'ShareAcknowledge', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
 /** Routine requests that client libraries send continuously and retry transparently. */
-const upkeep = ['Fetch', 'Heartbeat', 'ConsumerGroupHeartbeat', 'Metadata', 'FindCoordinator'];
+const upkeep = [
+  'Fetch',
+  'ShareFetch',
+  'Heartbeat',
+  'ConsumerGroupHeartbeat',
+  'ShareGroupHeartbeat',
+  'Metadata',
+  'FindCoordinator',
+];
 /**
  * The APIs for version negotiation, authentication and telemetry. They do not affect records, so no fault is injected
  * at them.
@@ -22,6 +30,10 @@ type Rank = { readonly disturbance: Disturbance; readonly when: ProbeMoment['whe
 const atWork: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 0 },
   { disturbance: 'kill', when: 'before', rank: 1 },
+  { disturbance: 'unreplicated', when: 'before', rank: 2 },
+  { disturbance: 'term', when: 'before', rank: 2.5 },
+  { disturbance: 'fatal', when: 'before', rank: 3 },
+  { disturbance: 'error', when: 'before', rank: 3.5 },
   { disturbance: 'drop', when: 'after', rank: 4 },
   { disturbance: 'drop', when: 'before', rank: 5 },
   { disturbance: 'freeze', when: 'after', rank: 6 },
@@ -47,24 +59,68 @@ const atStart: readonly Rank[] = [
   { disturbance: 'drop', when: 'before', rank: 16 },
 ];
 
-/** Returns the trials for the APIs that the program uses. `canFreeze` is whether the platform can freeze a process. */
-export function listProbeTrials(steps: readonly ApiUsageSummary[], canFreeze: boolean): readonly ProbeMoment[] {
+/** The poison record comes last, because it may leave the program in a state that the probe cannot repair. */
+const poison: ProbeMoment = { disturbance: 'poison', api: 'Fetch', when: 'after' };
+
+export type ProgramFeatures = {
+  /** The requests of the undisturbed program. */
+  readonly steps: readonly ApiUsageSummary[];
+  readonly promise: DeliveryGuarantee;
+  /** Whether the platform can freeze a process. */
+  readonly canFreeze: boolean;
+  /** Whether the program writes results with acks=0 or acks=1. */
+  readonly hasWeakAcks: boolean;
+};
+
+/** Returns the trials for the APIs that the program uses, with the decisive ones first. */
+export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment[] {
+  const { steps, promise } = features;
   const ranked = steps
-    .filter(({ api }) => !ignored.includes(api))
+    .filter(({ api, phase }) => !ignored.includes(api) && !(upkeep.includes(api) && phase === 'start'))
     .flatMap(({ api, phase }) => {
       const place = decisive.indexOf(api);
       const ranks = place >= 0 ? atWork : phase === 'start' ? atStart : atUpkeep;
-      if (upkeep.includes(api) && phase === 'start') return [];
-      return (
-        ranks
-          .filter(({ disturbance }) => disturbance !== 'freeze' || canFreeze)
-          // The `refuse` fault applies only to Produce requests.
-          .filter(({ disturbance }) => disturbance !== 'refuse' || api === 'Produce')
-          .map(({ disturbance, when, rank }) => ({
-            moment: { disturbance, api, when },
-            rank: rank + (place < 0 ? 0.5 : place / 10),
-          }))
-      );
-    });
-  return ranked.sort((a, b) => a.rank - b.rank).map(({ moment }) => moment);
+      return ranks.map(({ disturbance, when, rank }) => ({
+        moment: { disturbance, api, when },
+        rank: rank + (place < 0 ? 0.5 : place / 10),
+      }));
+    })
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ moment }) => moment)
+    .filter((moment) => applies(moment, features));
+  const commitsOffsets = steps.some(({ api }) => api.endsWith('OffsetCommit'));
+  return [
+    ...ranked.filter((moment) => isDecisive(moment, promise)),
+    ...ranked.filter((moment) => !isDecisive(moment, promise)),
+    ...(commitsOffsets ? [poison] : []),
+  ];
+}
+
+/** Whether a program can pass only if this trial has run. */
+export function isDecisive({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
+  if (!decisive.includes(api)) return false;
+  if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
+  if (api !== 'Produce') return false;
+  if (disturbance === 'refuse' || disturbance === 'fatal') return true;
+  // A lost response makes a producer send its batch again, which matters only if duplicates do.
+  return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
+}
+
+function applies({ disturbance, api }: ProbeMoment, { canFreeze, hasWeakAcks, promise }: ProgramFeatures): boolean {
+  switch (disturbance) {
+    case 'freeze':
+      return canFreeze;
+    case 'term':
+      // Platforms without SIGSTOP have no graceful SIGTERM either.
+      return canFreeze && api !== 'TxnOffsetCommit';
+    case 'refuse':
+      return api === 'Produce';
+    case 'unreplicated':
+      return api === 'Produce' && hasWeakAcks && promise !== 'at-most-once';
+    case 'error':
+    case 'fatal':
+      return api !== 'ShareAcknowledge';
+    default:
+      return true;
+  }
 }

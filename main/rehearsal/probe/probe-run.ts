@@ -9,14 +9,17 @@ import type {
   ProbeProgress,
   ProbeReport,
 } from '../../contract/probe-views.ts';
-import { diagnoseCause, buildFindings, detectCommitOrder, type CommitOrder } from './explain.ts';
-import { meetsGuarantee } from '../program/judge.ts';
-import { describeProbeTrial } from '../timeline/probe-words.ts';
-import { listProbeTrials } from './moments.ts';
+import { ProgramNotReadyError } from '../program/not-ready.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { ProgramUnderTest, type ProbeEnvironment } from '../program/program-under-test.ts';
-import { runTrial } from '../program/trial.ts';
-import { whyNotDisturbed } from './untried.ts';
+import type { ProducerSettings } from '../program/request-log.ts';
+import { runTrial, type ProgramTrialResult } from '../program/trial.ts';
+import { describeProbeTrial } from '../timeline/probe-words.ts';
+import type { ProgramTraits } from './advice.ts';
+import { combineAttempts, needsAnotherAttempt, type AttemptContext } from './attempts.ts';
+import { buildFindings, hasWeakAcks } from './explain.ts';
+import { listProbeTrials } from './moments.ts';
+import { whyNotDisturbed, whyUndecided } from './untried.ts';
 
 export type ProbeRunOptions = {
   readonly world: ProbeEnvironment;
@@ -44,10 +47,10 @@ export type ProbeObserver = {
   tried(result: ProbeMomentResult, struckMs: number | null): void;
 };
 
-/** How long to observe the program before injecting faults, so that commits on a timer are seen too. */
-const listenMs = 2500;
-const listenMsMax = 6500;
-const examplesMax = 20;
+type Trial = { readonly attempts: readonly ProgramTrialResult[]; readonly result: ProbeMomentResult };
+
+/** Frameworks name themselves in the first lines that they print. */
+const hintLinesMax = 30;
 
 class TimeOver extends Error {}
 
@@ -55,22 +58,29 @@ export class ProbeRun {
   readonly #options: ProbeRunOptions;
   readonly #program: ProgramUnderTest;
   readonly #startedMs: number;
-  readonly #results: ProbeMomentResult[] = [];
+  readonly #trials: Trial[] = [];
+  readonly #firstLines: string[] = [];
   #isAborted = false;
-  #habit: CommitOrder = 'never commits';
   /** A summary of the requests that the program sent before any fault was injected. */
   #conversation: readonly ApiUsageSummary[] = [];
   /** All trials that apply to this program, before filtering by `only`. */
   #possibleMoments: readonly ProbeMoment[] = [];
+  #left: readonly ProbeMoment[] = [];
+  /** Whether the program was seen to finish committed records after a crash, as one with an inbox table does. */
+  #recoversCommitted = false;
 
   constructor(options: ProbeRunOptions) {
-    const { world, plan, onOutput } = options;
+    const { world, plan, promise, onOutput } = options;
     this.#options = options;
     this.#startedMs = world.runtime.clock.monotonicMs();
     this.#program = new ProgramUnderTest({
       world,
       plan,
-      ...(onOutput === undefined ? {} : { onOutput }),
+      countsDuplicates: promise !== 'at-least-once',
+      onOutput: (instance, text, kind) => {
+        if (kind === 'output' && this.#firstLines.length < hintLinesMax) this.#firstLines.push(text);
+        onOutput?.(instance, text, kind);
+      },
       onPoll: (program) => {
         if (this.#isAborted) throw new TimeOver();
         options.observer?.poll(program);
@@ -85,127 +95,156 @@ export class ProbeRun {
 
   /** Never throws: failures are included in the report. */
   async run(): Promise<ProbeReport> {
-    const { clock } = this.#options.world.runtime;
-    const startedWallMs = clock.wallMs();
-    const program = this.#program;
+    const startedWallMs = this.#options.world.runtime.clock.wallMs();
     let failure: string | null = null;
-    let left: readonly ProbeMoment[] = [];
     try {
-      this.#reportProgress(0, 0, 'starting the program');
-      await program.start();
-      this.#reportProgress(0, 0, 'observing the program');
-      await this.#listen();
-      const { only } = this.#options;
-      const { canFreeze } = this.#options.world.programs;
-      this.#possibleMoments = listProbeTrials(this.#conversation, canFreeze);
-      left = this.#possibleMoments.filter((moment) => describeProbeTrial(moment).includes(only ?? ''));
-      const planned = left.length;
-      for (const moment of left) {
-        if (this.#elapsedMs >= this.#options.forMs) break;
-        this.#reportProgress(this.#results.length, planned, describeProbeTrial(moment));
-        const result = await this.#try(moment);
-        this.#results.push(result);
-        left = left.slice(1);
-        this.#options.onResult?.(result);
-      }
+      await this.#observe();
+      await this.#tryAll();
     } catch (error) {
       if (!(error instanceof TimeOver)) failure = messageOf(error);
     }
-    await program.stop();
-    const { only } = this.#options;
-    failure ??= whyNotDisturbed({
-      results: this.#results,
-      left,
-      only,
-      isAborted: this.#isAborted,
-      heard: this.#possibleMoments,
+    await this.#program.stop();
+    return this.#report(startedWallMs, failure);
+  }
+
+  async #observe(): Promise<void> {
+    const { world, promise, only } = this.#options;
+    const program = this.#program;
+    this.#reportProgress(0, 0, 'starting the program');
+    const { irregularity } = await program.start(() => this.#reportProgress(0, 0, 'observing the program'));
+    this.#conversation = program.conversation.steps(program.workingMs);
+    if (irregularity !== null) {
+      throw new ProgramNotReadyError(
+        `the program is too irregular to judge: ${irregularity}`,
+        'the number of results may depend on the record’s {number}, but not on its id, on chance or on other records',
+      );
+    }
+    this.#possibleMoments = listProbeTrials({
+      steps: this.#conversation,
+      promise,
+      canFreeze: world.programs.canFreeze,
+      hasWeakAcks: hasWeakAcks(this.#producers),
     });
-    return this.#report(startedWallMs, failure, left);
+    this.#left = this.#possibleMoments.filter((moment) => describeProbeTrial(moment).includes(only ?? ''));
   }
 
-  async #listen(): Promise<void> {
-    const { feed, conversation, results } = this.#program;
-    feed.flow();
-    const startMs = this.#elapsedMs;
-    const isHeard = (): boolean => {
-      const heardMs = this.#elapsedMs - startMs;
-      return heardMs > listenMsMax || (heardMs > listenMs && conversation.committed > 0);
-    };
-    while (!isHeard()) await this.#program.poll();
-    await this.#program.drain();
-    this.#conversation = conversation.steps(this.#program.workingMs);
-    this.#habit = detectCommitOrder(
-      feed.records.values(),
-      results.copies,
-      conversation.commits,
-      this.#options.plan.from,
-    );
+  async #tryAll(): Promise<void> {
+    for (let [moment] = this.#left; moment !== undefined && this.#hasTime; [moment] = this.#left) {
+      const { length } = this.#trials;
+      this.#reportProgress(length, length + this.#left.length, describeProbeTrial(moment));
+      const trial = await this.#try(moment);
+      this.#trials.push(trial);
+      this.#left = this.#left.slice(1);
+      this.#options.onResult?.(trial.result);
+      if (trial.attempts.some(({ isHealthy }) => !isHealthy)) {
+        throw new Error(`the program did not resume after "${describeProbeTrial(moment)}", even when it was restarted`);
+      }
+      // Early commits decide the verdict, so the trial that tests them runs even if it was not selected.
+      if (this.#left.length === 0 && this.#isOrderOpen) this.#left = this.#untriedOrderTest();
+    }
   }
 
-  async #try(moment: ProbeMoment): Promise<ProbeMomentResult> {
-    const { conversation, results } = this.#program;
+  async #try(moment: ProbeMoment): Promise<Trial> {
     const startMs = this.#elapsedMs;
+    const isAtStart = this.#conversation.find(({ api }) => api === moment.api)?.phase === 'start';
+    const attempts: ProgramTrialResult[] = [];
     this.#options.observer?.trying();
-    const { counts, struckMs, lastMs, stoodStill, ended, lastWords } = await runTrial(
-      this.#program,
-      moment,
-      this.#isAtStart(moment),
-    );
-    const { records, lost, twice, outOfOrder, slowestMs } = counts;
-    const isSound = struckMs === null || (!stoodStill && meetsGuarantee(this.#options.promise, counts));
-    const evidence = {
-      habit: this.#habit,
-      from: this.#options.plan.from,
+    while (needsAnotherAttempt(moment, attempts, this.#context)) {
+      const attempt = await runTrial(this.#program, moment, isAtStart);
+      attempts.push(attempt);
+      this.#recoversCommitted ||= attempt.hasRecoveredCommitted;
+    }
+    const result = combineAttempts(moment, attempts, this.#context, this.#elapsedMs - startMs);
+    this.#options.observer?.tried(result, attempts.find(({ struckMs }) => struckMs !== null)?.struckMs ?? null);
+    return { attempts, result };
+  }
+
+  /** The trial that best shows whether an early commit loses a record. */
+  get #orderTest(): ProbeMoment | undefined {
+    const kills = this.#possibleMoments.filter(({ disturbance }) => disturbance === 'kill');
+    return kills.find(({ api, when }) => api === 'Produce' && when === 'before') ?? kills[0];
+  }
+
+  #untriedOrderTest(): readonly ProbeMoment[] {
+    const moment = this.#orderTest;
+    return moment === undefined || this.#trials.some(({ result }) => result.moment === moment) ? [] : [moment];
+  }
+
+  get #commitsEarly(): boolean {
+    return (this.#program.baseline?.earlyCommits.length ?? 0) > 0 && !this.#recoversCommitted;
+  }
+
+  get #isOrderOpen(): boolean {
+    const hasLost = this.#trials.some(({ result }) => result.cause === 'commits-first');
+    return this.#commitsEarly && this.#options.promise !== 'at-most-once' && !hasLost;
+  }
+
+  get #context(): AttemptContext {
+    const { conversation, baseline } = this.#program;
+    return {
+      promise: this.#options.promise,
+      commitsEarly: this.#commitsEarly,
       commits: conversation.commits,
-      copies: results.copies,
-      lastMs,
+      producers: this.#producers,
+      hasSeveralPatterns: (baseline?.patterns.length ?? 0) > 1,
+      isOrderOpen: this.#isOrderOpen,
+      knownCauses: new Set(this.#trials.flatMap(({ result }) => result.cause ?? [])),
     };
-    const result: ProbeMomentResult = {
-      moment,
-      outcome: struckMs === null ? 'not reached' : isSound ? 'sound' : 'broken',
-      elapsedMs: Math.round(this.#elapsedMs - startMs),
-      records,
-      lost: lost.length,
-      twice: twice.length,
-      outOfOrder,
-      slowestMs: slowestMs === null ? null : Math.round(slowestMs),
-      stoodStill,
-      ended,
-      lastWords: lastWords === null ? null : wordsOf(lastWords),
-      examples: [...lost, ...twice].slice(0, examplesMax),
-      cause: isSound ? null : diagnoseCause({ moment, stoodStill, lost, twice }, evidence),
-    };
-    this.#options.observer?.tried(result, struckMs);
-    return result;
   }
 
-  #isAtStart({ api }: ProbeMoment): boolean {
-    return this.#conversation.find((step) => step.api === api)?.phase === 'start';
+  /** The settings of the writes to the topics that hold results. */
+  get #producers(): readonly ProducerSettings[] {
+    const { conversation, results } = this.#program;
+    const topics = new Set([...results.copies.values()].flat().map(({ topic }) => topic));
+    return [...conversation.writes].flatMap(([topic, settings]) => (topics.has(topic) ? [settings] : []));
   }
 
-  #report(startedWallMs: number, failure: string | null, notTried: readonly ProbeMoment[]): ProbeReport {
-    const { plan, promise } = this.#options;
-    const clients = clientsOf(this.#program.conversation.clients, plan.command);
-    const findings = buildFindings(this.#results, clients);
+  #report(startedWallMs: number, error: string | null): ProbeReport {
+    const { plan, promise, only } = this.#options;
+    const { conversation } = this.#program;
+    const context = this.#context;
+    // A result that arrived after its trial had ended shows that the record was delayed and not lost.
+    const moments = this.#trials.map(({ attempts, result }) =>
+      result.lost === 0 ? result : combineAttempts(result.moment, attempts, context, result.elapsedMs),
+    );
+    const clients = clientsOf(conversation.clients, plan.command);
+    const traits: ProgramTraits = {
+      hints: [...clients, ...conversation.clientIds, ...plan.command, ...this.#firstLines],
+      hasExternalSink: plan.outputs.length === 0,
+      usesShareGroup: [...conversation.groups.values()].includes('share'),
+      onlyProduces: plan.send !== null,
+    };
+    // Early commits are a finding only once the program has had its chance to show that it recovers such records.
+    const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
+    const coverage = { results: moments, left: this.#left, isAborted: this.#isAborted };
+    const failure = error ?? whyNotDisturbed({ ...coverage, only, heard: this.#possibleMoments });
+    const undecided = failure === null ? whyUndecided({ ...coverage, promise, isSelection: only !== null }) : null;
+    const outcome = findings.length > 0 ? 'broken' : failure === null && undecided === null ? 'passed' : 'undecided';
     return {
       command: plan.command,
       from: plan.from,
       to: plan.to,
       promise,
       clients,
-      passed: failure === null && findings.length === 0,
+      passed: outcome === 'passed',
+      outcome,
+      ...(outcome === 'undecided' && undecided !== null ? { undecided } : {}),
       failure,
       startedWallMs,
       elapsedMs: Math.round(this.#elapsedMs),
       conversation: this.#conversation,
-      moments: this.#results,
-      notTried,
+      moments,
+      notTried: this.#left,
       findings,
     };
   }
 
   #reportProgress(tried: number, planned: number, text: string): void {
     this.#options.onProgress?.({ tried, planned, text });
+  }
+
+  get #hasTime(): boolean {
+    return this.#elapsedMs < this.#options.forMs;
   }
 
   get #elapsedMs(): number {
@@ -219,21 +258,6 @@ function clientsOf(named: readonly string[], command: readonly string[]): readon
   const words = command.join(' ');
   if (/\b(node|npm|npx|tsx|bun)\b/.test(words)) return ['kafkajs'];
   return /\bpython/.test(words) ? ['kafka-python'] : [];
-}
-
-const wordsMax = 240;
-
-/** Returns the truncated message of a log line, which may be JSON. */
-function wordsOf(line: string): string {
-  let words = line;
-  try {
-    const entry = JSON.parse(line) as { readonly message?: unknown; readonly msg?: unknown } | null;
-    const message = entry?.message ?? entry?.msg;
-    if (typeof message === 'string') words = message;
-  } catch {
-    // The line is plain text.
-  }
-  return words.length > wordsMax ? `${words.slice(0, wordsMax)}…` : words;
 }
 
 function messageOf(error: unknown): string {

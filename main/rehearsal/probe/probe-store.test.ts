@@ -12,7 +12,13 @@ test('keeps the last ten probes with their runs, and leaves foreign files alone'
   disk.writeFileAtomic('/probes/notes.txt', Buffer.from('mine'));
   const kept = new ProbeStore(disk, '/probes');
   const plan = createProgramPlan('program', { command: ['node'], from: 'orders' });
-  const report = { command: ['node'], moments: [], notTried: [], failure: null } as unknown as ProbeReport;
+  const report = {
+    findings: [],
+    command: ['node'],
+    moments: [],
+    notTried: [],
+    failure: null,
+  } as unknown as ProbeReport;
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
   // This probe crashed before it wrote a report.
@@ -34,7 +40,7 @@ test('keeps a report in memory until the next probe ends when the disk is full',
   const kept = new ProbeStore(disk, '/probes');
   const plan = createProgramPlan('program', { command: ['node'], from: 'orders' });
   const reportOf = (failure: string) =>
-    ({ command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;
+    ({ findings: [], command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;
   const keep = (probeId: string) => kept.keep(probeId, { report: reportOf(`of ${probeId}`), plan, partitions: 2 });
   keep('b1');
   const room = world.disk(1).capacityBytes;

@@ -6,7 +6,7 @@ import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport, ProbeSummary } from '../../contract/probe-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { runFileExtension, serializeRun } from '../drills/run-file.ts';
-import { probeVerdictText } from '../timeline/probe-words.ts';
+import { probeOutcome, probeVerdictText } from '../timeline/probe-words.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 
 export type SavedProbe = {
@@ -116,5 +116,16 @@ function parse(text: string): unknown {
 function summaryOf(probeId: string, report: ProbeReport): ProbeSummary {
   const { command, from, to, promise, passed, startedWallMs, elapsedMs, failure } = report;
   const summary = failure ?? probeVerdictText(report);
-  return { probeId, command, from, to, promise, passed, startedWallMs, elapsedMs, summary };
+  return {
+    probeId,
+    command,
+    from,
+    to,
+    promise,
+    passed,
+    outcome: probeOutcome(report),
+    startedWallMs,
+    elapsedMs,
+    summary,
+  };
 }

@@ -11,6 +11,7 @@ import {
   requestText,
   disturbanceLabel,
   probeVerdictText,
+  probeVerdictTitle,
 } from '../timeline/probe-words.ts';
 
 const style = `
@@ -24,8 +25,8 @@ table.list{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums
 @media(max-width:640px){.talk .wire{width:60px}.talk .who{width:120px}}`;
 
 export function renderProbeReportHtml(report: ProbeReport): string {
-  const { command, conversation, findings, from, to, promise, passed, failure, startedWallMs, elapsedMs } = report;
-  const title = passed ? `It keeps ${promise}` : failure === null ? `It breaks ${promise}` : 'The probe failed';
+  const { command, conversation, findings, from, to, passed, failure, startedWallMs, elapsedMs } = report;
+  const title = probeVerdictTitle(report);
   const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>reads ${text(from)}${to === null ? '' : `, writes ${text(to)}`} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}

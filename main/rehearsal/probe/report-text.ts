@@ -2,9 +2,14 @@
 
 import type { ApiUsageSummary, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from '../timeline/format.ts';
-import { describeTrialImpact, describeProbeTrial, probeVerdictText } from '../timeline/probe-words.ts';
+import {
+  describeResultCount,
+  describeTrialImpact,
+  describeProbeTrial,
+  probeVerdictText,
+} from '../timeline/probe-words.ts';
 
-const marks = { sound: '✓', broken: '✗', 'not reached': '·' } as const;
+const marks = { sound: '✓', broken: '✗', 'not reached': '·', undecided: '?' } as const;
 const examplesShown = 3;
 
 export function probeReportText(report: ProbeReport): string {
@@ -13,8 +18,8 @@ export function probeReportText(report: ProbeReport): string {
   if (conversation.length > 0) parts.push(conversationText(conversation));
   if (failure !== null) parts.push(`The probe failed: ${failure}`);
   for (const { title, why, advice, moments: indexes } of findings) {
-    const example = moments[indexes[0] ?? 0]?.examples.slice(0, examplesShown) ?? [];
-    const ids = example.map(({ id, copies }) => `${id} (${copies === 0 ? 'lost' : `${copies} times`})`);
+    const example = moments[indexes[0] ?? -1]?.examples.slice(0, examplesShown) ?? [];
+    const ids = example.map((each) => `${each.id} (${describeResultCount(each)})`);
     parts.push([title, `  ${why}`, `  ${advice}`, ...(ids.length === 0 ? [] : [`  ${ids.join(', ')}`])].join('\n'));
   }
   if (moments.length > 0) parts.push(probeVerdictText(report));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
-import { whyNotDisturbed, type ProbeCoverage } from './untried.ts';
+import { whyNotDisturbed, whyUndecided, type ProbeCoverage, type ProbeEvidenceGaps } from './untried.ts';
 
 const moment: ProbeMoment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
 const nothing: ProbeCoverage = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
@@ -24,4 +24,20 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
   const told = whyNotDisturbed({ ...nothing, ...change });
   if (reason === null) expect(told).toBeNull();
   else expect(told).toMatch(reason);
+});
+
+const join: ProbeMoment = { disturbance: 'join', when: 'before', api: 'OffsetCommit' };
+const passed = { moment, outcome: 'sound' } as const;
+const noSecond = { moment: join, outcome: 'undecided', note: 'an instance exited' } as const;
+
+test.each<[string, Partial<ProbeEvidenceGaps>, RegExp | null]>([
+  ['all decisive moments are sound', { left: [join] }, null],
+  ['time runs out before a decisive moment', { left: [{ ...moment, when: 'before' }] }, /1 decisive moment left/],
+  ['a decisive moment is not reached', { results: [{ moment, outcome: 'not reached' }] }, /was not reached/],
+  ['no moment is decisive', { results: [{ moment: join, outcome: 'sound' }] }, /no commit and no write/],
+  ['the second instance of a whole run cannot start', { results: [passed, noSecond] }, null],
+  ['the selected second instance cannot start', { results: [noSecond], isSelection: true }, /an instance exited/],
+])('whyUndecided when %s', (_what, change, reason) => {
+  const gaps = { results: [passed], left: [], promise: 'at-least-once', isSelection: false, isAborted: false } as const;
+  expect(whyUndecided({ ...gaps, ...change })).toEqual(reason === null ? null : expect.stringMatching(reason));
 });

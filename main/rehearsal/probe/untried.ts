@@ -1,7 +1,8 @@
-// Detects a probe that injected no fault into the program. Such a probe proves nothing and must not count as passed.
+// Detects a probe that did not run the trials that a pass requires. Pure.
 
-import type { ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { isDecisive } from './moments.ts';
 
 export type ProbeCoverage = {
   readonly results: readonly Pick<ProbeMomentResult, 'outcome'>[];
@@ -21,4 +22,31 @@ export function whyNotDisturbed({ results, left, only, isAborted, heard }: Probe
   if (only === null || heard.length === 0) return 'the program sent no request at which it could be disturbed';
   const known = heard.map((moment) => `  ${describeProbeTrial(moment)}`).join('\n');
   return `no moment matches "${only}"; there are:\n${known}`;
+}
+
+export type ProbeEvidenceGaps = {
+  readonly results: readonly Pick<ProbeMomentResult, 'moment' | 'outcome' | 'note'>[];
+  readonly left: readonly ProbeMoment[];
+  readonly promise: DeliveryGuarantee;
+  /** Whether the user selected the trials, in which case all of them must have run. */
+  readonly isSelection: boolean;
+  readonly isAborted: boolean;
+};
+
+/** Returns why a program in which no violation was found cannot pass, or null if it passes. */
+export function whyUndecided({ results, left, promise, isSelection, isAborted }: ProbeEvidenceGaps): string | null {
+  const decisive = results.filter(({ moment }) => isDecisive(moment, promise));
+  const missed = left.filter((moment) => isSelection || isDecisive(moment, promise)).length;
+  if (missed > 0) {
+    const count = `${missed} ${isSelection ? 'selected' : 'decisive'} ${missed === 1 ? 'moment' : 'moments'}`;
+    return isAborted ? `it was stopped with ${count} left` : `time ran out with ${count} left (increase --for)`;
+  }
+  if (decisive.length === 0 && !isSelection) return 'the program sent no commit and no write that could be disturbed';
+  const open = results.find(({ moment, outcome }) => {
+    // A stall that could not be repeated, or a second instance that did not start, leaves a selected trial open.
+    if (outcome === 'undecided') return isSelection || isDecisive(moment, promise);
+    return outcome === 'not reached' && isDecisive(moment, promise);
+  });
+  if (open === undefined) return null;
+  return `"${describeProbeTrial(open.moment)}" ${open.outcome === 'undecided' ? `gave no evidence: ${open.note}` : 'was not reached'}`;
 }

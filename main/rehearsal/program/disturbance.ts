@@ -1,128 +1,240 @@
-// Injects one fault into a program: waits until any broker intercepts the chosen request, and then kills or freezes a
-// process, or drops or delays the message. Afterwards the program and all brokers are running.
+// Injects one fault into a program. Most faults wait until a broker intercepts the chosen request, and then kill or freeze
+// a process, or drop or delay the message. Afterwards the program and all brokers are running.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
+import { awaitRequest, BrokerFaults, catchMessage } from './held-requests.ts';
+import { exitText } from './instances.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
+import type { InputRecord } from './record-feed.ts';
 
-/** How long to wait for the chosen request. It is long enough for a program that commits every 5 s, as many do. */
-const reachMsMax = 12_000;
-const holdMsMax = 60_000;
+export type Strike = {
+  /** The wall-clock time at which the fault hit the program. */
+  readonly atMs: number;
+  /** Why the fault did not have its intended effect. */
+  readonly doubt?: string;
+  /** An observation that does not violate any guarantee. */
+  readonly note?: string;
+  /** The records that were committed but lacked results when the program was killed. */
+  readonly exposed?: readonly InputRecord[];
+};
+
+type Effect = Omit<Strike, 'atMs'>;
+
 const lateMs = 3000;
 /** How long Produce requests are dropped. This is longer than the 10 s after which kafkajs abandons a write. */
 const refusedMs = 12_000;
+/** How long a request stays held after SIGTERM, so that the shutdown begins while the request is in flight. */
+const signalMs = 300;
+/** Kubernetes' default time between SIGTERM and SIGKILL. */
+const shutdownMs = 30_000;
+/** How long an isolated leader gets to acknowledge a write. With acks=all it never does. */
+const isolatedMs = 1200;
+const failoverMsMax = 30_000;
+const brokerDownMs = 5000;
+/** A program that has exited this often on a malformed record is blocked by it. */
+const poisonExitsMax = 2;
 
-/**
- * Returns the wall-clock time at which the request was caught, or null if the program never sent it. `isAtStart` means
- * that the request is sent only at startup.
- */
+const errorCodes: Readonly<Record<string, { readonly error: string; readonly fatal: string }>> = {
+  Produce: { error: 'NOT_ENOUGH_REPLICAS', fatal: 'TOPIC_AUTHORIZATION_FAILED' },
+  EndTxn: { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'PRODUCER_FENCED' },
+};
+const groupErrorCodes = { error: 'COORDINATOR_LOAD_IN_PROGRESS', fatal: 'UNKNOWN_MEMBER_ID' };
+
+/** Returns null if the program never sent the request. `isAtStart` means that the request is sent only at startup. */
 export async function injectDisturbance(
   program: ProgramUnderTest,
   moment: ProbeMoment,
   isAtStart: boolean,
-): Promise<number | null> {
-  const caught = await catchMessage(program, moment, isAtStart);
-  if (caught?.held === undefined) return null;
-  await act(program, moment, caught);
-  return caught.held.sinceWallMs;
-}
-
-async function act(program: ProgramUnderTest, { disturbance, when }: ProbeMoment, caught: ActiveFault): Promise<void> {
+): Promise<Strike | null> {
+  const { disturbance, api } = moment;
+  if (disturbance === 'poison') return poison(program);
+  if (disturbance === 'error' || disturbance === 'fatal') {
+    return failRequest(program, api, (errorCodes[api] ?? groupErrorCodes)[disturbance]);
+  }
+  const holds = new BrokerFaults(program);
+  const caught = await catchMessage(program, holds, moment, isAtStart);
+  if (caught?.held === undefined) {
+    await holds.end('deliver');
+    return null;
+  }
+  const atMs = caught.held.sinceWallMs;
+  if (disturbance === 'kill') return { atMs, exposed: await kill(program, moment, holds) };
+  if (disturbance === 'refuse') {
+    await refuse(program, holds);
+    return { atMs };
+  }
+  await holds.end('deliver', caught.id);
   const { control } = program.world;
-  const { brokerId } = caught.fault;
   switch (disturbance) {
-    case 'kill':
-      await program.instances.kill();
-      // If a request is being held, drop it. The broker would otherwise still process it after the program was killed.
-      await (when === 'before' ? control.dropMessage(caught.id) : control.clearFault(caught.id));
-      await program.endSessions();
-      return program.instances.start();
     case 'drop':
-      return control.dropMessage(caught.id);
+      await control.dropMessage(caught.id);
+      return { atMs };
     case 'late':
-      await pollFor(program, lateMs);
-      return control.clearFault(caught.id);
-    case 'refuse':
-      return refuse(program, caught);
+      await program.pollUntil(() => false, lateMs);
+      await holds.end('deliver');
+      return { atMs };
     case 'broker':
-      await control.kill(brokerId);
-      await program.recover(0);
-      return control.start(brokerId);
+      await crashBroker(program, caught.fault.brokerId, holds);
+      return { atMs };
+    case 'unreplicated':
+      await loseUnreplicatedWrite(program, caught, holds);
+      return { atMs };
+    case 'term':
+      return { atMs, ...(await terminate(program, holds)) };
     case 'freeze':
-      if (!program.instances.freeze()) return control.clearFault(caught.id);
-      await control.clearFault(caught.id);
-      await program.endSessions();
-      program.instances.start();
-      await program.recover(0);
-      return program.instances.thaw();
-    case 'join':
-      program.instances.start();
-      return control.clearFault(caught.id);
-  }
-}
-
-async function pollFor(program: ProgramUnderTest, ms: number): Promise<void> {
-  const { clock } = program.world.runtime;
-  const untilMs = clock.monotonicMs() + ms;
-  while (clock.monotonicMs() < untilMs) await program.poll();
-}
-
-/** Drops this write and all further ones, including retries, for `refusedMs`. */
-async function refuse(program: ProgramUnderTest, first: ActiveFault): Promise<void> {
-  const { control, view, runtime } = program.world;
-  const { fault } = first;
-  await control.dropMessage(first.id);
-  const armed = new Set<string>();
-  const arm = async (brokerId: number): Promise<void> => {
-    armed.add((await control.addFault({ ...fault, brokerId })).id);
-  };
-  await Promise.all(view().brokers.map(({ id }) => arm(id)));
-  const untilMs = runtime.clock.monotonicMs() + refusedMs;
-  while (runtime.clock.monotonicMs() < untilMs) {
-    const caught = control.listFaults().filter(({ id, held }) => armed.has(id) && held !== undefined);
-    for (const each of caught) {
-      await control.dropMessage(each.id);
-      await arm(each.fault.brokerId);
+      return { atMs, ...(await freeze(program, holds)) };
+    case 'join': {
+      const effect = await startSecondInstance(program);
+      await holds.end('deliver');
+      return { atMs, ...effect };
     }
-    await program.poll();
   }
-  await Promise.all(
-    control
-      .listFaults()
-      .filter(({ id }) => armed.has(id))
-      .map(({ id, held }) => (held === undefined ? control.clearFault(id) : control.dropMessage(id))),
-  );
 }
 
-/** Holds the next matching client request or response on any broker. Returns null on timeout. */
-async function catchMessage(
+async function kill(
   program: ProgramUnderTest,
   { api, when }: ProbeMoment,
-  isAtStart: boolean,
-): Promise<ActiveFault | null> {
-  const { control, view, runtime } = program.world;
-  const message = when === 'before' ? 'request' : 'answer';
-  const arm = (brokerId: number): Promise<ActiveFault> =>
-    control.addFault({ kind: 'hold', brokerId, peer: 'clients', clientId: null, api, message, forMs: holdMsMax });
-  const brokers = view().brokers.filter(({ process }) => process === 'running');
-  if (isAtStart) {
-    // Kill the program while it is idle, so that the trial tests only the startup request.
-    await program.drain();
-    await program.instances.kill();
-    await program.endSessions();
+  holds: BrokerFaults,
+): Promise<readonly InputRecord[]> {
+  const { ledger, positions } = program;
+  const findExposed = (): readonly InputRecord[] =>
+    ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.judge(record)));
+  if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
+    // While all writes are held, a commit that does not wait for its write overtakes it. This turns a race into a
+    // certainty. Records that were filtered out look the same, so those that are already committed do not count.
+    await positions.refresh();
+    const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
+    await program.pollUntil(() => findExposed().length > filtered, program.patience.overtakeMs);
   }
-  const armed = new Set((await Promise.all(brokers.map(({ id }) => arm(id)))).map(({ id }) => id));
-  if (isAtStart) {
-    program.feed.flow();
-    program.instances.start();
+  await program.instances.kill();
+  // Held requests are dropped. The broker would otherwise still process them after the program was killed.
+  await holds.end(when === 'before' ? 'drop' : 'deliver');
+  await positions.refresh();
+  const exposed = findExposed();
+  await program.endSessions();
+  program.instances.start();
+  return exposed;
+}
+
+async function terminate(program: ProgramUnderTest, holds: BrokerFaults): Promise<Effect> {
+  const { instances } = program;
+  instances.terminate();
+  const hasExited = (): boolean => instances.running === 0;
+  await program.pollUntil(hasExited, signalMs);
+  await holds.end(hasExited() ? 'drop' : 'deliver');
+  const isGraceful = await program.pollUntil(hasExited, shutdownMs);
+  await program.restart();
+  return isGraceful ? {} : { note: `it was killed ${shutdownMs / 1000} s after SIGTERM` };
+}
+
+async function freeze(program: ProgramUnderTest, holds: BrokerFaults): Promise<Effect> {
+  const isFrozen = program.instances.freeze();
+  await holds.end('deliver');
+  if (!isFrozen) return { doubt: 'the program could not be frozen' };
+  await program.endSessions();
+  const effect = await startSecondInstance(program);
+  const hasTakenOver = effect.doubt === undefined && (await program.awaitNewResults());
+  program.instances.thaw();
+  return hasTakenOver ? {} : { doubt: effect.doubt ?? 'the second instance processed no records' };
+}
+
+/** Waits until the new instance has joined a group. Without a group, it only has to outlive its usual start time. */
+async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
+  const { instances, conversation, patience, times } = program;
+  const earlier = await program.listMembers();
+  const { ended } = instances;
+  program.instances.start();
+  const hasExited = (): boolean => instances.ended > ended;
+  let hasJoined = false;
+  if (earlier.length === 0 && conversation.groups.size === 0) {
+    hasJoined = !(await program.pollUntil(hasExited, 2 * times.startMs));
+  } else {
+    await program.pollUntil(async () => {
+      hasJoined = (await program.listMembers()).some((member) => !earlier.includes(member));
+      return hasJoined || hasExited();
+    }, patience.startMs);
   }
-  const deadlineMs = runtime.clock.monotonicMs() + reachMsMax;
-  let caught: ActiveFault | null = null;
-  while (caught === null && runtime.clock.monotonicMs() < deadlineMs) {
-    caught = control.listFaults().find(({ id, held }) => armed.has(id) && held !== undefined) ?? null;
-    if (caught === null) await program.poll();
-  }
-  const others = control.listFaults().filter(({ id }) => armed.has(id) && id !== caught?.id);
-  await Promise.all(others.map(({ id }) => control.clearFault(id)));
-  return caught;
+  if (hasJoined) return {};
+  if (!hasExited() || instances.lastExit === null) return { doubt: 'the second instance did not join the group' };
+  return { doubt: `an instance exited (${exitText(instances.lastExit)}) before the second one had started` };
+}
+
+/** Drops all writes, including retries, for `refusedMs`. */
+async function refuse(program: ProgramUnderTest, holds: BrokerFaults): Promise<void> {
+  await program.pollUntil(async () => {
+    for (const { id, fault, held } of holds.active) {
+      if (held === undefined) continue;
+      // The next hold is added first, so that no retry slips through in between.
+      await holds.add(fault);
+      await program.world.control.dropMessage(id);
+    }
+    return false;
+  }, refusedMs);
+  await holds.end('drop');
+}
+
+async function failRequest(program: ProgramUnderTest, api: string, code: string): Promise<Strike | null> {
+  const faults = new BrokerFaults(program);
+  await faults.addToAll((brokerId) => ({ kind: 'error', brokerId, api, code, count: 1 }));
+  const hasFailed = await awaitRequest(program, () => faults.hasEnded);
+  const atMs = program.world.runtime.clock.wallMs();
+  await faults.end('deliver');
+  // A coordinator that returns this error has removed the member. Otherwise the next rebalance would wait for it.
+  if (hasFailed && code === groupErrorCodes.fatal) await program.endSessions();
+  return hasFailed ? { atMs } : null;
+}
+
+/** Cuts the leader off from its followers, lets it process the held write, and kills it. */
+async function loseUnreplicatedWrite(
+  program: ProgramUnderTest,
+  { fault: { brokerId } }: ActiveFault,
+  holds: BrokerFaults,
+): Promise<void> {
+  const cut = new BrokerFaults(program);
+  await cut.add({ kind: 'cut', brokerId, peer: 'brokers', direction: 'both' });
+  const cutMs = program.world.runtime.clock.wallMs();
+  await holds.end('deliver');
+  // Reading results would block on the isolated broker, so this wait does not poll.
+  await program.sleepUntil(() => program.conversation.hasAcceptedWrite(brokerId, cutMs), isolatedMs);
+  await crashBroker(program, brokerId, cut);
+}
+
+/** Kills the broker, restarts it after the failover, and waits until it is in sync, so that the next trial is safe. */
+async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: BrokerFaults): Promise<void> {
+  const { control, view } = program.world;
+  await control.kill(brokerId);
+  await program.pollUntil(() => view().partitions.every(({ leader }) => leader !== brokerId), failoverMsMax);
+  await program.awaitNewResults(brokerDownMs);
+  await faults.end('deliver');
+  await control.start(brokerId);
+  const isInSync = (): boolean =>
+    view().partitions.every(({ replicas, inSyncReplicas }) => inSyncReplicas.length === replicas.length);
+  await program.pollUntil(isInSync, failoverMsMax);
+}
+
+/**
+ * Writes a record that no program can parse, with ordinary records right behind it. A program that the record blocks
+ * loses nothing, so it is noted and the record is skipped for it.
+ */
+async function poison(program: ProgramUnderTest): Promise<Strike | null> {
+  const { feed, ledger, instances, positions, patience, times } = program;
+  const [place] = feed.partitions;
+  // Earlier records must be finished, because skipping the malformed record also skips everything before it.
+  if (place === undefined || !(await program.drain())) return null;
+  const settled = new Set(program.settledRecords);
+  ledger.exclude(ledger.records.filter((record) => !settled.has(record)));
+  const { ended } = instances;
+  const atMs = program.world.runtime.clock.wallMs();
+  const offset = await feed.writeMalformed(place);
+  if (offset === null) return null;
+  const position = { ...place, offset };
+  feed.flow();
+  const isBlocked = (): boolean => instances.ended - ended >= poisonExitsMax;
+  await program.pollUntil(() => positions.isPast(position) || isBlocked(), patience.reachMs + 2 * times.startMs);
+  if (positions.isPast(position)) return { atMs };
+  await program.kill();
+  await positions.skip(position);
+  program.instances.start();
+  return { atMs, note: 'the record blocked its partition until the probe skipped it' };
 }

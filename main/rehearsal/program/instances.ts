@@ -30,9 +30,11 @@ type Instance = {
   isUnwanted: boolean;
 };
 
-const restartMs = 300;
+/** The delay before a restart doubles with each short life, up to the maximum. */
+const restartMs = 150;
+const restartMsMax = 4000;
 const linesKept = 12;
-/** A program is no longer restarted once it has exited within this time of its start `shortLivesMax` times in a row. */
+/** A program is in a crash loop once it has exited within this time of its start `shortLivesMax` times in a row. */
 const shortLifeMs = 10_000;
 const shortLivesMax = 6;
 
@@ -41,6 +43,10 @@ export class ProgramInstances {
   readonly #all: Instance[] = [];
   #shortLives = 0;
   #isOver = false;
+  /** The number of calls of `kill`. Each call cancels the restarts that are pending. */
+  #kills = 0;
+  /** The wall-clock time at which the newest process was started. */
+  startedMs = 0;
   /** The number of times that a process exited on its own. */
   ended = 0;
   lastExit: ProgramExit | null = null;
@@ -90,6 +96,7 @@ export class ProgramInstances {
       isUnwanted: false,
     };
     this.#all.push(instance);
+    this.startedMs = clock.wallMs();
     onOutput(name, 'started', 'life');
     program.onLine((line) => {
       if (plan.ready !== null && line.includes(plan.ready)) this.hasPrintedReady = true;
@@ -106,6 +113,8 @@ export class ProgramInstances {
 
   /** Sends SIGKILL to all processes and resolves when they have exited. */
   async kill(): Promise<void> {
+    this.#kills += 1;
+    this.#shortLives = 0;
     const there = this.#all.filter(({ isGone }) => !isGone);
     for (const instance of there) {
       instance.isUnwanted = true;
@@ -113,6 +122,14 @@ export class ProgramInstances {
     }
     await Promise.all(there.map(({ gone }) => gone));
     this.killedMs = this.#options.clock.wallMs();
+  }
+
+  /** Sends SIGTERM to all processes. They are not restarted when they exit. */
+  terminate(): void {
+    for (const instance of this.#all.filter(({ isGone }) => !isGone)) {
+      instance.isUnwanted = true;
+      instance.program.signal('SIGTERM');
+    }
   }
 
   /** Returns false if the platform cannot freeze processes. */
@@ -129,11 +146,14 @@ export class ProgramInstances {
     await this.kill();
   }
 
-  async #restart(): Promise<void> {
+  async #restart(kills: number): Promise<void> {
+    // While another instance is running, `beforeRestart` would end that instance's session too.
+    const isNeeded = (): boolean => kills === this.#kills && this.running === 0;
+    if (!isNeeded()) return;
     // If `beforeRestart` fails, the new process only has to wait until the old process's group session expires.
     await this.#options.beforeRestart().catch(() => undefined);
     // Another caller may have started a process in the meantime.
-    if (!this.#isOver && this.running === 0) this.start();
+    if (isNeeded()) this.start();
   }
 
   #signalAll(name: 'SIGSTOP' | 'SIGCONT'): boolean {
@@ -149,8 +169,9 @@ export class ProgramInstances {
     onOutput(name, `exited on its own: ${exitText(exit)}`, 'life');
     const nowMs = clock.monotonicMs();
     this.#shortLives = nowMs - startedMs < shortLifeMs ? this.#shortLives + 1 : 0;
-    if (this.#isOver || !plan.restarts || this.isCrashLooping || exit.problem !== null) return;
-    clock.at(nowMs + restartMs, () => void this.#restart());
+    if (this.#isOver || !plan.restarts || exit.problem !== null) return;
+    const kills = this.#kills;
+    clock.at(nowMs + Math.min(restartMsMax, restartMs * 2 ** this.#shortLives), () => void this.#restart(kills));
   }
 }
 

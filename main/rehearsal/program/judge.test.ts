@@ -1,52 +1,80 @@
 import { expect, test } from 'vitest';
-import { countOutcomes, meetsGuarantee } from './judge.ts';
-import type { InputRecord } from './record-feed.ts';
-import type { ProgramResult } from './results.ts';
+import { record } from './evidence.test-kit.ts';
+import { countByTopic, countOutcomes, judgeRecord, meetsGuarantee, type JudgingRules } from './judge.ts';
 
-const fed = (number: number, offset: number | null = number): InputRecord => ({
-  id: `r${number}`,
-  number,
-  topic: 'orders',
-  partition: 0,
-  sentMs: 1000,
-  offset,
+type Topics = readonly (string | null)[];
+
+const rules = (...patterns: Topics[]): JudgingRules => ({
+  patterns: patterns.map((topics) => countByTopic(record(0, topics).results)),
+  countsDuplicates: true,
 });
-const copies = (of: Readonly<Record<string, readonly number[]>>): Map<string, readonly ProgramResult[]> =>
-  new Map(
-    Object.entries(of).map(([id, offsets]) => [
-      id,
-      offsets.map((offset) => ({
-        topic: 'invoices',
-        partition: 0,
-        offset,
-        atMs: 1000 + offset,
-        seenMs: 1000 + offset,
-        producerId: 1,
-      })),
-    ]),
-  );
+const one = ['invoices'];
+const two = ['invoices', 'invoices'];
+const deadLetter = ['orders-dead-letter'];
+
+test.each<[string, Topics[], Topics, Topics, string, number]>([
+  ['a record without its result is lost', [one], [], one, 'lost', 0],
+  ['a record without its database row is lost', [[null]], [], [null], 'lost', 0],
+  ['a filtered record is not lost', [one, []], [], [], 'handled', 0],
+  ['a filter does not hide the loss of another record', [one, []], [], one, 'lost', 0],
+  ['a filter that the undisturbed run never showed is not a loss', [one], [], [], 'handled', 0],
+  ['a dead-lettered record is not lost', [one, deadLetter], deadLetter, deadLetter, 'handled', 0],
+  ['a record that is dead-lettered after a failed write is not lost', [one], deadLetter, one, 'handled', 0],
+  ['a missing dead letter is a loss', [one, deadLetter], [], deadLetter, 'lost', 0],
+  ['two results are normal for a fan-out', [two], two, two, 'handled', 0],
+  ['a missing second result is a loss', [two], one, two, 'lost', 0],
+  ['a missing result in a second topic is a loss', [['invoices', 'audit']], one, ['invoices', 'audit'], 'lost', 0],
+  ['a repeated fan-out is duplicated', [two], [...two, ...two], two, 'handled', 2],
+  ['a varying fan-out hides no loss', [one, two], one, two, 'lost', 0],
+  ['a varying fan-out hides no duplicate', [one, two], two, one, 'handled', 1],
+])('%s', (_title, patterns, actual, control, state, duplicates) => {
+  const verdict = judgeRecord(record(1, actual, { control: record(9, control) }), rules(...patterns));
+  expect(verdict).toMatchObject({ state, duplicates });
+});
+
+test('a record that the program has not committed past is waiting, however long that takes', () => {
+  const counts = countOutcomes([record(1, [], { isFinished: false })], rules(one), new Map());
+  expect(counts).toMatchObject({ lost: [], waiting: 1 });
+});
+
+test('a committed record without a result is not lost until its control is finished', () => {
+  expect(judgeRecord(record(1, []), rules(one)).state).toBe('needs control');
+  const control = record(9, [], { isFinished: false });
+  expect(judgeRecord(record(1, [], { control }), rules(one)).state).toBe('waiting');
+});
+
+test('a record with all of its results needs neither a commit nor a control', () => {
+  expect(judgeRecord(record(1, one, { isFinished: false }), rules(one, [])).state).toBe('handled');
+});
 
 test('counts a record without a result as lost, unless it was never acknowledged', () => {
-  const counts = countOutcomes([fed(1), fed(2), fed(3, null)], copies({ r1: [10] }), new Map());
-  expect(counts).toMatchObject({ records: 3, lost: [{ id: 'r2', copies: 0 }], twice: [], slowestMs: 10 });
+  const records = [record(10, one), record(2, [], { control: record(9, one) }), record(3, [], { offset: null })];
+  const counts = countOutcomes(records, rules(one), new Map());
+  expect(counts).toMatchObject({ records: 3, lost: [{ id: 'r2', copies: 0, expected: 1 }], twice: [], slowestMs: 10 });
   expect(meetsGuarantee('at-least-once', counts)).toBe(false);
   expect(meetsGuarantee('at-most-once', counts)).toBe(true);
 });
 
-test('counts a record sent before the trial only if the program processed it again during the trial', () => {
+test('counts a record of an earlier trial only if the program processed it again', () => {
   const before = new Map([
-    ['r1', 2],
-    ['r2', 1],
+    ['r1', 1],
+    ['r2', 0],
     ['r3', 0],
   ]);
-  const found = copies({ r1: [1, 2], r2: [3, 9], r4: [5] });
-  const counts = countOutcomes([fed(1), fed(2), fed(3), fed(4)], found, before);
+  const control = record(9, one);
+  const records = [
+    record(1, two, { control }),
+    record(2, two, { control }),
+    record(3, [], { control }),
+    record(4, one),
+  ];
+  const counts = countOutcomes(records, rules(one), before);
   expect(counts).toMatchObject({ records: 1, lost: [], twice: [{ id: 'r2', copies: 2 }] });
   expect(meetsGuarantee('exactly-once', counts)).toBe(false);
   expect(meetsGuarantee('at-least-once', counts)).toBe(true);
 });
 
 test('counts results that are out of order within a partition', () => {
-  const counts = countOutcomes([fed(1), fed(2), fed(3)], copies({ r1: [7], r2: [5], r3: [6] }), new Map());
-  expect(counts.outOfOrder).toBe(2);
+  const records = [record(7, one), record(5, one), record(6, one)];
+  expect(countOutcomes(records, rules(one), new Map()).outOfOrder).toBe(2);
 });

@@ -1,68 +1,99 @@
-// Determines whether the program lost, duplicated or reordered each input record of a trial.
+// Determines whether the program lost, duplicated or reordered each input record. Pure.
+//
+// A record is judged against what the undisturbed program does with it. Most records need only the result counts that
+// the undisturbed run showed. A record with other counts may have been filtered, or may have a different fan-out, so it
+// is compared with a control: a record with the same number and a new id, which is sent after the disturbance is over.
 
 import type { DeliveryGuarantee, RecordOutcome } from '../../contract/probe-views.ts';
-import type { InputRecord } from './record-feed.ts';
-import type { ProgramResult } from './results.ts';
+
+export type JudgedResult = {
+  /** The topic of the result, or null for a result outside Kafka. */
+  readonly topic: string | null;
+  readonly partition: number;
+  readonly offset: number;
+  readonly atMs: number;
+};
+
+export type RecordEvidence = {
+  readonly id: string;
+  readonly topic: string;
+  readonly partition: number;
+  /** Null if the record was never acknowledged, in which case the program may never see it. */
+  readonly offset: number | null;
+  readonly sentMs: number;
+  /** The record's results, without those in topics that the program only passes records through, such as retry topics. */
+  readonly results: readonly JudgedResult[];
+  /** Whether the program has committed past the record, and all results written until then have been read. */
+  readonly isFinished: boolean;
+  readonly control: RecordEvidence | null;
+};
+
+/** The number of results that one record has in each topic. */
+export type ResultCounts = ReadonlyMap<string | null, number>;
+
+export type JudgingRules = {
+  /** The different result counts that records had in the undisturbed run. */
+  readonly patterns: readonly ResultCounts[];
+  /** Whether duplicates must be counted exactly, which can require additional controls. */
+  readonly countsDuplicates: boolean;
+};
+
+export type RecordVerdict =
+  | { readonly state: 'waiting' | 'needs control' }
+  | { readonly state: 'handled' | 'lost'; readonly expected: number; readonly duplicates: number };
 
 export type OutcomeCounts = {
   readonly records: number;
   readonly lost: readonly RecordOutcome[];
   readonly twice: readonly RecordOutcome[];
+  /** The number of records that cannot be judged yet, because the program has not finished them or their controls. */
+  readonly waiting: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
 };
 
+export function judgeRecord(record: RecordEvidence, rules: JudgingRules): RecordVerdict {
+  const actual = countByTopic(record.results);
+  if (record.offset === null && actual.size === 0) return { state: 'handled', expected: 0, duplicates: 0 };
+  const complete = findCompletePattern(actual, rules.patterns);
+  if (complete !== null && !(rules.countsDuplicates && mayHaveDuplicates(actual, rules.patterns))) {
+    return compare(actual, complete);
+  }
+  if (complete === null && !record.isFinished) return { state: 'waiting' };
+  const { control } = record;
+  if (control === null) return { state: 'needs control' };
+  const expected = countByTopic(control.results);
+  if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
+  // A program that deduplicates by the record's content gives the control no result.
+  return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
+}
+
 /**
- * Counts the lost, duplicated and reordered records of a trial. `before` maps each input record from before the trial
- * to the number of results that it had then, because the trial may cause such a record to be processed again.
+ * Counts the outcomes of a trial. `before` maps each record that an earlier trial has judged to the number of duplicates
+ * that it had then, because this trial may cause such a record to be processed again.
  */
 export function countOutcomes(
-  fed: readonly InputRecord[],
-  copies: ReadonlyMap<string, readonly ProgramResult[]>,
+  records: readonly RecordEvidence[],
+  rules: JudgingRules,
   before: ReadonlyMap<string, number>,
 ): OutcomeCounts {
   const lost: RecordOutcome[] = [];
   const twice: RecordOutcome[] = [];
-  let slowestMs: number | null = null;
-  let records = 0;
-  for (const record of fed) {
-    const found = copies.get(record.id) ?? [];
+  let waiting = 0;
+  for (const record of records) {
+    const verdict = judgeRecord(record, rules);
     const known = before.get(record.id);
-    const fate = fateOf(record, found);
-    if (known === undefined) {
-      records += 1;
-      // An unacknowledged input record may never have been written, so it does not count as lost.
-      if (found.length === 0 && record.offset !== null) lost.push(fate);
-      if (fate.handledMs !== null) slowestMs = Math.max(slowestMs ?? 0, fate.handledMs);
+    if (!('expected' in verdict)) {
+      if (known === undefined) waiting += 1;
+      continue;
     }
-    if (found.length > Math.max(1, known ?? 1)) twice.push(fate);
+    if (verdict.state === 'lost' && known === undefined) lost.push(describeRecord(record, verdict.expected));
+    if (verdict.duplicates > (known ?? 0)) twice.push(describeRecord(record, verdict.expected));
   }
-  return { records, lost, twice, slowestMs, outOfOrder: outOfOrder(fed, copies, before) };
-}
-
-function fateOf({ id, partition, offset, sentMs }: InputRecord, copies: readonly ProgramResult[]): RecordOutcome {
-  const first = copies[0];
-  const handledMs = first === undefined ? null : Math.max(0, first.atMs - sentMs);
-  return { id, partition, offset, copies: copies.length, handledMs };
-}
-
-/** Counts the results that are stored after the result of a later record from the same partition. */
-function outOfOrder(
-  fed: readonly InputRecord[],
-  copies: ReadonlyMap<string, readonly ProgramResult[]>,
-  before: ReadonlyMap<string, number>,
-): number {
-  const last = new Map<string, number>();
-  let count = 0;
-  for (const { id, partition } of fed) {
-    const first = copies.get(id)?.[0];
-    if (first === undefined || first.partition < 0 || before.has(id)) continue;
-    const lane = `${partition} ${first.partition}`;
-    const newest = last.get(lane) ?? -1;
-    if (first.offset < newest) count += 1;
-    last.set(lane, Math.max(newest, first.offset));
-  }
-  return count;
+  const own = records.filter(({ id }) => !before.has(id));
+  const times = own.flatMap((record) => handlingMs(record) ?? []);
+  const slowestMs = times.length === 0 ? null : Math.max(...times);
+  return { records: own.length, lost, twice, waiting, slowestMs, outOfOrder: countOutOfOrder(own) };
 }
 
 export function meetsGuarantee(
@@ -71,4 +102,75 @@ export function meetsGuarantee(
 ): boolean {
   if (promise !== 'at-most-once' && lost.length > 0) return false;
   return promise === 'at-least-once' || twice.length === 0;
+}
+
+export function countByTopic(results: readonly JudgedResult[]): ResultCounts {
+  const counts = new Map<string | null, number>();
+  for (const { topic } of results) counts.set(topic, (counts.get(topic) ?? 0) + 1);
+  return counts;
+}
+
+export function isSamePattern(one: ResultCounts, other: ResultCounts): boolean {
+  return covers(one, other) && covers(other, one);
+}
+
+/**
+ * Whether results are missing. A record that has a result in an unexpected topic was diverted, for example to a
+ * dead-letter topic after a failed write, and is not lost.
+ */
+export function lacksResults(actual: ResultCounts, expected: ResultCounts): boolean {
+  const isDiverted = [...actual.keys()].some((topic) => !expected.has(topic));
+  return !isDiverted && !covers(actual, expected);
+}
+
+/** Returns the time from writing the record to its first result, or null if it has none. */
+export function handlingMs({ results: [first], sentMs }: RecordEvidence): number | null {
+  return first === undefined ? null : Math.max(0, first.atMs - sentMs);
+}
+
+function covers(more: ResultCounts, fewer: ResultCounts): boolean {
+  return [...fewer].every(([topic, count]) => (more.get(topic) ?? 0) >= count);
+}
+
+/** Returns a pattern that `actual` covers and that is not merely a part of another pattern, or null. */
+function findCompletePattern(actual: ResultCounts, patterns: readonly ResultCounts[]): ResultCounts | null {
+  const isPart = (pattern: ResultCounts): boolean =>
+    patterns.some((other) => covers(other, pattern) && !covers(pattern, other));
+  return patterns.find((pattern) => pattern.size > 0 && covers(actual, pattern) && !isPart(pattern)) ?? null;
+}
+
+function mayHaveDuplicates(actual: ResultCounts, patterns: readonly ResultCounts[]): boolean {
+  return patterns.some((pattern) => countDuplicates(actual, pattern) > 0);
+}
+
+function countDuplicates(actual: ResultCounts, expected: ResultCounts): number {
+  return [...expected].reduce((sum, [topic, count]) => sum + Math.max(0, (actual.get(topic) ?? 0) - count), 0);
+}
+
+function compare(actual: ResultCounts, expected: ResultCounts): RecordVerdict {
+  return {
+    state: lacksResults(actual, expected) ? 'lost' : 'handled',
+    expected: [...expected.values()].reduce((sum, count) => sum + count, 0),
+    duplicates: countDuplicates(actual, expected),
+  };
+}
+
+function describeRecord(record: RecordEvidence, expected: number): RecordOutcome {
+  const { id, topic, partition, offset, results } = record;
+  return { id, topic, partition, offset, copies: results.length, expected, handledMs: handlingMs(record) };
+}
+
+/** Counts the results that are stored after the result of a later record from the same partition. */
+function countOutOfOrder(records: readonly RecordEvidence[]): number {
+  const last = new Map<string, number>();
+  let count = 0;
+  for (const { topic, partition, results } of records) {
+    const [first] = results;
+    if (first === undefined || first.partition < 0) continue;
+    const route = `${topic} ${partition} ${first.topic} ${first.partition}`;
+    const newest = last.get(route) ?? -1;
+    if (first.offset < newest) count += 1;
+    last.set(route, Math.max(newest, first.offset));
+  }
+  return count;
 }

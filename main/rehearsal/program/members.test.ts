@@ -22,7 +22,7 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
 
 test('findProgramGroups excludes groups that were active before the program, unless they read its input', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
-  expect(findProgramGroups(groups, 'orders', new Set(['shop']))).toEqual(['service', 'service-2']);
+  expect(findProgramGroups(groups, ['orders'], new Set(['shop']))).toEqual(['service', 'service-2']);
   // The group still had a dead member from an earlier probe.
-  expect(findProgramGroups(groups, 'orders', new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
+  expect(findProgramGroups(groups, ['orders'], new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

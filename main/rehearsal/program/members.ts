@@ -7,6 +7,8 @@ import { describeGroup } from '../../cluster/groups/group-description.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { leaveGroupApi } from '../../wire/protocol/messages/leave-group.ts';
+import { shareGroupHeartbeatApi } from '../../wire/protocol/messages/share-group-heartbeat.ts';
+import { streamsGroupHeartbeatApi } from '../../wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 /** The member epoch that means "leave the group" (KIP-848). */
@@ -18,11 +20,11 @@ const leaving = -1;
  */
 export function findProgramGroups(
   groups: readonly GroupView[],
-  input: string,
+  inputs: readonly string[],
   earlier: ReadonlySet<string>,
 ): readonly string[] {
   const isOfProgram = ({ groupId, partitions }: GroupView): boolean =>
-    !earlier.has(groupId) || partitions.some(({ topic }) => topic === input);
+    !earlier.has(groupId) || partitions.some(({ topic }) => inputs.includes(topic));
   return groups.filter(isOfProgram).map(({ groupId }) => groupId);
 }
 
@@ -41,7 +43,21 @@ export async function removeGroupMembers(
       continue;
     }
     for (const { memberId } of members) {
-      await client.send(coordinator, consumerGroupHeartbeatApi, { groupId, memberId, memberEpoch: leaving });
+      const leave = { groupId, memberId, memberEpoch: leaving };
+      if (type === 'share') await client.send(coordinator, shareGroupHeartbeatApi, leave);
+      else if (type === 'streams') await client.send(coordinator, streamsGroupHeartbeatApi, leave);
+      else await client.send(coordinator, consumerGroupHeartbeatApi, leave);
     }
   }
+}
+
+/** Returns the ids of the members of all these groups. */
+export async function listGroupMembers(
+  client: ClusterClient,
+  clock: Clock,
+  groupIds: readonly string[],
+): Promise<readonly string[]> {
+  const coordinators = new GroupCoordinatorClient(client, clock);
+  const groups = await Promise.all(groupIds.map((groupId) => describeGroup(client, coordinators, groupId)));
+  return groups.flatMap(({ members }) => members.map(({ memberId }) => memberId));
 }

@@ -9,15 +9,14 @@ import type { DrillEnvironment } from '../drill-environment.ts';
 import { HelperCommands } from './helper-commands.ts';
 import { ProgramInstances, type ProgramInstancesOptions } from './instances.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { RecordFeed } from './record-feed.ts';
+import { RecordFeed, type RecordFeedOptions } from './record-feed.ts';
 import { ProgramResults } from './results.ts';
 
 export type ProgramIoOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'beforeRestart'> & {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view' | 'programs' | 'programSetup'>;
   readonly plan: ProgramPlan;
   readonly client: ClusterClient;
-  /** Returns the number of records that the program has finished, which sets the pace of the feed. */
-  readonly handled: () => number;
+  readonly countToWrite: RecordFeedOptions['countToWrite'];
 };
 
 const resetTimeoutMs = 120_000;
@@ -36,7 +35,7 @@ export class ProgramIo {
 
   constructor(options: ProgramIoOptions) {
     this.#options = options;
-    const { world, plan, client, handled, onOutput, beforeRestart } = options;
+    const { world, plan, client, countToWrite, onOutput, beforeRestart } = options;
     const { bootstrap, programs, programSetup } = world;
     const runtime = { ...world.runtime, random: seededRandom(plan.name) };
     const { clock } = runtime;
@@ -53,7 +52,7 @@ export class ProgramIo {
     this.instances = new ProgramInstances({ clock, programs, plan, valuesOf, onOutput, beforeRestart });
     const commands = new HelperCommands({ clock, programs, plan, values: () => valuesOf(this.instances.newestNumber) });
     this.#commands = commands;
-    this.feed = new RecordFeed({ runtime, bootstrap, plan, commands, handled });
+    this.feed = new RecordFeed({ runtime, bootstrap, plan, commands, countToWrite });
     const findId = (text: string): string | null => this.feed.findId(text);
     this.results = new ProgramResults({ client, clock, plan, commands, registry: programSetup.registry, findId });
   }

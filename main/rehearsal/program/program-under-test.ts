@@ -1,18 +1,27 @@
-// Runs a user's program under observation: its processes, input records, results and requests. Provides waits that end
-// when all records are processed or the program has stalled.
+// Runs a user's program under observation: its processes, input records, results, requests and committed offsets.
+// Provides waits that end when a condition holds or the program has stalled.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { pause } from '../../runtime/pause.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import { RequestLog } from './request-log.ts';
-import { exitText, type ProgramInstances } from './instances.ts';
-import { removeGroupMembers, findProgramGroups } from './members.ts';
-import { countOutcomes, type OutcomeCounts } from './judge.ts';
-import type { ProgramPlan } from './program-plan.ts';
+import type { ProgramTimes } from './baseline.ts';
+import { CommittedPositions } from './committed-positions.ts';
+import { countRecordsToWrite } from './feed-pace.ts';
+import type { ProgramInstances } from './instances.ts';
+import type { OutcomeCounts } from './judge.ts';
+import { findProgramGroups, listGroupMembers, removeGroupMembers } from './members.ts';
+import { explainNotReady, ProgramNotReadyError } from './not-ready.ts';
+import { assumedTimes, derivePatience, type Patience } from './patience.ts';
 import { ProgramIo } from './program-io.ts';
-import { inputPartitionName, probeClientId, type RecordFeed, type InputRecord } from './record-feed.ts';
+import type { ProgramPlan } from './program-plan.ts';
+import { inputPartitionName, probeClientId } from './record-feed.ts';
+import type { InputPartition, InputRecord, RecordFeed } from './record-feed.ts';
+import { RecordLedger } from './record-ledger.ts';
+import { RequestLog } from './request-log.ts';
 import type { ProgramResults } from './results.ts';
-import { pause } from '../../runtime/pause.ts';
+import { awaitVerdicts } from './settling.ts';
+import { observeUndisturbed, type Baseline } from './undisturbed-run.ts';
 
 export type ProbeEnvironment = Pick<
   DrillEnvironment,
@@ -22,33 +31,26 @@ export type ProbeEnvironment = Pick<
 export type ProgramUnderTestOptions = {
   readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
+  /** Whether duplicates must be counted exactly, which takes longer. Defaults to true. */
+  readonly countsDuplicates?: boolean;
   readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
   /** Called many times per second. Throw from it to end the run. */
   readonly onPoll?: (subject: ProgramUnderTest) => void;
 };
 
-const pollMs = 25;
-const startMsMax = 60_000;
-/** The program counts as idle after this long without progress. */
-const quietMs = 350;
-/**
- * The program counts as stalled after this long without progress. This is longer than Kafka's default session timeout
- * of 45 s, so that a dead group member has expired by then.
- */
-const stallTimeoutMs = 50_000;
-/** A working client sends a request at least once in this interval, even when there are no records to process. */
-const silenceMs = 15_000;
+type Condition = () => boolean | Promise<boolean>;
 
-/** The program cannot be observed, because it does not start or its results cannot be found. */
-export class ProgramNotReadyError extends Error {
-  override readonly name = 'ClusterError';
-  readonly code = 'PROGRAM_NOT_READY';
-  readonly advice: string | null;
-  constructor(message: string, advice: string | null) {
-    super(message);
-    this.advice = advice;
-  }
-}
+const pollMs = 40;
+const positionsEveryMs = 150;
+/** A slower poll means that the machine is overloaded, so only this much of it is counted against the program. */
+const countedPollMsMax = 400;
+const startMsMax = 120_000;
+/** Duplicates are counted once no result has arrived for this long. */
+const quietMs = 350;
+/** A wait ends after this many stall periods even if the program keeps making progress. */
+const stallPeriodsMax = 4;
+/** Internal topics, the registry's topic and the state of Kafka Streams hold no results. */
+const stateTopic = /^_|-changelog$/;
 
 export class ProgramUnderTest {
   readonly world: ProbeEnvironment;
@@ -57,34 +59,47 @@ export class ProgramUnderTest {
   readonly results: ProgramResults;
   readonly conversation: RequestLog;
   readonly instances: ProgramInstances;
-  readonly #io: ProgramIo;
-  readonly #client: ClusterClient;
-  readonly #onPoll: (subject: ProgramUnderTest) => void;
-  /** Groups that had members before the program started. */
-  #earlierGroups: ReadonlySet<string> = new Set();
+  readonly positions: CommittedPositions;
+  readonly ledger: RecordLedger;
   /** The wall-clock time at which the first result was seen. */
   workingMs = Infinity;
   /** The number of times that the program stalled and had to be restarted. */
   standstills = 0;
+  times: ProgramTimes = assumedTimes;
+  /** Null until `start` has observed the undisturbed program. */
+  baseline: Baseline | null = null;
+  /** The records that the latest `drain` waited for. */
+  settledRecords: readonly InputRecord[] = [];
+  readonly #options: ProgramUnderTestOptions;
+  readonly #client: ClusterClient;
+  readonly #io: ProgramIo;
+  /** Groups that had members before the program started. */
+  #earlierGroups: ReadonlySet<string> = new Set();
+  #nextPositionsMs = 0;
 
-  constructor({ world, plan, onOutput = () => undefined, onPoll = () => undefined }: ProgramUnderTestOptions) {
+  constructor(options: ProgramUnderTestOptions) {
+    const { world, plan, onOutput = () => undefined } = options;
+    this.#options = options;
     this.world = world;
     this.plan = plan;
-    this.#onPoll = onPoll;
     const runtime = { ...world.runtime, random: seededRandom(plan.name) };
-    this.#client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: probeClientId });
+    const client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: probeClientId });
+    this.#client = client;
     this.#io = new ProgramIo({
       world,
       plan,
-      client: this.#client,
-      handled: () => this.results.copies.size,
+      client,
+      countToWrite: (place) => this.#countToWrite(place),
       onOutput,
       beforeRestart: () => this.endSessions(),
     });
-    this.feed = this.#io.feed;
-    this.results = this.#io.results;
-    this.instances = this.#io.instances;
+    const { feed, results, instances } = this.#io;
+    this.feed = feed;
+    this.results = results;
+    this.instances = instances;
     this.conversation = new RequestLog(world.requests);
+    this.positions = new CommittedPositions(client, runtime.clock, this.conversation);
+    this.ledger = new RecordLedger({ plan, feed, results, requests: this.conversation, positions: this.positions });
   }
 
   /** Whether the program has processed at least one record. */
@@ -92,27 +107,49 @@ export class ProgramUnderTest {
     return this.workingMs !== Infinity;
   }
 
-  /**
-   * Starts the program; resolves when it is ready and has handled records of every partition. Throws
-   * ProgramNotReadyError.
-   */
-  async start(): Promise<void> {
-    await this.#io.open(() => this.#onPoll(this));
+  /** Whether a request has arrived since the newest process was started. */
+  get isConnected(): boolean {
+    return this.conversation.lastRequestMs > this.instances.startedMs;
+  }
+
+  get patience(): Patience {
+    return derivePatience(this.times);
+  }
+
+  /** How long after the program has moved past a record a result for it is still expected. */
+  get lateResultMs(): number {
+    if (this.baseline === null) return 1000;
+    const { earlyCommits } = this.baseline;
+    if (this.ledger.usesCommits && earlyCommits.length === 0) return 100;
+    return 1000 + 2 * Math.max(this.times.handlingMs, ...earlyCommits.map(({ aheadMs }) => aheadMs));
+  }
+
+  /** Starts the program and observes it without faults. Throws ProgramNotReadyError. */
+  async start(onWorking: () => void = () => undefined): Promise<Baseline> {
+    const { instances, plan, results } = this;
+    await this.#io.open(() => this.#options.onPoll?.(this));
     const { groups } = this.world.view();
     this.#earlierGroups = new Set(groups.flatMap(({ groupId, members }) => (members.length > 0 ? [groupId] : [])));
-    this.instances.start();
-    const deadlineMs = this.#nowMs + startMsMax;
-    const isReady = (): boolean => this.plan.ready === null || this.instances.hasPrintedReady;
-    while (!isReady() || !this.#handlesAllSince(0)) {
+    instances.start();
+    const isReady = (): boolean => plan.ready === null || instances.hasPrintedReady;
+    const isStarted = (): boolean => isReady() && this.handlesAllSince(0);
+    await this.pollUntil(() => {
       if (isReady()) this.feed.flow();
-      if (this.#nowMs >= deadlineMs || this.instances.isCrashLooping || this.instances.lastExit?.problem) {
-        throw this.#notReady();
-      }
-      await this.poll();
-      // Check for the first result after polling, because the poll that finds that result may also end this loop.
-      if (this.workingMs === Infinity && this.results.copies.size > 0) this.workingMs = this.#wallMs;
+      if (!this.isWorking && results.copies.size > 0) this.workingMs = this.#wallMs;
+      return isStarted() || instances.isCrashLooping || Boolean(instances.lastExit?.problem);
+    }, startMsMax);
+    if (!isStarted()) {
+      throw explainNotReady(this, startMsMax, this.#io.commandFailure);
     }
-    await this.drain();
+    onWorking();
+    const baseline = await observeUndisturbed(this, Math.max(0, this.workingMs - instances.startedMs));
+    if (baseline === null) throw new ProgramNotReadyError('the program stalled before it was disturbed', null);
+    if (!this.#hasDeclaredResults) throw explainNotReady(this, startMsMax, this.#io.commandFailure);
+    this.baseline = baseline;
+    this.settledRecords = baseline.records;
+    this.ledger.rules = { patterns: baseline.patterns, countsDuplicates: this.#options.countsDuplicates ?? true };
+    this.ledger.endTrial(baseline.records);
+    return baseline;
   }
 
   async stop(): Promise<void> {
@@ -121,102 +158,130 @@ export class ProgramUnderTest {
     this.#client.close();
   }
 
-  /** Returns the outcomes of all records written since the first result. */
+  /** Returns the outcomes of all records up to the latest `drain`. */
   counts(): OutcomeCounts {
-    const fed = [...this.feed.records.values()].filter(({ sentMs }) => sentMs >= this.workingMs);
-    return countOutcomes(fed, this.results.copies, new Map());
-  }
-
-  /** Polls for results once, then sleeps briefly. */
-  async poll(): Promise<void> {
-    this.#onPoll(this);
-    await this.#io.poll();
-    const { clock } = this.world.runtime;
-    await pause(clock, pollMs);
+    return this.ledger.count(this.settledRecords);
   }
 
   async endSessions(): Promise<void> {
-    const groups = findProgramGroups(this.world.view().groups, this.plan.from, this.#earlierGroups);
-    await removeGroupMembers(this.#client, this.world.runtime.clock, groups);
+    await removeGroupMembers(this.#client, this.world.runtime.clock, this.#groups);
+  }
+
+  listMembers(): Promise<readonly string[]> {
+    return listGroupMembers(this.#client, this.world.runtime.clock, this.#groups);
+  }
+
+  /** Kills all processes and removes them from their groups. */
+  async kill(): Promise<void> {
+    await this.instances.kill();
+    await this.endSessions();
   }
 
   /** Replaces all running processes with a new one. */
   async restart(): Promise<void> {
-    await this.instances.kill();
-    await this.endSessions();
+    await this.kill();
     this.instances.start();
   }
 
-  /**
-   * Writes new input records until the program has processed one from every partition, then waits until it has
-   * processed the remaining ones. Returns false if the program has stalled.
-   */
-  async recover(graceMs: number): Promise<boolean> {
-    this.feed.flow();
+  /** Waits until the program processes new records and all records can be judged. Returns false if it has stalled. */
+  async recover(limitMs?: number): Promise<boolean> {
+    if (await this.awaitNewResults(limitMs)) return this.drain(limitMs);
+    await this.feed.pause();
+    this.settledRecords = this.ledger.records;
+    return false;
+  }
+
+  /** Writes records until the program has processed a new one from every partition. Returns false if it has stalled. */
+  async awaitNewResults(limitMs?: number): Promise<boolean> {
     const sinceMs = this.#wallMs;
-    const isBack = await this.#until(() => this.#handlesAllSince(sinceMs));
-    await this.feed.pause();
-    if (!isBack) return false;
-    return this.drain(graceMs);
+    const earlier = this.ledger.newRecords;
+    this.feed.flow();
+    const countEarlierResults = (): number =>
+      earlier.reduce((sum, { id }) => sum + (this.results.copies.get(id)?.length ?? 0), 0);
+    return this.waitFor(() => this.handlesAllSince(sinceMs), countEarlierResults, limitMs);
   }
 
-  /** Stops the feed and waits until the program has caught up and is idle. Returns false if it has stalled. */
-  async drain(graceMs = quietMs): Promise<boolean> {
+  /** Stops the feed and waits until every record can be judged. Returns false if the program has stalled. */
+  async drain(limitMs?: number): Promise<boolean> {
     await this.feed.pause();
-    const last = [...new Map([...this.feed.records.values()].map((each) => [inputPartitionName(each), each])).values()];
-    const isDone = await this.#until(() => last.every(({ id }) => this.results.copies.has(id)));
-    if (!isDone) return false;
-    let seen = -1;
-    let quietSinceMs = this.#nowMs;
-    for (;;) {
-      const count = this.#progress;
-      if (count !== seen) quietSinceMs = this.#nowMs;
-      seen = count;
-      const neededMs = this.#missing().length > 0 ? Math.max(graceMs, quietMs) : quietMs;
-      if (this.#nowMs - quietSinceMs >= neededMs && !this.conversation.isWriting) return true;
-      if (this.#nowMs - quietSinceMs >= stallTimeoutMs) return true;
-      await this.poll();
-    }
+    const { records, rules } = this.ledger;
+    this.settledRecords = records;
+    if (!(await awaitVerdicts(this, records, limitMs))) return false;
+    if (!rules.countsDuplicates) return true;
+    const isQuiet = (): boolean =>
+      !this.conversation.isWriting && this.#wallMs - this.results.lastSeenMs > quietMs + 2 * this.times.paceMs;
+    await this.pollUntil(isQuiet, this.patience.reachMs);
+    return awaitVerdicts(this, records, limitMs);
   }
 
   /**
-   * Waits for a condition while the program makes progress. Returns false if it stalls, keeps exiting or exceeds the
-   * overall deadline.
+   * Waits for a condition while the value of `progress` keeps changing. Returns false if the program stalls: it makes no
+   * progress for `limitMs`, or it has also stopped sending requests, or it has exited and is not restarted.
    */
-  async #until(isMet: () => boolean): Promise<boolean> {
-    let seen = -1;
-    let movedMs = this.#nowMs;
-    const deadlineMs = movedMs + 2 * stallTimeoutMs;
-    while (!isMet()) {
-      const count = this.#progress;
-      if (count !== seen) movedMs = this.#nowMs;
-      seen = count;
-      const isSilent = this.#nowMs - movedMs > silenceMs && this.conversation.silentMs(this.#wallMs) > silenceMs;
-      if (
-        isSilent ||
-        this.#nowMs - movedMs > stallTimeoutMs ||
-        this.#nowMs > deadlineMs ||
-        this.instances.isCrashLooping
-      )
-        return false;
-      await this.poll();
+  async waitFor(
+    isMet: Condition,
+    progress: () => unknown = () => 0,
+    limitMs = this.patience.stallMs,
+  ): Promise<boolean> {
+    const { silenceMs } = this.patience;
+    let [seen, idleMs, totalMs] = [progress(), 0, 0];
+    while (!(await isMet())) {
+      if (progress() !== seen) [seen, idleMs] = [progress(), 0];
+      const isSilent = this.isConnected && Math.min(idleMs, this.conversation.silentMs(this.#wallMs)) > silenceMs;
+      const isGone = !this.plan.restarts && this.instances.running === 0;
+      if (isSilent || isGone || idleMs > limitMs || totalMs > stallPeriodsMax * limitMs) return false;
+      const tookMs = await this.#poll();
+      idleMs += tookMs;
+      totalMs += tookMs;
     }
     return true;
   }
 
-  get #progress(): number {
-    let count = this.conversation.committed;
-    for (const copies of this.results.copies.values()) count += copies.length;
-    return count;
+  /** Collects results until the condition holds. Returns false if it still does not after `limitMs`. */
+  async pollUntil(isMet: Condition, limitMs: number): Promise<boolean> {
+    for (let waitedMs = 0; !(await isMet()); waitedMs += await this.#poll()) if (waitedMs >= limitMs) return false;
+    return true;
   }
 
-  #missing(): readonly InputRecord[] {
-    return [...this.feed.records.values()].filter(
-      ({ id, sentMs }) => sentMs >= this.workingMs && !this.results.copies.has(id),
-    );
+  /** Like `pollUntil`, but sends no requests to the cluster. */
+  async sleepUntil(isMet: () => boolean, limitMs: number): Promise<void> {
+    const untilMs = this.#nowMs + limitMs;
+    while (!isMet() && this.#nowMs < untilMs) await pause(this.world.runtime.clock, pollMs);
   }
 
-  #handlesAllSince(sinceMs: number): boolean {
+  /** Reads new results and offsets, and sleeps briefly. Returns the time to count against the program. */
+  async #poll(): Promise<number> {
+    const startMs = this.#nowMs;
+    this.#options.onPoll?.(this);
+    for (const topic of this.conversation.writes.keys()) {
+      if (!this.plan.inputs.includes(topic) && !stateTopic.test(topic)) this.results.watch(topic);
+    }
+    if (startMs >= this.#nextPositionsMs) {
+      await this.positions.refresh();
+      this.#nextPositionsMs = this.#nowMs + positionsEveryMs;
+    }
+    await this.#io.poll();
+    await pause(this.world.runtime.clock, pollMs);
+    return Math.min(countedPollMsMax, this.#nowMs - startMs);
+  }
+
+  #countToWrite(place: InputPartition): number {
+    const { results, ledger } = this;
+    return countRecordsToWrite(place, {
+      records: [...this.feed.records.values()],
+      isReached: (record) =>
+        results.copies.has(record.id) || (record.offset !== null && ledger.usesCommits && ledger.isPassed(record)),
+      nowMs: this.#wallMs,
+      progressMs: results.lastSeenMs,
+      // A program without an input topic may connect only when it gets a record.
+      isConnected: this.isConnected || this.plan.send !== null,
+      paceMs: this.times.paceMs,
+      idleMs: this.patience.idleMs,
+    });
+  }
+
+  /** Whether every partition has a record that was written after `sinceMs` and has a result. */
+  handlesAllSince(sinceMs: number): boolean {
     const handled = new Set<string>();
     for (const record of this.feed.records.values()) {
       if (record.sentMs >= sinceMs && this.results.copies.has(record.id)) handled.add(inputPartitionName(record));
@@ -224,36 +289,14 @@ export class ProgramUnderTest {
     return handled.size >= Math.max(1, this.feed.partitionCount);
   }
 
-  #notReady(): ProgramNotReadyError {
-    const { lastExit, lastLines } = this.instances;
-    const { from, to } = this.plan;
-    const output =
-      lastLines.length === 0 ? '' : `\nits last output:\n${lastLines.map((line) => `  ${line}`).join('\n')}`;
-    if (lastExit?.problem)
-      return new ProgramNotReadyError(`the program could not be started: ${lastExit.problem}`, null);
-    if (this.instances.isCrashLooping && lastExit !== null) {
-      return new ProgramNotReadyError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
-    }
-    const { commandFailure } = this.#io;
-    if (commandFailure !== null) return new ProgramNotReadyError(`${commandFailure}${output}`, null);
-    const requests = [...this.conversation.requests.values()];
-    if (requests.length === 0) {
-      return new ProgramNotReadyError(
-        `the program did not connect to the cluster within ${startMsMax / 1000} s${output}`,
-        'give it the address: {bootstrap} in its command, or the environment variable HIGHWATER_BOOTSTRAP',
-      );
-    }
-    if (this.results.foreign > 0) {
-      return new ProgramNotReadyError(
-        `${to ?? 'the check'} has ${this.results.foreign} results, but none contains the id of an input record`,
-        'results are matched by their key; specify where the id is with --match, like --match value.orderId',
-      );
-    }
-    if (!requests.some(({ api, subject }) => api === 'Fetch' && subject.includes(from))) {
-      return new ProgramNotReadyError(`the program connected but read nothing from ${from}${output}`, 'is --in right?');
-    }
-    const where = to === null ? 'the check found no result' : `nothing was written to ${to}`;
-    return new ProgramNotReadyError(`the program reads ${from}, but ${where}${output}`, 'is --out right?');
+  /** Whether there is a result in an output topic or in the check's list, and not only in topics that were discovered. */
+  get #hasDeclaredResults(): boolean {
+    const results = [...this.results.copies.values()].flat();
+    return results.some(({ topic }) => topic === null || this.plan.outputs.includes(topic));
+  }
+
+  get #groups(): readonly string[] {
+    return findProgramGroups(this.world.view().groups, this.plan.inputs, this.#earlierGroups);
   }
 
   get #nowMs(): number {

@@ -31,19 +31,16 @@ export type RecordFeedOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly plan: ProgramPlan;
   readonly commands: HelperCommands;
-  /** Returns the number of records that have a result. */
-  readonly handled: () => number;
+  /** Returns how many records the partition may get now. */
+  readonly countToWrite: (place: InputPartition) => number;
 };
 
 /** The client id that the probe itself uses. It is exempt from faults (see core/own-clients.ts). */
 export const probeClientId = 'highwater-ui-probe';
 
 const everyMs = 120;
-const burst = 3;
-/** The feed slows down when the program's backlog exceeds both this many records and one second of its throughput. */
-const waitingMin = 6;
-const slowEveryMs = 1000;
-const ticksPerSecond = Math.round(1000 / everyMs);
+/** Neither UTF-8 nor JSON, and without the framing of a schema registry. */
+const malformedValue = Buffer.from([0xff, 0xfe, 0x7b, 0x00, 0x22]);
 /** Compression is off because not every client supports every codec. */
 const own = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000, lingerMs: 0, compressionType: 'none' } as const;
 const sendTimeoutMs = 15_000;
@@ -78,8 +75,6 @@ export class RecordFeed {
   #timer: Timer | null = null;
   #turn = 0;
   #failure: unknown = null;
-  /** The number of processed input records at each timer tick of the last second. */
-  readonly #handled: number[] = [];
 
   constructor(options: RecordFeedOptions) {
     this.#options = options;
@@ -141,10 +136,30 @@ export class RecordFeed {
         this.#failure = error;
         return;
       }
-      const isBehind = this.#isBehind();
-      this.#timer = clock.at(clock.monotonicMs() + (isBehind ? slowEveryMs : everyMs), next);
+      this.#timer = clock.at(clock.monotonicMs() + everyMs, next);
     };
     next();
+  }
+
+  /**
+   * Supplies one record outside the regular flow, and resolves with null if it was not acknowledged. With `number`, the
+   * record repeats an earlier record's number under a new id.
+   */
+  async writeOne({ topic, partition }: InputPartition, number: number | null): Promise<InputRecord | null> {
+    const { send } = this.#options.plan;
+    const record =
+      send === null ? this.#write({ topic, partition }, number) : this.#send(send, { topic, partition }, number);
+    await Promise.all([this.#producer.flush(), ...this.#sends.keys()]);
+    return record !== null && record.offset !== null ? record : null;
+  }
+
+  /** Writes a record that no program can parse. Resolves with its offset, or null if it was not acknowledged. */
+  writeMalformed(place: InputPartition): Promise<number | null> {
+    return new Promise((resolve) => {
+      this.#producer.send({ ...place, key: Buffer.from('malformed'), value: malformedValue }, (outcome) =>
+        resolve(outcome.type === 'acknowledged' ? outcome.offset : null),
+      );
+    });
   }
 
   /** Stops writing and resolves when every record is acknowledged or has failed. */
@@ -160,47 +175,42 @@ export class RecordFeed {
     await this.#producer.close(2000);
   }
 
-  #isBehind(): boolean {
-    const handled = this.#options.handled();
-    this.#handled.push(handled);
-    const before = this.#handled.length > ticksPerSecond ? (this.#handled.shift() ?? 0) : 0;
-    return this.records.size - handled > Math.max(waitingMin, handled - before);
-  }
-
   #supply(): void {
     const place = this.partitions[this.#turn++ % this.partitions.length];
     if (place === undefined) return;
-    const { send } = this.#options.plan;
-    if (send !== null) return this.#send(send, place);
-    for (let count = 0; count < burst; count++) this.#write(place);
+    const { plan, countToWrite } = this.#options;
+    const count = countToWrite(place);
+    if (plan.send === null) for (let written = 0; written < count; written++) this.#write(place, null);
+    else if (count > 0) this.#send(plan.send, place, null);
   }
 
-  #createRecord({ topic, partition }: InputPartition): InputRecord {
+  #createRecord({ topic, partition }: InputPartition, repeatedNumber: number | null): InputRecord {
     const { plan, runtime } = this.#options;
-    const number = ++this.#count;
-    const id = this.#idOf(number);
+    const id = this.#idOf(++this.#count);
+    const number = repeatedNumber ?? this.#count;
     const record = { id, number, topic, partition, sentMs: runtime.clock.wallMs(), offset: null };
     this.#ids.set(id, id);
     if (plan.key.includes('{id}')) this.#ids.set(recordTexts(plan, record).key, id);
     return record;
   }
 
-  #write(place: InputPartition): void {
+  #write(place: InputPartition, number: number | null): InputRecord | null {
     const encode = this.#encoders.get(place.topic);
-    if (encode === undefined) return;
-    const record = this.#createRecord(place);
+    if (encode === undefined) return null;
+    const record = this.#createRecord(place, number);
     const encoded = encode(record);
     this.records.set(record.id, record);
     this.#producer.send({ ...place, ...encoded }, (outcome) => {
       if (outcome.type === 'acknowledged') record.offset = outcome.offset;
     });
+    return record;
   }
 
-  #send(command: readonly string[], place: InputPartition): void {
+  #send(command: readonly string[], place: InputPartition, number: number | null): InputRecord | null {
     const { plan, commands, runtime } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
-    if ([...this.#sends.values()].some((startMs) => nowMs - startMs < sendPatienceMs)) return;
-    const record = this.#createRecord(place);
+    if ([...this.#sends.values()].some((startMs) => nowMs - startMs < sendPatienceMs)) return null;
+    const record = this.#createRecord(place, number);
     const { key, value } = recordTexts(plan, record);
     const values = { id: record.id, number: String(record.number), key, record: value };
     const sending = commands.run(command, sendTimeoutMs, values).then(({ failure, isMissing }) => {
@@ -212,5 +222,6 @@ export class RecordFeed {
       this.records.set(record.id, record);
     });
     this.#sends.set(sending, nowMs);
+    return record;
   }
 }

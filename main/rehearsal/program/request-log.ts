@@ -1,26 +1,35 @@
-// Collects the requests that the program sends to the brokers, including the offsets and times of its offset commits.
+// Collects the requests that the program sends to the brokers, and what they reveal: its commits, its groups, the topics
+// that it writes, and its producer settings. Brokers report only a sample of a burst of requests, so a request in this
+// log is evidence, but the absence of one is not.
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
 import type { ClientRequestFeed } from '../drill-environment.ts';
+import { extractCommits, fieldList, fieldValue, topicName, type ObservedCommit } from './observed-commits.ts';
 
-export type ObservedCommit = {
-  /** The wall-clock time at which the broker received the request. */
-  readonly atMs: number;
-  readonly topic: string;
-  readonly partition: number;
-  readonly offset: number;
-  readonly isTransactional: boolean;
+export type ProducerSettings = {
+  /** −1 means all in-sync replicas. */
+  readonly acks: number;
+  readonly isIdempotent: boolean;
 };
 
-const commits = ['OffsetCommit', 'TxnOffsetCommit'];
+const commitApis = ['OffsetCommit', 'TxnOffsetCommit', 'ShareAcknowledge', 'ShareFetch'];
 
 export class RequestLog {
   /** The latest state of each request, by id. */
   readonly requests = new Map<number, RequestView>();
+  /** The commits that the brokers accepted. */
   readonly commits: ObservedCommit[] = [];
-  /** The highest committed offset of each partition. */
-  readonly #furthest = new Map<string, number>();
+  readonly groups = new Map<string, 'offsets' | 'share'>();
+  /** The groups that read each topic. */
+  readonly readers = new Map<string, Set<string>>();
+  /** The settings of the latest write to each topic. */
+  readonly writes = new Map<string, ProducerSettings>();
+  readonly clientIds = new Set<string>();
+  /** The wall-clock time of the latest request. */
+  lastRequestMs = 0;
+  readonly #inFlight = new Map<number, RequestView>();
+  readonly #decoded = new Set<string>();
   readonly #software = new Set<string>();
   readonly #source: ClientRequestFeed;
   readonly #end: () => void;
@@ -33,11 +42,6 @@ export class RequestLog {
   /** The names and versions of the client libraries seen, such as `kafkajs 2.2.4`. */
   get clients(): readonly string[] {
     return [...this.#software];
-  }
-
-  /** The sum of the committed offsets of all partitions. */
-  get committed(): number {
-    return [...this.#furthest.values()].reduce((sum, offset) => sum + offset, 0);
   }
 
   close(): void {
@@ -67,15 +71,19 @@ export class RequestLog {
 
   /** Returns the time since the last request began, or 0 while one is in flight. */
   silentMs(nowMs: number): number {
-    let lastMs = 0;
-    for (const { state, wallMs } of this.requests.values())
-      lastMs = Math.max(lastMs, state === 'under way' ? nowMs : wallMs);
-    return nowMs - lastMs;
+    return this.#inFlight.size > 0 ? 0 : nowMs - this.lastRequestMs;
   }
 
   /** Whether a Produce request is in flight. */
   get isWriting(): boolean {
-    return [...this.requests.values()].some(({ api, state }) => api === 'Produce' && state === 'under way');
+    return [...this.#inFlight.values()].some(({ api }) => api === 'Produce');
+  }
+
+  /** Whether the broker has completed, without an error, a Produce request that it received after `sinceMs`. */
+  hasAcceptedWrite(brokerId: number, sinceMs: number): boolean {
+    return [...this.requests.values()].some(
+      (each) => each.api === 'Produce' && each.brokerId === brokerId && each.wallMs >= sinceMs && isAccepted(each),
+    );
   }
 
   #note({ requests, clients }: RequestsPush): void {
@@ -84,37 +92,54 @@ export class RequestLog {
     }
     for (const request of requests) {
       if (request.kind !== 'client') continue;
-      const isNew = !this.requests.has(request.id);
-      this.requests.set(request.id, request);
-      if (isNew && commits.includes(request.api)) this.#noteCommit(request);
+      const { id, api, state, clientId, wallMs } = request;
+      const known = this.requests.get(id);
+      this.requests.set(id, request);
+      this.lastRequestMs = Math.max(this.lastRequestMs, wallMs);
+      if (clientId !== null) this.clientIds.add(clientId);
+      if (state === 'under way') this.#inFlight.set(id, request);
+      else this.#inFlight.delete(id);
+      if (known === undefined) this.#noteTopics(request);
+      if (commitApis.includes(api) && isAccepted(request) && known?.state !== state) this.#noteCommits(request);
     }
   }
 
-  #noteCommit({ id, api, wallMs: atMs }: RequestView): void {
-    const fields = this.#source.details(id).request?.fields ?? [];
-    const isTransactional = api === 'TxnOffsetCommit';
-    for (const topic of listIn(fields, 'topics')) {
-      const names = topic.fields.find(({ name }) => name === 'name' || name === 'topicId');
-      for (const { fields: partition } of listIn(topic.fields, 'partitions')) {
-        const commit: ObservedCommit = {
-          atMs,
-          topic: names?.name === 'topicId' ? names.meaning : (names?.value ?? ''),
-          partition: Number(valueOf(partition, 'partitionIndex')),
-          offset: Number(valueOf(partition, 'committedOffset')),
-          isTransactional,
-        };
-        this.commits.push(commit);
-        const place = `${commit.topic}-${commit.partition}`;
-        this.#furthest.set(place, Math.max(this.#furthest.get(place) ?? 0, commit.offset));
+  #noteCommits({ id, api, wallMs }: RequestView): void {
+    const commits = extractCommits(api, this.#fieldsOf(id), wallMs);
+    this.commits.push(...commits);
+    for (const { group } of commits) this.groups.set(group, api.startsWith('Share') ? 'share' : 'offsets');
+  }
+
+  #noteTopics({ id, api, client, subject }: RequestView): void {
+    const key = `${api} ${client} ${subject}`;
+    if (!['Produce', 'OffsetFetch', 'ShareFetch'].includes(api) || this.#decoded.has(key)) return;
+    const fields = this.#fieldsOf(id);
+    if (fields.length > 0) this.#decoded.add(key);
+    if (api === 'Produce') return this.#noteWrite(fields);
+    // Newer versions of OffsetFetch have a list of groups, and older ones have a single group.
+    for (const own of [fields, ...fieldList(fields, 'groups').map((each) => each.fields)]) {
+      const group = fieldValue(own, 'groupId');
+      for (const topic of fieldList(own, 'topics').map(topicName)) {
+        this.groups.set(group, api === 'ShareFetch' ? 'share' : 'offsets');
+        this.readers.set(topic, (this.readers.get(topic) ?? new Set<string>()).add(group));
       }
     }
   }
+
+  #noteWrite(fields: readonly MessageField[]): void {
+    const acks = Number(fieldValue(fields, 'acks'));
+    for (const topic of fieldList(fields, 'topicData')) {
+      const batches = fieldList(topic.fields, 'partitionData').flatMap((each) => fieldList(each.fields, 'records'));
+      const isIdempotent = batches.some(({ meaning }) => meaning.includes('producer '));
+      this.writes.set(topicName(topic), { acks, isIdempotent });
+    }
+  }
+
+  #fieldsOf(id: number): readonly MessageField[] {
+    return this.#source.details(id).request?.fields ?? [];
+  }
 }
 
-function listIn(fields: readonly MessageField[], name: string): readonly MessageField[] {
-  return fields.find((field) => field.name === name)?.fields ?? [];
-}
-
-function valueOf(fields: readonly MessageField[], name: string): string {
-  return fields.find((field) => field.name === name)?.value ?? '';
+function isAccepted({ state, errors }: RequestView): boolean {
+  return (state === 'answered' || state === 'none') && errors.length === 0;
 }

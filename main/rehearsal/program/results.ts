@@ -2,12 +2,14 @@
 // the ids of the results outside Kafka.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { listOffsets } from '../../cluster/client/partition-leaders.ts';
 import { compileValue, type FilterScope } from '../../cluster/messages/filter-expression.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { RecordDecoder } from '../../cluster/messages/record-decoder.ts';
 import { SearchableRecord } from '../../cluster/messages/record-scope.ts';
 import { SchemaCache, type SchemaSource } from '../../cluster/messages/schema-cache.ts';
 import type { RawMessageView, Position } from '../../contract/endpoints/messages.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { HelperCommands } from './helper-commands.ts';
@@ -23,6 +25,8 @@ export type ProgramResult = {
   readonly atMs: number;
   /** The wall-clock time at which the result was first read. In a transaction, this is after the commit. */
   readonly seenMs: number;
+  /** The latest wall-clock time at which the result is known not to have existed. */
+  readonly absentUntilMs: number;
   /** The id of the producer that wrote the result, or −1 if the producer is not idempotent. */
   readonly producerId: number;
 };
@@ -48,6 +52,8 @@ const readOptions = {
   previewBytes: Infinity,
 } as const;
 
+/** The ListOffsets timestamp that requests the end of a log. */
+const latest = -1;
 const checkEveryMs = 400;
 const checkMsMax = 15_000;
 
@@ -58,7 +64,11 @@ export class ProgramResults {
   earlierIds: ReadonlySet<string> = new Set();
   /** Describes why the latest check failed. Null if it succeeded. */
   checkFailure: string | null = null;
+  /** The wall-clock time at which the newest result was read. */
+  lastSeenMs = 0;
   readonly #options: ProgramResultsOptions;
+  /** The output topics, and other topics that the program was seen to write. */
+  readonly #topics: Set<string>;
   readonly #reader: MessageReader;
   readonly #schemas: SchemaCache;
   readonly #idOf: (scope: FilterScope) => unknown;
@@ -67,11 +77,14 @@ export class ProgramResults {
   #foreignInCheck = 0;
   #hasCheckResults = false;
   #nextCheckMs = 0;
+  /** The wall-clock time at which the latest successful check began. */
+  #checkedMs = 0;
 
   /** Throws FilterError if `match` is not a valid expression. */
   constructor(options: ProgramResultsOptions) {
     const { client, clock, registry, plan } = options;
     this.#options = options;
+    this.#topics = new Set(plan.outputs);
     this.#reader = new MessageReader(client, clock);
     this.#schemas = new SchemaCache(registry, clock);
     this.#idOf = compileValue(plan.match ?? 'key');
@@ -92,12 +105,42 @@ export class ProgramResults {
    * a failed read is left to the next poll.
    */
   async poll(): Promise<void> {
-    await Promise.allSettled(this.#options.plan.outputs.map((topic) => this.#pollTopic(topic)));
+    await Promise.allSettled([...this.#topics].map((topic) => this.#pollTopic(topic)));
     await this.#pollCheck();
   }
 
+  /** Also collects the records of this topic that contain the id of an input record, such as dead letters. */
+  watch(topic: string): void {
+    this.#topics.add(topic);
+  }
+
+  /**
+   * Reads every result that was written before this call. Returns false if some may be missing, because a partition is
+   * unavailable or an open transaction hides its end.
+   */
+  async readToEnd(): Promise<boolean> {
+    const { client } = this.#options;
+    const topics = [...this.#topics];
+    const findEnds = async () => {
+      await client.refresh(topics);
+      const places = topics.flatMap((topic) =>
+        (client.topic(topic)?.partitions ?? []).map((_, partition) => ({ topic, partition })),
+      );
+      return listOffsets(client, places, { timestamp: latest });
+    };
+    const ends = await findEnds().catch(() => null);
+    if (ends === null) return false;
+    this.#nextCheckMs = 0;
+    await this.poll();
+    return ends.every(({ topic, partition, offset, errorCode }) => {
+      const position = this.#positions.get(topic)?.find((each) => each.partition === partition);
+      return errorCode === ErrorCode.NONE && (position?.offset ?? 0) >= offset;
+    });
+  }
+
   async #pollTopic(topic: string): Promise<void> {
-    const { client, clock, findId } = this.#options;
+    const { client, clock, findId, plan } = this.#options;
+    const isOutput = plan.outputs.includes(topic);
     let positions = this.#positions.get(topic) ?? [];
     if (positions.length === 0) {
       await client.refresh([topic]);
@@ -110,9 +153,14 @@ export class ProgramResults {
     for (const message of response.messages) {
       const { partition, offset, timestamp, batch } = message;
       const text = this.#idIn(new SearchableRecord(partition, storedRecordOf(message), decoder));
-      const id = text === null ? null : findId(text);
-      if (id === null) this.#foreignInTopics += 1;
-      else this.#add(id, { topic, partition, offset, atMs: Number(timestamp), seenMs, producerId: batch.producerId });
+      const id = (text === null ? null : findId(text)) ?? (isOutput ? null : this.#searchId(message));
+      if (id === null) {
+        if (isOutput) this.#foreignInTopics += 1;
+        continue;
+      }
+      // Only the output topics are sure to have the broker's timestamps. In others, the program chooses them.
+      const atMs = Math.min(seenMs, Number(timestamp));
+      this.#add(id, { topic, partition, offset, atMs, seenMs, absentUntilMs: atMs, producerId: batch.producerId });
     }
   }
 
@@ -140,10 +188,19 @@ export class ProgramResults {
     }
   }
 
+  /** Searches the key and the value for an id, because a dead letter has the form of the input and not of a result. */
+  #searchId({ key, value }: RawMessageView): string | null {
+    const texts = [key, value].map((part) => Buffer.from(part ?? '', 'base64').toString('latin1'));
+    const words = texts.flatMap((text) => [text, ...text.split(/[^\w-]+/)]);
+    return words.map(this.#options.findId).find((id) => id !== null) ?? null;
+  }
+
   async #pollCheck(): Promise<void> {
     const { clock, findId } = this.#options;
     if (clock.monotonicMs() < this.#nextCheckMs) return;
+    const [absentUntilMs, startMs] = [this.#checkedMs, clock.wallMs()];
     const words = await this.#runCheck();
+    if (this.checkFailure === null) this.#checkedMs = startMs;
     this.#nextCheckMs = clock.monotonicMs() + checkEveryMs;
     const counts = new Map<string, number>();
     this.#foreignInCheck = 0;
@@ -157,7 +214,7 @@ export class ProgramResults {
     for (const [id, count] of counts) {
       const known = this.copies.get(id)?.filter(({ topic }) => topic === null).length ?? 0;
       for (let copy = known; copy < count; copy++) {
-        this.#add(id, { topic: null, partition: -1, offset: -1, atMs: seenMs, seenMs, producerId: -1 });
+        this.#add(id, { topic: null, partition: -1, offset: -1, atMs: seenMs, seenMs, absentUntilMs, producerId: -1 });
       }
     }
   }
@@ -174,6 +231,7 @@ export class ProgramResults {
   }
 
   #add(id: string, result: ProgramResult): void {
+    this.lastSeenMs = result.seenMs;
     const known = this.copies.get(id);
     if (known === undefined) this.copies.set(id, [result]);
     else known.push(result);

@@ -1,9 +1,9 @@
 // One trial on a running program: disturb it, let it recover and count its records. A probe runs many trials, and a
-// drill's `disturb` step runs one.
+// drill's `disturb` step runs one or more.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
-import { countOutcomes, type OutcomeCounts } from './judge.ts';
 import { injectDisturbance } from './disturbance.ts';
+import type { OutcomeCounts } from './judge.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
 export type ProgramTrialResult = {
@@ -14,39 +14,70 @@ export type ProgramTrialResult = {
    * intercepted. The two differ because a program can keep working while one of its requests is held.
    */
   readonly lastMs: number;
-  /** Whether the program stalled and had to be restarted. */
+  /** Whether the program stalled, and continued once it was restarted. */
   readonly stoodStill: boolean;
+  /** Whether the program works at the end of the trial, so that another trial can follow. */
+  readonly isHealthy: boolean;
+  /** Why the trial cannot show that the program is sound, or null if it can. */
+  readonly doubt: string | null;
+  /** An observation that does not violate any guarantee. */
+  readonly note: string | null;
+  /** Whether a record that was committed without a result when the program was killed got its result afterwards. */
+  readonly hasRecoveredCommitted: boolean;
   /** The number of times that the program exited on its own. */
   readonly ended: number;
   /** The last line of output before a stall. */
   readonly lastWords: string | null;
-  readonly counts: OutcomeCounts;
+  /** Counts the trial's records. A later call no longer counts a record as lost if its results have arrived since. */
+  readonly count: () => OutcomeCounts;
 };
 
-/** How long to wait for the program's client to retry a failed write. */
-const retryMs = 8000;
-const deadMs = 1200;
+/** How long a client may take to retry a failed write, or an outbox to resume, after the record was committed. */
+const lateRetryMs = 8000;
 
 export async function runTrial(
   program: ProgramUnderTest,
   moment: ProbeMoment,
   isAtStart: boolean,
 ): Promise<ProgramTrialResult> {
-  const { instances, feed, results } = program;
+  const { instances, feed, ledger } = program;
   const ended = instances.ended;
-  const before = new Map([...feed.records.keys()].map((id) => [id, results.copies.get(id)?.length ?? 0]));
   feed.flow();
-  const struckMs = await injectDisturbance(program, moment, isAtStart);
-  const lastMs = Math.max(struckMs ?? 0, moment.disturbance === 'kill' ? instances.killedMs : 0);
-  const graceMs = moment.disturbance === 'kill' ? deadMs : retryMs;
-  const isBack = await program.recover(struckMs === null ? 0 : graceMs);
+  const strike = await injectDisturbance(program, moment, isAtStart);
+  const struckMs = strike?.atMs ?? null;
+  const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
+  // Stopping is a legitimate response to a fatal error, so it is neither awaited for long nor counted as a stall.
+  const mayStop = moment.disturbance === 'fatal';
+  const isBack = await program.recover(mayStop ? program.patience.silenceMs : undefined);
   const lastWords = isBack ? null : (instances.lastLines.at(-1) ?? null);
-  if (!isBack) program.standstills += 1;
+  const wasStarting = !program.isConnected && instances.running > 0;
+  let isHealthy = isBack;
   // Restart the program if it stalled or has several processes, so that the trial ends with one working process.
   if (!isBack || instances.running > 1) {
     await program.restart();
-    await program.recover(deadMs);
+    isHealthy = await program.recover();
   }
-  const counts = countOutcomes([...feed.records.values()], results.copies, before);
-  return { struckMs, lastMs, stoodStill: !isBack, ended: instances.ended - ended, lastWords, counts };
+  const stoodStill = !isBack && isHealthy && !mayStop && !wasStarting;
+  const count = ledger.endTrial(program.settledRecords);
+  // A killed program cannot retry, unless it keeps its pending work outside Kafka's offsets.
+  if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
+    await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
+  }
+  const hasRecoveredCommitted = (strike?.exposed ?? []).some(
+    (record) =>
+      !ledger.wasForwarded(record) &&
+      ledger.resultsOf(record).some(({ absentUntilMs }) => absentUntilMs > lastMs + program.times.startMs / 2),
+  );
+  return {
+    struckMs,
+    lastMs,
+    stoodStill,
+    isHealthy,
+    doubt: isHealthy ? (strike?.doubt ?? null) : 'the program did not resume, even after a restart',
+    note: strike?.note ?? (!isBack && mayStop ? 'it stopped until it was restarted' : null),
+    hasRecoveredCommitted,
+    ended: instances.ended - ended,
+    lastWords,
+    count,
+  };
 }

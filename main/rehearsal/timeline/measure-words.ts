@@ -36,6 +36,7 @@ const labels: Readonly<Record<string, string>> = {
   recordsLost: 'Records without a result',
   recordsTwice: 'Records handled twice',
   standstills: 'Times it stopped processing',
+  earlyCommits: 'Records committed before their results',
   registered: 'Schemas registered',
   schemasLost: 'Schemas registered and lost',
   registryUnavailableMs: 'Longest registration of a schema',

@@ -1,7 +1,13 @@
 // Describes a probe's trials and results for the page and for reports.
 
-import type { ProbeMoment, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
-import { formatCount, formatDuration } from './format.ts';
+import type {
+  ProbeMoment,
+  ProbeMomentResult,
+  ProbeOutcome,
+  ProbeReport,
+  RecordOutcome,
+} from '../../contract/probe-views.ts';
+import { formatCount, formatDuration, plural } from './format.ts';
 
 /** Describes each request as present and past tense phrases. */
 const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
@@ -13,6 +19,8 @@ const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
   AddOffsetsToTxn: ['adds its group to the transaction', 'added its group to the transaction'],
   InitProducerId: ['gets its producer id', 'got its producer id'],
   Fetch: ['reads records', 'read records'],
+  ShareFetch: ['reads records', 'read records'],
+  ShareAcknowledge: ['commits its acknowledgements', 'committed its acknowledgements'],
   Heartbeat: ['sends a heartbeat', 'sent a heartbeat'],
   ConsumerGroupHeartbeat: ['sends a heartbeat', 'sent a heartbeat'],
   JoinGroup: ['joins its group', 'joined its group'],
@@ -50,6 +58,16 @@ export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
       return `frozen ${when} the request`;
     case 'join':
       return 'second instance joins';
+    case 'term':
+      return 'SIGTERM';
+    case 'poison':
+      return 'malformed record';
+    case 'unreplicated':
+      return 'leader dies before replication';
+    case 'error':
+      return 'retriable error';
+    case 'fatal':
+      return 'fatal error';
   }
 }
 
@@ -74,6 +92,16 @@ export function describeProbeTrial({ disturbance, api, when }: ProbeMoment): str
       return `frozen past its session ${doing(api, when)}; a second instance takes over`;
     case 'join':
       return `a second instance joins ${doing(api, when)}`;
+    case 'term':
+      return `stopped with SIGTERM ${doing(api, when)}`;
+    case 'poison':
+      return 'it reads a malformed (poison) record';
+    case 'unreplicated':
+      return 'the leader dies before it has replicated a result';
+    case 'error':
+      return `its ${request} request gets a retriable error`;
+    case 'fatal':
+      return `its ${request} request gets a fatal error`;
   }
 }
 
@@ -86,27 +114,61 @@ export function describeTrialImpact({
   slowestMs,
   outOfOrder,
   ended,
+  note = '',
+  attempts = 1,
+  failedAttempts = 0,
 }: ProbeMomentResult): string {
   if (outcome === 'not reached') return 'not reached';
+  if (outcome === 'undecided') return `undecided: ${note}`;
   const costs = [
     lost > 0 ? `${formatCount(lost)} lost` : '',
     twice > 0 ? `${formatCount(twice)} twice` : '',
     outOfOrder > 0 ? `${formatCount(outOfOrder)} out of order` : '',
     stoodStill ? 'stalled' : '',
     ended > 0 ? 'exited on its own' : '',
+    attempts === 1 ? '' : failedAttempts > 0 ? `failed ${failedAttempts} of ${attempts} tries` : `${attempts} tries`,
+    note,
     slowestMs === null ? '' : `slowest ${formatDuration(slowestMs)}`,
   ];
   return costs.filter((cost) => cost !== '').join(', ');
 }
 
-export function probeVerdictText({ moments, notTried, promise }: ProbeReport): string {
-  const tried = moments.filter(({ outcome }) => outcome !== 'not reached').length;
-  const broken = moments.filter(({ outcome }) => outcome === 'broken').length;
-  const left =
-    notTried.length === 0 ? '' : ` ${notTried.length} more ${notTried.length === 1 ? 'was' : 'were'} not tried.`;
-  // A program that was never disturbed gets no verdict.
-  if (tried === 0) return `No moment was reached.${left}`;
-  const all = tried === 1 ? 'the only moment reached' : `all ${tried} moments`;
-  const verdict = broken === 0 ? `Kept ${promise} at ${all}.` : `${broken} of ${tried} moments break ${promise}.`;
-  return `${verdict}${left}`;
+/** Describes the results of a lost or duplicated record, such as `1 of 2 results`. */
+export function describeResultCount({ copies, expected = 1 }: RecordOutcome): string {
+  if (copies === 0) return 'no result';
+  if (copies < expected) return `${copies} of ${expected} results`;
+  return `${plural(copies, 'result')}${expected === 1 ? '' : ` instead of ${expected}`}`;
+}
+
+export function probeOutcome({ outcome, passed, findings }: ProbeReport): ProbeOutcome {
+  return outcome ?? (passed ? 'passed' : findings.length > 0 ? 'broken' : 'undecided');
+}
+
+/** Returns the heading of a report, such as `It keeps at-least-once`. */
+export function probeVerdictTitle(report: ProbeReport): string {
+  const outcome = probeOutcome(report);
+  if (outcome !== 'undecided') return `It ${outcome === 'passed' ? 'keeps' : 'breaks'} ${report.promise}`;
+  return report.failure === null ? 'Undecided' : 'Undecided: the probe could not finish';
+}
+
+export function probeVerdictText(report: ProbeReport): string {
+  const { moments, notTried, promise, undecided } = report;
+  const count = (outcome: ProbeMomentResult['outcome']): number =>
+    moments.filter((each) => each.outcome === outcome).length;
+  const more = (number: number, state: string): string =>
+    number === 0 ? '' : ` ${number} more ${number === 1 ? 'was' : 'were'} ${state}.`;
+  const broken = count('broken');
+  const tried = broken + count('sound');
+  const left = more(count('undecided'), 'undecided') + more(notTried.length, 'not tried');
+  switch (probeOutcome(report)) {
+    case 'passed':
+      return `Kept ${promise} at ${tried === 1 ? 'the only moment reached' : `all ${tried} moments`}.${left}`;
+    case 'broken':
+      if (broken === 0) return `The order of its commits and writes breaks ${promise}.${left}`;
+      return `${broken} of ${tried} moments break ${promise}.${left}`;
+    case 'undecided': {
+      const held = tried === 0 ? '' : ` No violation was found at ${plural(tried, 'moment')}.`;
+      return `Undecided: ${undecided ?? 'the probe could not finish'}.${held}`;
+    }
+  }
 }

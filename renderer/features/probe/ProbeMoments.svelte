@@ -32,6 +32,7 @@
     sound: { shape: 'disc', tone: 'ok' },
     broken: { shape: 'cross', tone: 'lost' },
     'not reached': { shape: 'ring', tone: 'muted' },
+    undecided: { shape: 'ring', tone: 'muted' },
   } as const;
 </script>
 
@@ -44,7 +45,8 @@
     ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{disturbanceLabel(
       result.moment,
     )}{#if result.outcome === 'broken'}:
-      {describeTrialImpact({ ...result, slowestMs: null })}{/if}</a
+      {describeTrialImpact({ ...result, slowestMs: null })}{:else if result.outcome === 'undecided'}: undecided{:else if result.note}:
+      {result.note}{/if}</a
   >
 {/snippet}
 

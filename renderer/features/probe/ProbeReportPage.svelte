@@ -2,7 +2,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ProbeReport } from '../../../main/contract/probe-views.ts';
-  import { probeVerdictText } from '../../../main/rehearsal/timeline/probe-words.ts';
+  import {
+    describeResultCount,
+    probeOutcome,
+    probeVerdictText,
+    probeVerdictTitle,
+  } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
@@ -11,6 +16,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { saveFile } from '../../ui/save-file.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { outcomeGlyphs } from './probe-words.ts';
   import ProbeMoments from './ProbeMoments.svelte';
 
   const { probeId }: { probeId: string } = $props();
@@ -21,15 +27,7 @@
     untrack(() => void loaded.load(cluster.bridge.request('probe.get', { probeId: id }), { forget: true }));
   });
   const report = $derived(loaded.value);
-  const title = $derived(
-    report === null
-      ? ''
-      : report.failure !== null
-        ? 'The probe could not finish'
-        : report.passed
-          ? `It keeps ${report.promise}`
-          : `It breaks ${report.promise}`,
-  );
+  const title = $derived(report === null ? '' : probeVerdictTitle(report));
   const types = { html: 'text/html', json: 'application/json', drill: 'text/yaml' } as const;
 
   async function save(form: keyof typeof types): Promise<void> {
@@ -71,7 +69,7 @@
       <code>{report.command.join(' ')}</code>
       reads {report.from}{report.to === null ? '' : `, writes ${report.to}`}
     </p>
-    {#if report.failure !== null}<pre class="finding">{report.failure}</pre>{/if}
+    {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
     {#each report.findings as finding (finding.cause)}
       {@const example = report.moments[finding.moments[0] ?? 0]?.examples[0]}
       <section class="finding">
@@ -80,19 +78,16 @@
         <p><strong>Fix:</strong> {finding.advice}</p>
         {#if example}
           <p class="example">
-            For example {example.id} ({report.from}-{example.partition}, offset {example.offset ?? 'unknown'}): {example.copies ===
-            0
-              ? 'no result'
-              : `${example.copies} results`}
+            For example {example.id} ({report.from}-{example.partition}, offset {example.offset ?? 'unknown'}): {describeResultCount(
+              example,
+            )}
           </p>
         {/if}
       </section>
     {/each}
     {#if report.moments.length > 0}
       <p class="verdict">
-        <StateGlyph shape={report.passed ? 'disc' : 'cross'} tone={report.passed ? 'ok' : 'lost'} />{probeVerdictText(
-          report,
-        )}
+        <StateGlyph {...outcomeGlyphs[probeOutcome(report)]} />{probeVerdictText(report)}
       </p>
       <ProbeMoments {probeId} conversation={report.conversation} moments={report.moments} />
     {/if}
@@ -124,6 +119,9 @@
     border-left: 3px solid var(--lost);
     background: var(--surface-2);
     white-space: pre-wrap;
+  }
+  .failure {
+    border-color: var(--text-3);
   }
   section.finding {
     display: grid;

@@ -4,6 +4,7 @@
   import { getPage } from '../../state/context.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import { outcomeGlyphs } from './probe-words.ts';
   import ProbeForm from './ProbeForm.svelte';
   import ProbeLive from './ProbeLive.svelte';
 
@@ -21,7 +22,7 @@
 {#snippet kept(probe: ProbeSummary)}
   <li>
     <a href={router.href('drills', ['probe', probe.probeId])}>
-      <StateGlyph shape={probe.passed ? 'disc' : 'cross'} tone={probe.passed ? 'ok' : 'lost'} />
+      <StateGlyph {...outcomeGlyphs[probe.outcome]} />
       <code class="truncate">{probe.command.join(' ')}</code>
       <span class="truncate">{probe.summary}</span>
       <time>{formatDateTimeSeconds(probe.startedWallMs)}</time>

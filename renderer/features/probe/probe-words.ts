@@ -1,6 +1,6 @@
-// Delivery guarantee labels and environment parsing for the probe form.
+// Delivery guarantee labels, outcome glyphs, and environment parsing for the probe form.
 
-import type { DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeOutcome } from '../../../main/contract/probe-views.ts';
 
 export const guaranteeLabels: Readonly<
   Record<DeliveryGuarantee, { readonly label: string; readonly meaning: string }>
@@ -9,6 +9,12 @@ export const guaranteeLabels: Readonly<
   'exactly-once': { label: 'Exactly once', meaning: 'No record is lost, and none is handled twice.' },
   'at-most-once': { label: 'At most once', meaning: 'No record is handled twice. Some may be lost.' },
 };
+
+export const outcomeGlyphs = {
+  passed: { shape: 'disc', tone: 'ok' },
+  broken: { shape: 'cross', tone: 'lost' },
+  undecided: { shape: 'ring', tone: 'muted' },
+} as const satisfies Record<ProbeOutcome, unknown>;
 
 /** Parses one `NAME=value` pair per line. Returns null if any line is malformed. */
 export function parseEnvironmentVariables(text: string): Readonly<Record<string, string>> | null {

@@ -130,9 +130,9 @@ function loadAction(step: DrillFileStep, path: DrillValuePath, planning: Plannin
     if (client !== undefined) return { kind, client: names.anyClient(client, path) };
   }
   if (step.disturb !== undefined) {
-    const { program, by: disturbance, when, request: api, atStart: isAtStart } = step.disturb;
+    const { program, by: disturbance, when, request: api, atStart: isAtStart, tries, until = null } = step.disturb;
     const moment = { disturbance, when, api };
-    return { kind: 'disturb', program: names.client('program', program, path), moment, isAtStart };
+    return { kind: 'disturb', program: names.client('program', program, path), moment, isAtStart, tries, until };
   }
   for (const kind of ['killProgram', 'programWorks'] as const) {
     const program = step[kind];

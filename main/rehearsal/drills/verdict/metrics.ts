@@ -49,11 +49,14 @@ export function computeClientMetrics(
   for (const each of producers) add(each.producer, ofProducer(each, clients.producers.get(each.producer)));
   for (const each of groups) add(each.group, ofGroup(each, clients.groups.get(each.group), evidence));
   for (const [name, program] of clients.programs) {
-    const { records, lost, twice } = program.counts();
+    const { records, lost, twice, waiting } = program.counts();
     const { standstills } = program;
-    // If the program received no records, its losses are unknown rather than zero.
-    const of = (fates: readonly unknown[]): number | null => (records === 0 ? null : fates.length);
-    add(name, { handled: records - lost.length, recordsLost: of(lost), recordsTwice: of(twice), standstills });
+    // If the program received no records or has not finished all of them, its losses are unknown rather than zero.
+    const isUnknown = records === 0 || waiting > 0;
+    const of = (fates: readonly unknown[]): number | null => (isUnknown && fates.length === 0 ? null : fates.length);
+    const earlyCommits = program.baseline?.earlyCommits.length ?? null;
+    const handled = records - lost.length - waiting;
+    add(name, { handled, recordsLost: of(lost), recordsTwice: of(twice), standstills, earlyCommits });
   }
   for (const [name, registrar] of clients.registrars) {
     add(name, {

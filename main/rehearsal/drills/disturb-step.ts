@@ -1,0 +1,37 @@
+// Performs a drill's `disturb` step: one trial on a user's program, repeated if the fault that it looks for is a race.
+
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ProgramUnderTest } from '../program/program-under-test.ts';
+import { runTrial } from '../program/trial.ts';
+import type { DrillAction } from './drill-plan.ts';
+
+/**
+ * Returns a description of the result. Throws ClusterError if the trial gave no evidence, because the drill would
+ * otherwise pass without having tested anything.
+ */
+export async function disturbProgram(
+  program: ProgramUnderTest,
+  { moment, isAtStart, tries, until }: Extract<DrillAction, { kind: 'disturb' }>,
+): Promise<string> {
+  const total = { records: 0, recordsLost: 0, recordsTwice: 0, standstills: 0 };
+  // Let the program finish its in-flight records first, so that the trial starts with no backlog.
+  await program.drain();
+  let tried = 0;
+  while (tried < tries && (until === null || total[until] === 0)) {
+    const { count, struckMs, stoodStill, isHealthy, doubt } = await runTrial(program, moment, isAtStart);
+    const { records, lost, twice } = count();
+    const stalls = stoodStill || !isHealthy ? 1 : 0;
+    program.standstills += stalls;
+    total.records += records;
+    total.recordsLost += lost.length;
+    total.recordsTwice += twice.length;
+    total.standstills += stalls;
+    if (isHealthy && doubt !== null) throw new ClusterError('TRIAL_UNDECIDED', doubt);
+    if (struckMs !== null) tried += 1;
+    if (struckMs === null || !isHealthy) break;
+  }
+  if (tried === 0) return `it sent no ${moment.api}`;
+  const { records, recordsLost, recordsTwice, standstills } = total;
+  const effects = `${recordsLost} lost, ${recordsTwice} duplicated${standstills > 0 ? ', stalled' : ''}`;
+  return `${tried === 1 ? '' : `${tried} tries, `}${records} records, ${effects}`;
+}

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
+import type { ProgramTrialResult } from '../program/trial.ts';
+import { combineAttempts, needsAnotherAttempt, type AttemptContext } from './attempts.ts';
+
+const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
+const context: AttemptContext = {
+  promise: 'at-least-once',
+  commitsEarly: false,
+  commits: [],
+  producers: [],
+  hasSeveralPatterns: false,
+  isOrderOpen: false,
+  knownCauses: new Set(),
+};
+const counts = { records: 9, lost: [], twice: [], waiting: 0, outOfOrder: 0, slowestMs: 5 };
+const sound: ProgramTrialResult = {
+  struckMs: 1,
+  lastMs: 1,
+  stoodStill: false,
+  isHealthy: true,
+  doubt: null,
+  note: null,
+  hasRecoveredCommitted: false,
+  ended: 0,
+  lastWords: null,
+  count: () => counts,
+};
+const lost = [{ id: 'r1', partition: 0, offset: 1, copies: 0, handledMs: null }];
+const losing = { ...sound, count: () => ({ ...counts, lost }) };
+const stalled = { ...sound, stoodStill: true };
+const outcomeOf = (...attempts: ProgramTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
+
+test('repeats a kill after a commit, and more often while early commits are unexplained', () => {
+  expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);
+  expect(needsAnotherAttempt(killed, [sound, sound], context)).toBe(false);
+  expect(needsAnotherAttempt(killed, [sound, sound], { ...context, isOrderOpen: true })).toBe(true);
+});
+
+test('confirms only the first trial that shows a cause', () => {
+  expect(needsAnotherAttempt(killed, [losing, sound], context)).toBe(true);
+  expect(needsAnotherAttempt(killed, [losing, sound, losing], context)).toBe(false);
+  expect(needsAnotherAttempt(killed, [losing], { ...context, knownCauses: new Set(['unknown-loss']) })).toBe(false);
+});
+
+test('one loss breaks a trial, but a stall must happen twice', () => {
+  expect(outcomeOf(sound, losing, sound)).toBe('broken');
+  expect(outcomeOf(stalled, sound, sound)).toBe('undecided');
+  expect(outcomeOf(stalled, stalled)).toBe('broken');
+});
+
+test('a program that exits on a failed write and resumes is sound', () => {
+  expect(outcomeOf({ ...sound, ended: 7 })).toBe('sound');
+});
+
+test('a trial whose second instance did not start is undecided', () => {
+  expect(outcomeOf({ ...sound, doubt: 'an instance exited' })).toBe('undecided');
+});
+
+test('a program with acks=1 does not pass just because no write was lost', () => {
+  const moment: ProbeMoment = { disturbance: 'unreplicated', api: 'Produce', when: 'before' };
+  const producers = [{ acks: 1, isIdempotent: false }];
+  expect(combineAttempts(moment, [sound], { ...context, producers }, 0).outcome).toBe('undecided');
+});

@@ -1,0 +1,129 @@
+// Decides how often a trial is repeated, and combines its attempts into one result. Pure.
+
+import type { DeliveryGuarantee, ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
+import { meetsGuarantee } from '../program/judge.ts';
+import type { ProgramTrialResult } from '../program/trial.ts';
+import { diagnoseCause, type ProbeEvidence } from './explain.ts';
+import { isDecisive } from './moments.ts';
+
+export type AttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
+  readonly promise: DeliveryGuarantee;
+  /** Whether records differ in their results, so that a single attempt may hit a record that shows nothing. */
+  readonly hasSeveralPatterns: boolean;
+  /** Whether the program commits early, and no trial has shown yet whether that loses records. */
+  readonly isOrderOpen: boolean;
+  /** The causes of the trials that have already failed. */
+  readonly knownCauses: ReadonlySet<string>;
+};
+
+const examplesMax = 20;
+const wordsMax = 240;
+/** The most attempts at one trial. */
+const attemptsMax = 8;
+const raceAttempts = 3;
+/** The first trial that shows a cause must fail this often, because the saved drill is based on it. */
+const confirmingFailures = 2;
+
+export function needsAnotherAttempt(
+  moment: ProbeMoment,
+  attempts: readonly ProgramTrialResult[],
+  context: AttemptContext,
+): boolean {
+  const last = attempts.at(-1);
+  if (last === undefined) return true;
+  if (!last.isHealthy || attempts.length >= attemptsMax) return false;
+  const { outcome, cause } = combineAttempts(moment, attempts, context, 0);
+  if (outcome === 'broken') {
+    const failures = attempts.filter((attempt) => violates(attempt, context.promise) || attempt.stoodStill).length;
+    return !context.knownCauses.has(cause ?? '') && failures < confirmingFailures;
+  }
+  if (attempts.some(({ stoodStill }) => stoodStill)) return attempts.length < raceAttempts;
+  if (!isDecisive(moment, context.promise)) return false;
+  if (outcome === 'not reached') return attempts.length < 2;
+  if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
+  const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
+  if (!isKillAfterCommit) return false;
+  if (context.isOrderOpen) return true;
+  return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
+}
+
+export function combineAttempts(
+  moment: ProbeMoment,
+  attempts: readonly ProgramTrialResult[],
+  context: AttemptContext,
+  elapsedMs: number,
+): ProbeMomentResult {
+  const { promise } = context;
+  const counts = attempts.map((attempt) => attempt.count());
+  const [lost, twice] = [counts.flatMap((each) => each.lost), counts.flatMap((each) => each.twice)];
+  const struck = attempts.filter(({ struckMs }) => struckMs !== null);
+  const stalls = attempts.filter(({ stoodStill }) => stoodStill);
+  // A lost or duplicated record is evidence. A stall is only a timeout, so it counts once it has happened twice.
+  const stoodStill = stalls.length >= confirmingFailures;
+  const violations = attempts.filter((attempt) => violates(attempt, promise));
+  const [failed] = [...violations, ...(stoodStill ? stalls : [])];
+  const doubt = findDoubt(moment, attempts, context);
+  const outcome =
+    failed !== undefined ? 'broken' : doubt !== null ? 'undecided' : struck.length === 0 ? 'not reached' : 'sound';
+  const note = outcome === 'undecided' ? doubt : (attempts.find((each) => each.note !== null)?.note ?? null);
+  const times = counts.flatMap(({ slowestMs }) => slowestMs ?? []);
+  const lastWords = stalls[0]?.lastWords ?? null;
+  const offending = promise === 'at-most-once' ? [] : (failed?.count().lost ?? []);
+  return {
+    moment,
+    outcome,
+    ...(note === null ? {} : { note }),
+    attempts: attempts.length,
+    failedAttempts: new Set([...violations, ...(stoodStill ? stalls : [])]).size,
+    elapsedMs: Math.round(elapsedMs),
+    records: sum(counts.map(({ records }) => records)),
+    lost: lost.length,
+    twice: twice.length,
+    outOfOrder: sum(counts.map(({ outOfOrder }) => outOfOrder)),
+    slowestMs: times.length === 0 ? null : Math.round(Math.max(...times)),
+    stoodStill,
+    ended: sum(attempts.map(({ ended }) => ended)),
+    lastWords: lastWords === null ? null : extractMessage(lastWords),
+    examples: [...lost, ...twice].slice(0, examplesMax),
+    cause:
+      failed === undefined
+        ? null
+        : diagnoseCause({ moment, stoodStill, lost: offending }, { ...context, lastMs: failed.lastMs }),
+  };
+}
+
+function findDoubt(
+  moment: ProbeMoment,
+  attempts: readonly ProgramTrialResult[],
+  context: AttemptContext,
+): string | null {
+  const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
+  if (doubt !== null) return doubt;
+  if (attempts.some(({ stoodStill }) => stoodStill)) return 'the program stalled once, but not when this was repeated';
+  // This trial runs only for a program with weak acks, which can lose a write even if none was lost this time.
+  if (moment.disturbance === 'unreplicated' && context.producers.some(({ acks }) => acks !== -1)) {
+    return 'the program does not use acks=all, but no write was lost';
+  }
+  return null;
+}
+
+function violates(attempt: ProgramTrialResult, promise: DeliveryGuarantee): boolean {
+  return !meetsGuarantee(promise, attempt.count());
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}
+
+/** Returns the truncated message of a log line, which may be JSON. */
+function extractMessage(line: string): string {
+  let words = line;
+  try {
+    const entry = JSON.parse(line) as { readonly message?: unknown; readonly msg?: unknown } | null;
+    const message = entry?.message ?? entry?.msg;
+    if (typeof message === 'string') words = message;
+  } catch {
+    // The line is plain text.
+  }
+  return words.length > wordsMax ? `${words.slice(0, wordsMax)}…` : words;
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { chooseControls, findEarlyCommits, learnPatterns, measureTimes } from './baseline.ts';
+import { commit, record } from './evidence.test-kit.ts';
+import { countRecordsToWrite } from './feed-pace.ts';
+import { derivePatience } from './patience.ts';
+
+const one = ['invoices'];
+
+test('needs controls only if records differ in their results', () => {
+  expect(chooseControls([record(1, one), record(2, one)])).toEqual([]);
+  expect(chooseControls([record(1, one), record(2, [])])).toHaveLength(2);
+});
+
+test('learns a filter whose controls repeat it', () => {
+  const learned = learnPatterns([
+    record(1, one, { control: record(8, one) }),
+    record(2, [], { control: record(9, []) }),
+  ]);
+  expect(learned).toEqual({ patterns: [new Map([['invoices', 1]]), new Map()], irregularity: null });
+});
+
+test('a program that drops records at random is too irregular to judge', () => {
+  const { irregularity } = learnPatterns([record(1, one), record(2, [], { control: record(9, one) })]);
+  expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
+});
+
+test('does not take a duplicate at startup for a fan-out', () => {
+  const learned = learnPatterns([record(1, [...one, ...one], { control: record(9, one) })]);
+  expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
+});
+
+const written = [10, 20, 30].map((absentUntilMs, offset) => ({ ...record(offset, one), absentUntilMs }));
+
+test('finds a minority of commits that overtake their results, as in a worker pool', () => {
+  const early = findEarlyCommits(written, [commit(5, 1), commit(15, 2), commit(35, 3)]);
+  expect(early.map(({ id }) => id)).toEqual(['r0', 'r1']);
+});
+
+test.each([
+  ['commits that follow their results', [commit(11, 1), commit(21, 2), commit(31, 3)]],
+  ['a single early commit', [commit(5, 1), commit(21, 2), commit(31, 3)]],
+  ['commits in transactions', [5, 15, 25].map((atMs, index) => commit(atMs, index + 1, { isTransactional: true }))],
+  ['share acknowledgements of other records', [commit(5, 3, { firstOffset: 2 }), commit(25, 2)]],
+  ['the commits of a faster second group', [commit(1, 1), commit(2, 3), commit(35, 3, { group: 'slow' })]],
+])('finds no early commits in %s', (_what, commits) => {
+  expect(findEarlyCommits(written, commits)).toEqual([]);
+});
+
+test('a slow start extends every limit that includes a restart', () => {
+  const patience = derivePatience(measureTimes([record(1, one)], [], 18_000));
+  expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
+});
+
+test('holds a write for longer than the interval of a program that commits on a timer', () => {
+  const overtakeMs = (committedMs: number): number =>
+    derivePatience(measureTimes([record(1, one)], [commit(committedMs, 2)], 1000)).overtakeMs;
+  expect(overtakeMs(1010)).toBeLessThan(1000);
+  expect(overtakeMs(3000)).toBeGreaterThan(5000);
+});
+
+test('the feed never outruns a program that needs a second per record', () => {
+  const records = [1, 2].map((number) => ({ ...record(number, []), number }));
+  const input = { records, nowMs: 3000, progressMs: 2500, isConnected: true, paceMs: 1000, idleMs: 5000 };
+  const place = { topic: 'orders', partition: 0 };
+  expect(countRecordsToWrite(place, { ...input, isReached: () => false })).toBe(0);
+  expect(countRecordsToWrite(place, { ...input, isReached: ({ number }) => number === 1 })).toBe(1);
+});

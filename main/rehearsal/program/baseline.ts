@@ -1,0 +1,99 @@
+// Learns from the undisturbed run how many results a record has, how long the program takes, and whether it commits
+// records before their results exist. Pure.
+
+import { countByTopic, handlingMs, isSamePattern, lacksResults } from './judge.ts';
+import type { RecordEvidence, ResultCounts } from './judge.ts';
+import { findFirstCommit, type ObservedCommit } from './observed-commits.ts';
+
+export type ProgramTimes = {
+  /** The time from starting the process to its first result. */
+  readonly startMs: number;
+  /** The longest time from writing a record to its first result. */
+  readonly handlingMs: number;
+  /** The typical time between the results of two records. */
+  readonly paceMs: number;
+  /** The longest time from a record's result to its commit. */
+  readonly commitDelayMs: number;
+};
+
+/** A record whose result did not exist yet when the broker received the commit of its offset. */
+export type EarlyCommit = { readonly id: string; readonly committedMs: number; readonly aheadMs: number };
+
+const controlsPerPattern = 4;
+/** Record timestamps are whole milliseconds, and request times are converted from another clock. */
+const clockErrorMs = 2;
+/** One early commit may be a measuring error on a busy machine, so evidence requires this many separate commits. */
+const earlyCommitsMin = 2;
+
+/** Returns the records that need a control to show that their results are repeatable: a few of each pattern. */
+export function chooseControls(records: readonly RecordEvidence[]): readonly RecordEvidence[] {
+  const patterns = distinct(records.map(({ results }) => countByTopic(results)));
+  if (patterns.length <= 1) return [];
+  return patterns.flatMap((pattern) =>
+    records.filter(({ results }) => isSamePattern(countByTopic(results), pattern)).slice(0, controlsPerPattern),
+  );
+}
+
+/**
+ * Returns the patterns of results. `irregularity` describes a record whose results were not repeatable, in which case a
+ * missing result proves nothing.
+ */
+export function learnPatterns(records: readonly RecordEvidence[]): {
+  readonly patterns: readonly ResultCounts[];
+  readonly irregularity: string | null;
+} {
+  const controlled = records.flatMap(({ control, ...record }) => (control === null ? [] : [{ record, control }]));
+  const odd = controlled.find(
+    ({ record, control }) =>
+      lacksResults(countByTopic(record.results), countByTopic(control.results)) ||
+      (control.results.length === 0 && record.results.length > 0),
+  );
+  // The controls are the better sample, because a rebalance at startup may have duplicated the results of a record.
+  const sample = controlled.length === 0 ? records : controlled.map(({ control }) => control);
+  const patterns = distinct(sample.map(({ results }) => countByTopic(results)));
+  if (odd === undefined) return { patterns, irregularity: null };
+  const { record, control } = odd;
+  const counts = `${record.results.length} and ${control.results.length} results`;
+  return { patterns, irregularity: `${record.id} and ${control.id} differ only in their ids, but had ${counts}` };
+}
+
+export function measureTimes(
+  records: readonly RecordEvidence[],
+  commits: readonly ObservedCommit[],
+  startMs: number,
+): ProgramTimes {
+  const times = records.flatMap(({ results }) => results[0]?.atMs ?? []).sort((a, b) => a - b);
+  const gaps = times.slice(1).map((atMs, index) => atMs - (times[index] ?? atMs));
+  const commitDelays = records.map((record) => {
+    const resultMs = record.results[0]?.atMs ?? Infinity;
+    return (findFirstCommit(commits, record)?.atMs ?? 0) - resultMs;
+  });
+  return {
+    startMs,
+    handlingMs: Math.max(0, ...records.map((record) => handlingMs(record) ?? 0)),
+    paceMs: gaps.sort((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0,
+    commitDelayMs: Math.max(0, ...commitDelays),
+  };
+}
+
+/**
+ * Returns the records that were committed before their last result existed, or none if there are too few to be sure.
+ * `absentUntilMs` is the latest time at which that result is known not to have existed. Commits in transactions are
+ * ignored, because they take effect together with the results.
+ */
+export function findEarlyCommits(
+  records: readonly (Pick<RecordEvidence, 'id' | 'topic' | 'partition' | 'offset'> & { absentUntilMs: number })[],
+  commits: readonly ObservedCommit[],
+): readonly EarlyCommit[] {
+  const early = records.flatMap((record) => {
+    const commit = findFirstCommit(commits, record);
+    if (commit === null || commit.isTransactional) return [];
+    const aheadMs = record.absentUntilMs - commit.atMs;
+    return aheadMs > clockErrorMs ? [{ id: record.id, committedMs: commit.atMs, aheadMs }] : [];
+  });
+  return new Set(early.map(({ committedMs }) => committedMs)).size >= earlyCommitsMin ? early : [];
+}
+
+function distinct(patterns: readonly ResultCounts[]): readonly ResultCounts[] {
+  return patterns.filter((one, index) => patterns.findIndex((other) => isSamePattern(one, other)) === index);
+}

@@ -1,0 +1,73 @@
+// Reads from the group coordinators how far the program has committed. Unlike the request log, this is complete, and it
+// excludes commits that were rejected or that belong to an open transaction.
+
+import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';
+import { fetchShareOffsets } from '../../cluster/groups/share-offsets.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { RequestLog } from './request-log.ts';
+
+type Position = { readonly topic: string; readonly partition: number; readonly offset: number };
+
+export class CommittedPositions {
+  readonly #client: ClusterClient;
+  readonly #coordinators: GroupCoordinatorClient;
+  readonly #requests: Pick<RequestLog, 'groups' | 'readers'>;
+  readonly #byGroup = new Map<string, readonly Position[]>();
+
+  constructor(client: ClusterClient, clock: Clock, requests: Pick<RequestLog, 'groups' | 'readers'>) {
+    this.#client = client;
+    this.#coordinators = new GroupCoordinatorClient(client, clock);
+    this.#requests = requests;
+  }
+
+  /** A group whose coordinator is unavailable keeps its previous offsets, so its records merely wait longer. */
+  async refresh(): Promise<void> {
+    await Promise.allSettled(
+      [...this.#requests.groups].map(async ([group, kind]) => {
+        const positions = kind === 'share' ? await this.#readShareGroup(group) : await this.#readGroup(group);
+        if (positions.length > 0) this.#byGroup.set(group, positions);
+      }),
+    );
+  }
+
+  hasCommitted(topic: string): boolean {
+    return this.#groupsOf(topic).length > 0;
+  }
+
+  /** Whether every group that commits offsets for the topic has committed past this one. */
+  isPast({ topic, partition, offset }: Position): boolean {
+    const groups = this.#groupsOf(topic);
+    const covers = (each: Position): boolean =>
+      each.topic === topic && each.partition === partition && each.offset > offset;
+    return groups.length > 0 && groups.every((positions) => positions.some(covers));
+  }
+
+  /** Commits past the record for the groups that have not, as an operator would. The groups must have no members. */
+  async skip({ topic, partition, offset }: Position): Promise<void> {
+    const next = { topic, partition, committedOffset: offset + 1, committedLeaderEpoch: -1, metadata: '' };
+    for (const group of this.#requests.readers.get(topic) ?? []) {
+      const own = (await this.#readGroup(group)).find((each) => each.topic === topic && each.partition === partition);
+      if ((own?.offset ?? 0) <= offset) await this.#coordinators.commit(group, [next]);
+    }
+  }
+
+  #groupsOf(topic: string): readonly (readonly Position[])[] {
+    return [...this.#byGroup.values()].filter((positions) => positions.some((each) => each.topic === topic));
+  }
+
+  async #readGroup(group: string): Promise<readonly Position[]> {
+    const topics = await this.#coordinators.committed(group, { requireStable: false });
+    return [...topics.values()]
+      .flatMap((partitions) => [...partitions.values()])
+      .map(({ topic, partition, committedOffset: offset }) => ({ topic, partition, offset }));
+  }
+
+  async #readShareGroup(group: string): Promise<readonly Position[]> {
+    this.#client.forgetCoordinator(group);
+    const groups = await fetchShareOffsets(this.#client, await this.#client.coordinatorOf(group), [group]);
+    return (groups.get(group)?.offsets ?? []).flatMap(({ topic, partition, startOffset: offset }) =>
+      offset === null ? [] : [{ topic, partition, offset }],
+    );
+  }
+}

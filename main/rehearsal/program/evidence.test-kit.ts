@@ -1,0 +1,36 @@
+// Builds the evidence about records for the tests of the judgement.
+
+import type { RecordEvidence } from './judge.ts';
+import type { ObservedCommit } from './observed-commits.ts';
+
+/** A finished record with one result in each of `topics`. */
+export function record(
+  offset: number,
+  topics: readonly (string | null)[],
+  change: Partial<RecordEvidence> = {},
+): RecordEvidence {
+  return {
+    id: `r${offset}`,
+    topic: 'orders',
+    partition: 0,
+    offset,
+    sentMs: 1000,
+    results: topics.map((topic) => ({ topic, partition: 0, offset, atMs: 1000 + offset })),
+    isFinished: true,
+    control: null,
+    ...change,
+  };
+}
+
+export function commit(atMs: number, offset: number, change: Partial<ObservedCommit> = {}): ObservedCommit {
+  return {
+    atMs,
+    group: 'billing',
+    topic: 'orders',
+    partition: 0,
+    firstOffset: 0,
+    offset,
+    isTransactional: false,
+    ...change,
+  };
+}

@@ -1,0 +1,35 @@
+// Decides how many records the feed may write to a partition. The program always has a few records waiting, but never so
+// many that a slow program needs long to catch up.
+
+import { inputPartitionName, type InputPartition, type InputRecord } from './record-feed.ts';
+
+export type FeedPaceInput = {
+  readonly records: readonly InputRecord[];
+  /** Whether the program has written a result for the record or has committed past it. */
+  readonly isReached: (record: InputRecord) => boolean;
+  readonly nowMs: number;
+  /** The wall-clock time of the program's latest result. */
+  readonly progressMs: number;
+  /** False while a new process has not sent a request yet. */
+  readonly isConnected: boolean;
+  readonly paceMs: number;
+  readonly idleMs: number;
+};
+
+const burst = 3;
+/** A program that needs longer than this per record gets one record at a time. */
+export const slowPaceMs = 400;
+/** A partition whose backlog does not move gets more records after this many idle periods, even if others progress. */
+const starvedPeriods = 5;
+
+export function countRecordsToWrite(place: InputPartition, input: FeedPaceInput): number {
+  const { records, isReached, nowMs, progressMs, isConnected, paceMs, idleMs } = input;
+  const own = records.filter((record) => inputPartitionName(record) === inputPartitionName(place));
+  const backlog = own.length - 1 - own.findLastIndex(isReached);
+  const size = paceMs > slowPaceMs ? 1 : burst;
+  if (backlog <= size) return size;
+  // The backlog may consist of records that the program filters out, or that it skipped by starting at the log end.
+  const waitedMs = nowMs - (own.at(-1)?.sentMs ?? 0);
+  const isIdle = waitedMs > idleMs && (nowMs - progressMs > idleMs || waitedMs > starvedPeriods * idleMs);
+  return isConnected && isIdle ? size : 0;
+}

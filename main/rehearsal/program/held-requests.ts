@@ -1,0 +1,93 @@
+// Makes the brokers hold the program's next request of one kind, or the response to it.
+
+import type { ProbeMoment } from '../../contract/probe-views.ts';
+import type { ActiveFault, Fault } from '../../core/faults.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
+
+/** Holds are always ended explicitly. This limit only has to outlast the start of a slow program. */
+const holdMsMax = 600_000;
+
+/** The same fault on every running broker, because any of them may receive the request. */
+export class BrokerFaults {
+  readonly #program: ProgramUnderTest;
+  readonly #ids = new Set<string>();
+
+  constructor(program: ProgramUnderTest) {
+    this.#program = program;
+  }
+
+  async addToAll(faultFor: (brokerId: number) => Fault): Promise<void> {
+    const brokers = this.#program.world.view().brokers.filter(({ process }) => process === 'running');
+    await Promise.all(brokers.map(({ id }) => this.add(faultFor(id))));
+  }
+
+  async add(fault: Fault): Promise<void> {
+    this.#ids.add((await this.#program.world.control.addFault(fault)).id);
+  }
+
+  get active(): readonly ActiveFault[] {
+    return this.#program.world.control.listFaults().filter(({ id }) => this.#ids.has(id));
+  }
+
+  /** Whether a fault has ended, which an error fault does once it has failed its requests. */
+  get hasEnded(): boolean {
+    return this.active.length < this.#ids.size;
+  }
+
+  /** Clears the faults, except `keptId`. The messages that they hold are delivered or dropped. */
+  async end(messages: 'deliver' | 'drop', keptId: string | null = null): Promise<void> {
+    const { control } = this.#program.world;
+    const endOne = async ({ id, held }: ActiveFault): Promise<void> => {
+      try {
+        await (messages === 'drop' && held !== undefined ? control.dropMessage(id) : control.clearFault(id));
+      } catch (error) {
+        // The fault may have ended by itself in the meantime.
+        if (this.active.some((each) => each.id === id)) throw error;
+      }
+    };
+    await Promise.all(this.active.filter(({ id }) => id !== keptId).map(endOne));
+  }
+}
+
+/**
+ * Returns the fault that caught the message, or null if the program did not send it. The holds on the other brokers stay
+ * in `holds` until the caller ends them. `isAtStart` means that the request is sent only at startup.
+ */
+export async function catchMessage(
+  program: ProgramUnderTest,
+  holds: BrokerFaults,
+  { api, when }: ProbeMoment,
+  isAtStart: boolean,
+): Promise<ActiveFault | null> {
+  const message = when === 'before' ? 'request' : 'answer';
+  if (isAtStart) {
+    // Kill the program while it is idle, so that the trial tests only the startup request.
+    await program.drain();
+    await program.kill();
+  }
+  await holds.addToAll((brokerId) => ({
+    kind: 'hold',
+    brokerId,
+    peer: 'clients',
+    clientId: null,
+    api,
+    message,
+    forMs: holdMsMax,
+  }));
+  if (isAtStart) {
+    program.feed.flow();
+    program.instances.start();
+  }
+  const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
+  // A program that is processing records again has finished its startup without the request.
+  const isPastStart = (): boolean => isAtStart && program.handlesAllSince(program.instances.startedMs);
+  await awaitRequest(program, () => find() !== null || isPastStart());
+  return find();
+}
+
+/** Waits for a request that the program sends regularly. The time that a process needs to start is not counted. */
+export async function awaitRequest(program: ProgramUnderTest, hasArrived: () => boolean): Promise<boolean> {
+  const { startMs, reachMs } = program.patience;
+  await program.pollUntil(() => hasArrived() || program.isConnected, startMs);
+  return program.pollUntil(hasArrived, reachMs + program.times.startMs);
+}

@@ -1,0 +1,53 @@
+// Explains why a program cannot be observed.
+
+import { exitText } from './instances.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
+
+/** The program cannot be observed, because it does not start or its results cannot be found. */
+export class ProgramNotReadyError extends Error {
+  override readonly name = 'ClusterError';
+  readonly code = 'PROGRAM_NOT_READY';
+  readonly advice: string | null;
+  constructor(message: string, advice: string | null) {
+    super(message);
+    this.advice = advice;
+  }
+}
+
+/** `commandFailure` describes a failing `send` or `check` command. */
+export function explainNotReady(
+  { instances, plan, conversation, results }: ProgramUnderTest,
+  waitedMs: number,
+  commandFailure: string | null,
+): ProgramNotReadyError {
+  const { lastExit, lastLines } = instances;
+  const [from, to] = [plan.inputs.join(', '), plan.outputs.join(', ')];
+  const output = lastLines.length === 0 ? '' : `\nits last output:\n${lastLines.map((line) => `  ${line}`).join('\n')}`;
+  if (lastExit?.problem) return new ProgramNotReadyError(`the program could not be started: ${lastExit.problem}`, null);
+  if (instances.isCrashLooping && lastExit !== null) {
+    return new ProgramNotReadyError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
+  }
+  if (commandFailure !== null) return new ProgramNotReadyError(`${commandFailure}${output}`, null);
+  const requests = [...conversation.requests.values()];
+  if (requests.length === 0) {
+    return new ProgramNotReadyError(
+      `the program did not connect to the cluster within ${Math.round(waitedMs / 1000)} s${output}`,
+      'give it the address: {bootstrap} in its command, or the environment variable HIGHWATER_BOOTSTRAP',
+    );
+  }
+  if (results.foreign > 0) {
+    return new ProgramNotReadyError(
+      `${to || 'the check'} has ${results.foreign} results, but none contains the id of an input record`,
+      'results are matched by their key; specify where the id is with --match, like --match value.orderId',
+    );
+  }
+  const unread = plan.inputs.find(
+    (topic) => !requests.some(({ api, subject }) => api.endsWith('Fetch') && subject.includes(topic)),
+  );
+  if (unread !== undefined) {
+    return new ProgramNotReadyError(`the program connected but read nothing from ${unread}${output}`, 'is --in right?');
+  }
+  const where = to === '' ? 'the check found no result' : `nothing was written to ${to}`;
+  const action = from === '' ? 'accepts records' : `reads ${from}`;
+  return new ProgramNotReadyError(`the program ${action}, but ${where}${output}`, 'is --out right?');
+}

@@ -1,0 +1,42 @@
+// Derives every time limit of a trial from the times that the undisturbed program showed, so that a slow program gets
+// proportionally more time. Pure.
+
+import type { ProgramTimes } from './baseline.ts';
+
+export type Patience = {
+  /** How long the program may make no progress. This exceeds Kafka's default session timeout of 45 s. */
+  readonly stallMs: number;
+  /** How long the program may make no progress and also send no request at all. */
+  readonly silenceMs: number;
+  /** How long to wait for the program to send a request that it sends regularly. */
+  readonly reachMs: number;
+  /** How long a new process may take to start. */
+  readonly startMs: number;
+  /** How long a write is held, so that a commit that does not wait for it can overtake it. */
+  readonly overtakeMs: number;
+  /** How long the program may make no progress before it is given more records, in case it waits for a full batch. */
+  readonly idleMs: number;
+};
+
+/** The times that are assumed until the undisturbed run is over. */
+export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, paceMs: 300, commitDelayMs: 5000 };
+
+/** A longer delay between a result and its commit means that the program commits on a timer. */
+const timerCommitFromMs = 400;
+/** Most clients commit automatically every 5 s. */
+const usualCommitIntervalMs = 5000;
+/** A held write must be released before clients give up on it. */
+const overtakeMsMax = 45_000;
+
+export function derivePatience({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): Patience {
+  const commitIntervalMs = commitDelayMs < timerCommitFromMs ? 0 : Math.max(usualCommitIntervalMs, commitDelayMs);
+  const workMs = 3 * handlingMs + 2 * commitDelayMs;
+  return {
+    stallMs: 50_000 + 3 * startMs + workMs,
+    silenceMs: 15_000 + 3 * startMs + 3 * handlingMs,
+    reachMs: 12_000 + workMs,
+    startMs: 30_000 + 4 * startMs,
+    overtakeMs: Math.min(overtakeMsMax, 700 + 2 * paceMs + 1.3 * commitIntervalMs),
+    idleMs: Math.max(700, 5 * paceMs),
+  };
+}

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { RecordLedger } from './record-ledger.ts';
+
+const input = { id: 'r1', number: 1, topic: 'orders', partition: 0, sentMs: 0, offset: 0 };
+
+/** Returns a ledger whose record was written to `topic`, which the program also reads. */
+function forwardedTo(topic: string, committedTopics: readonly string[]): RecordLedger {
+  const copy = { topic, partition: 0, offset: 0, atMs: 1, absentUntilMs: 1, seenMs: 1, producerId: -1 };
+  return new RecordLedger({
+    plan: { outputs: ['invoices'] },
+    feed: { records: new Map([[input.id, input]]) },
+    results: { copies: new Map([[input.id, [copy]]]) },
+    requests: { readers: new Map([[topic, new Set(['billing'])]]) },
+    positions: { isPast: (position) => committedTopics.includes(position.topic) },
+  });
+}
+
+test('a record in a retry topic has no result yet, and is waiting until it is committed there too', () => {
+  const ledger = forwardedTo('orders-retry', ['orders']);
+  expect(ledger.resultsOf(input)).toEqual([]);
+  expect(ledger.isPassed(input)).toBe(false);
+  expect(forwardedTo('orders-retry', ['orders', 'orders-retry']).isPassed(input)).toBe(true);
+});
+
+test('a record in a dead-letter topic has its result, even if the program reads that topic', () => {
+  const ledger = forwardedTo('orders-dlt', ['orders']);
+  expect(ledger.resultsOf(input)).toHaveLength(1);
+  expect(ledger.isPassed(input)).toBe(true);
+});

@@ -1,0 +1,136 @@
+// Assembles the evidence about each input record from the feed, the results and the committed offsets.
+
+import type { CommittedPositions } from './committed-positions.ts';
+import { countOutcomes, judgeRecord } from './judge.ts';
+import type { JudgingRules, OutcomeCounts, RecordEvidence, RecordVerdict } from './judge.ts';
+import type { ProgramPlan } from './program-plan.ts';
+import { inputPartitionName, type InputRecord, type RecordFeed } from './record-feed.ts';
+import type { RequestLog } from './request-log.ts';
+import type { ProgramResult, ProgramResults } from './results.ts';
+
+export type RecordLedgerOptions = {
+  readonly plan: Pick<ProgramPlan, 'outputs'>;
+  readonly feed: Pick<RecordFeed, 'records'>;
+  readonly results: Pick<ProgramResults, 'copies'>;
+  readonly requests: Pick<RequestLog, 'readers'>;
+  readonly positions: Pick<CommittedPositions, 'isPast'>;
+};
+
+/** A record's path ends in a dead-letter topic even if the program reads that topic, as Spring does by default. */
+const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
+
+export class RecordLedger {
+  rules: JudgingRules = { patterns: [], countsDuplicates: false };
+  /** False for a program that stores no offsets in Kafka. Its position is then inferred from its later results. */
+  usesCommits = true;
+  readonly #options: RecordLedgerOptions;
+  readonly #controls = new Map<string, InputRecord>();
+  readonly #excluded = new Set<string>();
+  readonly #finished = new Set<string>();
+  /** The number of duplicates of each record at the end of the latest trial. */
+  #judged: ReadonlyMap<string, number> = new Map();
+
+  constructor(options: RecordLedgerOptions) {
+    this.#options = options;
+  }
+
+  /** The records that are judged, in write order. */
+  get records(): readonly InputRecord[] {
+    return [...this.#options.feed.records.values()].filter(({ id }) => !this.#excluded.has(id));
+  }
+
+  /** The records that no trial has judged yet. */
+  get newRecords(): readonly InputRecord[] {
+    return this.records.filter(({ id }) => !this.#judged.has(id));
+  }
+
+  exclude(records: Iterable<InputRecord>): void {
+    for (const { id } of records) this.#excluded.add(id);
+  }
+
+  addControl(record: InputRecord, control: InputRecord): void {
+    this.#controls.set(record.id, control);
+    this.exclude([control]);
+  }
+
+  controlOf({ id }: InputRecord): InputRecord | null {
+    return this.#controls.get(id) ?? null;
+  }
+
+  markFinished({ id }: InputRecord): void {
+    this.#finished.add(id);
+  }
+
+  isFinished({ id }: InputRecord): boolean {
+    return this.#finished.has(id);
+  }
+
+  /** Returns the record's results, without those in topics that it only passes through. */
+  resultsOf({ id }: InputRecord): readonly ProgramResult[] {
+    const { plan, results } = this.#options;
+    return (results.copies.get(id) ?? []).filter(
+      ({ topic }) => topic === null || plan.outputs.includes(topic) || !this.#isReadAgain(topic),
+    );
+  }
+
+  /** Whether the program has written the record to a topic from which it reads it again, such as a retry topic. */
+  wasForwarded({ id }: InputRecord): boolean {
+    return (this.#options.results.copies.get(id) ?? []).some(({ topic }) => topic !== null && this.#isReadAgain(topic));
+  }
+
+  /** Whether the program has moved past the record, in its input topic and in every topic that it forwarded it to. */
+  isPassed(record: InputRecord): boolean {
+    const { feed, results, positions } = this.#options;
+    const { id, topic, partition, offset } = record;
+    if (offset === null) return true;
+    if (!this.usesCommits) {
+      const isLater = (other: InputRecord): boolean =>
+        inputPartitionName(other) === inputPartitionName(record) && (other.offset ?? -1) > offset;
+      return [...feed.records.values()].some((other) => isLater(other) && results.copies.has(other.id));
+    }
+    const isPastCopy = (copy: ProgramResult): boolean =>
+      copy.topic === null || !this.#isReadAgain(copy.topic) || positions.isPast({ ...copy, topic: copy.topic });
+    return positions.isPast({ topic, partition, offset }) && (results.copies.get(id) ?? []).every(isPastCopy);
+  }
+
+  evidence(record: InputRecord): RecordEvidence {
+    const control = this.controlOf(record);
+    return {
+      ...record,
+      results: this.resultsOf(record),
+      isFinished: this.isFinished(record),
+      control: control === null ? null : this.evidence(control),
+    };
+  }
+
+  judge(record: InputRecord): RecordVerdict {
+    return judgeRecord(this.evidence(record), this.rules);
+  }
+
+  /** Counts the outcomes of the records over the whole run. */
+  count(records: readonly InputRecord[]): OutcomeCounts {
+    return this.#count(records, new Map());
+  }
+
+  /**
+   * Ends a trial that covers these records. The returned function counts its outcomes, and takes into account the results
+   * of supposedly lost records that have arrived since.
+   */
+  endTrial(records: readonly InputRecord[]): () => OutcomeCounts {
+    const before = this.#judged;
+    const counts = this.#count(records, before);
+    const duplicatesOf = (verdict: RecordVerdict): number => ('duplicates' in verdict ? verdict.duplicates : 0);
+    this.#judged = new Map(records.map((record) => [record.id, duplicatesOf(this.judge(record))]));
+    const own = records.filter(({ id }) => !before.has(id));
+    return () => ({ ...counts, lost: counts.lost.length === 0 ? [] : this.count(own).lost });
+  }
+
+  #count(records: readonly InputRecord[], before: ReadonlyMap<string, number>): OutcomeCounts {
+    const evidence = records.map((record) => this.evidence(record));
+    return countOutcomes(evidence, this.rules, before);
+  }
+
+  #isReadAgain(topic: string): boolean {
+    return this.#options.requests.readers.has(topic) && !deadLetterName.test(topic);
+  }
+}

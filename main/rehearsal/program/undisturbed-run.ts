@@ -1,0 +1,61 @@
+// Observes a program without faults, to learn what its normal results and times are.
+
+import { chooseControls, findEarlyCommits, learnPatterns, measureTimes, type EarlyCommit } from './baseline.ts';
+import type { ResultCounts } from './judge.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
+import type { InputRecord } from './record-feed.ts';
+import { awaitFinished, sendControls } from './settling.ts';
+
+export type Baseline = {
+  readonly records: readonly InputRecord[];
+  readonly patterns: readonly ResultCounts[];
+  /** Describes why a missing result proves nothing for this program. Null if its results are repeatable. */
+  readonly irregularity: string | null;
+  readonly earlyCommits: readonly EarlyCommit[];
+};
+
+/** The sample has this many records, or fewer if the program needs longer than `sampleMsMax` for them. */
+const sampleSize = 48;
+const sampleMsMax = 6000;
+/** How long to wait for the first commit. Kafka Streams commits every 30 s by default. */
+const firstCommitMsMax = 35_000;
+
+/** Returns null if the program stalls. `startMs` is the time that it took to start. */
+export async function observeUndisturbed(program: ProgramUnderTest, startMs: number): Promise<Baseline | null> {
+  const { feed, ledger, conversation, positions, plan } = program;
+  const { clock } = program.world.runtime;
+  // A program that starts at the end of the log skips the records that were written before it joined.
+  ledger.exclude(feed.records.values());
+  feed.flow();
+  const untilMs = clock.monotonicMs() + sampleMsMax;
+  const hasSample = (): boolean =>
+    ledger.records.length >= (clock.monotonicMs() < untilMs ? sampleSize : 2 * feed.partitionCount);
+  if (!(await program.waitFor(hasSample, () => feed.records.size))) return null;
+  await feed.pause();
+  const { records } = ledger;
+  const hasGroup = plan.inputs.some((topic) => conversation.readers.has(topic) || positions.hasCommitted(topic));
+  const hasCommitted = (): boolean => plan.inputs.every((topic) => positions.hasCommitted(topic));
+  ledger.usesCommits = hasGroup && (await program.waitFor(hasCommitted, () => 0, firstCommitMsMax));
+
+  const finish = (some: readonly InputRecord[]): Promise<boolean> =>
+    awaitFinished(program, () => some.filter((record) => !ledger.isFinished(record)));
+  const evidence = () => records.map((record) => ledger.evidence(record));
+  if (!(await finish(records))) return null;
+  const chosen = new Set(chooseControls(evidence()).map(({ id }) => id));
+  const controlled = records.filter(({ id }) => chosen.has(id));
+  if (!(await sendControls(program, controlled))) return null;
+  if (!(await finish(controlled.flatMap((record) => ledger.controlOf(record) ?? [])))) return null;
+
+  program.times = measureTimes(evidence(), conversation.commits, startMs);
+  const direct = records.filter((record) => !ledger.wasForwarded(record));
+  const earlyCommits = findEarlyCommits(
+    direct.map((record) => ({ ...record, absentUntilMs: findAbsenceEnd(program, record) })),
+    conversation.commits,
+  );
+  return { ...learnPatterns(evidence()), records, earlyCommits };
+}
+
+/** Returns the latest time at which one of the record's results is known not to have existed. */
+function findAbsenceEnd({ ledger }: ProgramUnderTest, record: InputRecord): number {
+  return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));
+}
