@@ -32,6 +32,8 @@ export type WorkspaceView = {
   readonly id: string;
   readonly name: string;
   readonly settings: WorkspaceSettings;
+  /** The ids of a local cluster's brokers, in the order of `settings.racks`. Absent until they are decided. */
+  readonly brokerIds?: readonly number[] | undefined;
   /** The names of the secrets saved for a connection. Their values are never included in a view. */
   readonly secrets: readonly (keyof ConnectionSecrets)[];
   /** The Kafka Connect settings and the names of their saved secrets. Absent if there is no Connect address. */

@@ -13,9 +13,10 @@ export type DroppedProject = { readonly fileName: string; readonly text: string;
 
 export type WorkspaceDialog =
   | { readonly kind: 'project'; readonly project: DroppedProject }
+  | { readonly kind: 'clone-progress'; readonly id: string; readonly name: string }
   | { readonly kind: 'create' | 'connect' | 'import' }
   | {
-      readonly kind: 'edit' | 'duplicate' | 'stop' | 'reset' | 'delete' | 'kafka-connect';
+      readonly kind: 'edit' | 'duplicate' | 'stop' | 'reset' | 'delete' | 'kafka-connect' | 'clone' | 'compare';
       readonly workspace: WorkspaceView;
     };
 

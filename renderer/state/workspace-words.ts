@@ -13,8 +13,19 @@ export function losesDataOnStop({ ephemeral, isHome }: WorkspaceView): boolean {
   return ephemeral && isHome;
 }
 
+const cloneStatusStyles: Readonly<Record<NonNullable<WorkspaceView['clone']>, StatusStyle>> = {
+  building: { word: 'Cloning', shape: 'clock', tone: 'degraded', meaning: 'The clone is being built.' },
+  incomplete: {
+    word: 'Incomplete',
+    shape: 'triangle',
+    tone: 'lost',
+    meaning: 'The clone is not finished and cannot be started.',
+  },
+};
+
 export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
   const { state, figures, problem, runBy } = workspace;
+  if (workspace.clone !== undefined) return cloneStatusStyles[workspace.clone];
   if (runBy !== null) {
     return {
       word: 'Elsewhere',
@@ -89,13 +100,18 @@ export function environmentBadge(workspace: WorkspaceView): EnvironmentBadge {
 
 /** Returns the reason why `verb` is unavailable for the workspace in its current state, or null if it is available. */
 export function workspaceActionDisabledReason(
-  verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete',
+  verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete' | 'read',
   workspace: WorkspaceView,
 ): string | null {
   const { state, figures, runBy, isAdopted } = workspace;
   const runs = figures !== null;
   /** Connecting to an unresponsive address can take a while, so a starting workspace also counts as in use. */
   const isTaken = runs || state === 'starting';
+  if (workspace.clone === 'building') return 'is being cloned';
+  if (workspace.clone === 'incomplete' && verb !== 'delete') return 'the clone is incomplete';
+  if (verb === 'read') {
+    return state === 'running' ? null : workspace.settings.kind === 'external' ? 'connect first' : 'start it first';
+  }
   if (workspace.settings.kind === 'external') {
     if (verb === 'reset') return 'not our data';
     if (verb === 'start') return runs ? 'connected' : state === 'starting' ? 'is connecting' : null;

@@ -142,7 +142,7 @@ async function copyCloneRecords(options: BuildOptions, engine: Engine): Promise<
 function describeCopy({ phase, topic, copied, skipped }: CopyProgress): string {
   if (phase === 'locating') return `Finding the records of ${topic}`;
   if (phase === 'checking') return `Checking the mask paths in ${topic}`;
-  return `Copying ${topic}: ${plural(copied, 'record')} in all${skipped > 0 ? `, ${formatCount(skipped)} skipped` : ''}`;
+  return `Copying ${topic}: ${plural(copied, 'record')} so far${skipped > 0 ? `, ${formatCount(skipped)} skipped` : ''}`;
 }
 
 /** A partition that received no records is empty, so its groups get offset 0. */

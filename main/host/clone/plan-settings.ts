@@ -1,13 +1,14 @@
 // Decides the settings of a clone's brokers and topics. Every setting that does not carry over becomes a note. Pure.
 
 import { configValueError } from '../../broker/metadata/configs/config-definition.ts';
-import { brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
+import { brokerConfigs, brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
 import type { ClusterShape, Settings, ShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { checkBrokerConfigs } from '../check-broker-configs.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
-const minimumSetting = 'min.insync.replicas';
+/** A local cluster has its own defaults for these settings, so they are set even if the source has Kafka's default. */
+const ownDefaults = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/;
 
 /** Topic settings that Kafka knows, but that would harm a clone. Each has the reason for the report. */
 const harmfulSettings: readonly (readonly [names: RegExp, reason: string])[] = [
@@ -21,6 +22,7 @@ function exclusionReason(name: string, value: string): string | null {
   const definition = topicConfigs.get(name);
   if (definition === undefined) return 'Apache Kafka 4.3 has no such setting';
   if (configValueError(definition, value) !== null) return `Apache Kafka 4.3 rejects the value "${value}"`;
+  if (value === definition.default) return null;
   return harmfulSettings.find(([names]) => names.test(name))?.[1] ?? null;
 }
 
@@ -52,8 +54,7 @@ export function planDefaults(shape: ClusterShape, brokerCount: number, notes: Cl
     if (fallback === null || exclusionReason(name, value) !== null) continue;
     if (checkBrokerConfigs({ [fallback]: value }).length > 0) continue;
     topicDefaults.set(name, value);
-    // A local cluster's default minimum differs from Kafka's, so it is set even if the source has Kafka's default.
-    const isNeeded = value !== definition?.default || name === minimumSetting || fallback in brokerSettings;
+    const isNeeded = value !== definition?.default || ownDefaults.test(name) || fallback in brokerSettings;
     if (isNeeded) brokerSettings[fallback] = value;
   }
   return { brokerSettings, topicDefaults };
@@ -70,6 +71,7 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
       continue;
     }
     if (new Set(values).size > 1) notes.add('changed', `The source's brokers differ in ${name}; all get ${value}`);
+    if (value === brokerConfigs.get(name)?.default && !ownDefaults.test(name)) continue;
     const isTooHigh = name.endsWith('replication.factor') && Number(value) > brokerCount;
     if (isTooHigh) notes.add('changed', `Broker setting ${name} is ${brokerCount}, the broker count, not ${value}`);
     settings[name] = isTooHigh ? String(brokerCount) : value;
@@ -87,7 +89,7 @@ export function planTopicSettings(topic: ShapeTopic, { topicDefaults }: PlannedD
   for (const [name, value] of [...inherited, ...Object.entries(topic.explicitSettings ?? {})]) {
     const reason = exclusionReason(name, value);
     if (reason === null) configs[name] = value;
-    else notes.add('left-out', `Topic setting ${name}: ${reason}`, [topic.name]);
+    else notes.add('left-out', `Topic setting ${name} (${reason})`, [topic.name]);
   }
   return configs;
 }

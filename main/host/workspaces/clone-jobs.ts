@@ -154,7 +154,7 @@ export class CloneJobs {
       return { state: 'complete', report };
     } catch (error) {
       const isResumable = canResume(directory);
-      if (!isResumable && directory.isUnfinishedClone) directory.remove();
+      if (!isResumable && (directory.isUnfinishedClone || !build.resumes)) directory.remove();
       const advice = error instanceof ClusterError && error.advice !== null ? ` (${error.advice})` : '';
       const outcome = isResumable ? 'The clone is incomplete' : 'No clone was created';
       return { state: 'stopped', problem: `${outcome}: ${errorMessage(error)}${advice}.`, canResume: isResumable };

@@ -41,6 +41,8 @@ export type StoredWorkspace = Omit<WorkspaceFile, 'secrets' | 'connect'> & {
   readonly path: string;
   /** The names of the secrets saved for a connection. */
   readonly secrets: readonly (keyof ConnectionSecrets)[];
+  /** Absent for a connection, and for a directory that has no cluster yet. */
+  readonly brokerIds?: readonly number[] | undefined;
   /** Pid of another Highwater process that is running this workspace. */
   readonly runBy: number | null;
 };
@@ -314,6 +316,7 @@ export class WorkspaceStore {
       name: file?.name ?? this.#nameOf(directory.path),
       // A directory given on the command line has no stored settings until it is first started.
       settings: settings ?? { kind: 'local', brokers: 3, racks: [], profile: 'laptop', port: null, configs: {} },
+      brokerIds: topology?.brokers.map((broker) => broker.id),
       runBy: pid === this.#processes.pid ? null : pid,
     };
   }

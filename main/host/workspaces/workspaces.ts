@@ -394,6 +394,7 @@ export class Workspaces implements AppApi {
       name,
       settings: settings.kind === 'external' ? settings : { ...settings, configs: hideSecretValues(settings.configs) },
       secrets,
+      brokerIds: workspace.brokerIds,
       connect: this.#connect.view(workspace),
       ...(this.#hosted.get(id)?.view ?? notHosted),
       isHome,

@@ -1,7 +1,9 @@
-// Palette commands to switch to, start, stop, create, connect and import workspaces.
+// Palette commands to switch to, start, stop, create, connect, import, clone and compare workspaces.
 
 import Boxes from '@lucide/svelte/icons/boxes';
 import Cable from '@lucide/svelte/icons/cable';
+import CopyPlus from '@lucide/svelte/icons/copy-plus';
+import GitCompare from '@lucide/svelte/icons/git-compare';
 import Play from '@lucide/svelte/icons/play';
 import Plus from '@lucide/svelte/icons/plus';
 import Square from '@lucide/svelte/icons/square';
@@ -56,5 +58,18 @@ export function buildWorkspaceCommands({ router, workspaces, workspaceActions }:
       workspaceActions.open({ kind });
     },
   }));
-  return [...each, ...makers];
+  if (current?.state !== 'running') return [...each, ...makers];
+  const readers = [
+    { kind: 'clone', label: 'Clone to a local cluster…', icon: CopyPlus },
+    { kind: 'compare', label: 'Compare with another cluster…', icon: GitCompare },
+  ] as const;
+  const ofCurrent = readers.map(({ kind, label, icon }): PaletteCommand => ({
+    id: `workspace-${kind}-dialog`,
+    group,
+    label,
+    hint: current.name,
+    icon,
+    run: () => workspaceActions.open({ kind, workspace: current }),
+  }));
+  return [...each, ...makers, ...ofCurrent];
 }

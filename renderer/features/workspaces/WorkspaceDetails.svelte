@@ -82,10 +82,17 @@
     ];
   });
   const made = $derived.by<KeyValue[]>(() => {
-    const { settings, dataDir } = workspace;
+    const { settings, dataDir, brokerIds } = workspace;
     if (settings.kind === 'external') return connectionFacts(settings);
     const racks = settings.racks.some((rack) => rack !== null)
-      ? [{ key: 'Racks', value: settings.racks.map((rack, index) => `${index + 1}: ${rack ?? 'none'}`).join(', ') }]
+      ? [
+          {
+            key: 'Racks',
+            value: settings.racks
+              .map((rack, index) => `${brokerIds?.[index] ?? index + 1}: ${rack ?? 'none'}`)
+              .join(', '),
+          },
+        ]
       : [];
     return [
       { key: 'Brokers', value: plural(settings.brokers, 'broker') },
@@ -99,10 +106,10 @@
       ...(settings.advertise === undefined
         ? []
         : [{ key: 'Address for others', value: settings.advertise, mono: true }]),
-      ...Object.entries(settings.configs).map(([key, value]) => ({ key, value, mono: true })),
       ...(dataDir === null ? [] : [{ key: 'Directory', value: dataDir, mono: true }]),
     ];
   });
+  const configs = $derived(workspace.settings.kind === 'local' ? Object.entries(workspace.settings.configs) : []);
   const connect = $derived<KeyValue[]>(
     workspace.connect ? [{ key: 'Kafka Connect', value: workspace.connect.settings.url, mono: true }] : [],
   );
@@ -124,7 +131,12 @@
     <p class="state"><StateGlyph shape={look.shape} tone={look.tone} /><b>{look.word}</b> {look.meaning}</p>
     {#if workspace.problem !== null && workspace.state !== 'failed'}<p class="problem">{workspace.problem}</p>{/if}
     <div class="buttons">
-      {#if figures !== null}
+      {#if workspace.clone !== undefined}
+        {@const { id, name } = workspace}
+        <Button look="primary" onclick={() => workspaceActions.open({ kind: 'clone-progress', id, name })}
+          >Show progress</Button
+        >
+      {:else if figures !== null}
         <Button look="primary" onclick={() => router.enter(workspace.id)}>Open <ArrowRight size={14} /></Button>
         <Button
           disabled={workspaceActionDisabledReason('stop', workspace) !== null}
@@ -161,10 +173,20 @@
       <h3>Settings</h3>
       <KeyValueList entries={[...made, ...connect]} keyWidth={110} />
     </div>
+    {#if configs.length > 0}
+      <div>
+        <h3>Broker configs</h3>
+        {#each configs as [name, value] (name)}<p class="config mono">{name}={value}</p>{/each}
+      </div>
+    {/if}
   </div>
 </section>
 
 <style>
+  .config {
+    font-size: var(--size-table);
+    overflow-wrap: anywhere;
+  }
   section {
     display: flex;
     flex-direction: column;

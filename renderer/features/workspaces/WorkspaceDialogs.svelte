@@ -1,6 +1,9 @@
 <!-- Renders whichever workspace dialog is open, regardless of the screen that opened it. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
+  import CloneDialog from './clone/CloneDialog.svelte';
+  import CloneProgressDialog from './clone/CloneProgressDialog.svelte';
+  import CompareDialog from './clone/CompareDialog.svelte';
   import ConnectionForm from './ConnectionForm.svelte';
   import DuplicateDialog from './DuplicateDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
@@ -27,6 +30,12 @@
   <ImportDialog />
 {:else if dialog?.kind === 'project'}
   {#key dialog}<ProjectDialog project={dialog.project} />{/key}
+{:else if dialog?.kind === 'clone'}
+  <CloneDialog workspace={dialog.workspace} />
+{:else if dialog?.kind === 'clone-progress'}
+  {#key dialog}<CloneProgressDialog id={dialog.id} name={dialog.name} />{/key}
+{:else if dialog?.kind === 'compare'}
+  <CompareDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'duplicate'}
   <DuplicateDialog workspace={dialog.workspace} />
 {:else if dialog?.kind === 'stop' || dialog?.kind === 'reset' || dialog?.kind === 'delete'}

@@ -2,7 +2,9 @@
 
 import Cable from '@lucide/svelte/icons/cable';
 import Copy from '@lucide/svelte/icons/copy';
+import CopyPlus from '@lucide/svelte/icons/copy-plus';
 import Download from '@lucide/svelte/icons/download';
+import GitCompare from '@lucide/svelte/icons/git-compare';
 import KeyRound from '@lucide/svelte/icons/key-round';
 import Pencil from '@lucide/svelte/icons/pencil';
 import Play from '@lucide/svelte/icons/play';
@@ -48,7 +50,27 @@ export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceA
       icon: Cable,
       run: () => actions.open({ kind: 'kafka-connect', workspace }),
     },
-    { kind: 'action', label: 'Duplicate…', icon: Copy, run: () => actions.open({ kind: 'duplicate', workspace }) },
+    {
+      kind: 'action',
+      label: 'Clone to a local cluster…',
+      icon: CopyPlus,
+      blocked: blocked('read'),
+      run: () => actions.open({ kind: 'clone', workspace }),
+    },
+    {
+      kind: 'action',
+      label: 'Compare with…',
+      icon: GitCompare,
+      blocked: blocked('read'),
+      run: () => actions.open({ kind: 'compare', workspace }),
+    },
+    {
+      kind: 'action',
+      label: 'Duplicate…',
+      icon: Copy,
+      blocked: blocked('duplicate'),
+      run: () => actions.open({ kind: 'duplicate', workspace }),
+    },
     { kind: 'action', label: 'Export as a file', icon: Download, run: () => void actions.export(workspace) },
     ...(!hasSecrets(workspace)
       ? []

@@ -319,6 +319,17 @@ test('the connection form asks which profile to import, and does not carry a log
   await expect(form.getByLabel('Password')).toHaveValue('');
 });
 
+test('the clone dialog previews the selected topics', async ({ page, journey }) => {
+  const clusters = new WorkspacesPage(page);
+  await clusters.open(journey.url);
+  await clusters.choose('Ephemeral cluster', 'Clone to a local cluster');
+  await clusters.dialog().getByLabel('Topics').fill('customers');
+  await expect(clusters.dialog().getByRole('status')).toContainText('3 brokers, 1 topic');
+  await clusters.dialog().getByLabel('Topics').fill('typo');
+  await expect(clusters.dialog().getByRole('alert')).toContainText('no topic of the source matches typo');
+  await expect(clusters.dialog().getByRole('button', { name: 'Clone', exact: true })).toBeDisabled();
+});
+
 test('dropping a project file with its seed creates and starts its cluster', async ({ page, journey }) => {
   const clusters = new WorkspacesPage(page);
   await clusters.open(journey.url);

@@ -1,0 +1,52 @@
+<!-- Lists the ways in which a clone differs from its source. A long list of names opens on request. -->
+<script lang="ts">
+  import { cloneNoteHeadings, describeNote } from '../../../../main/contract/clone-text.ts';
+  import type { CloneNote } from '../../../../main/contract/clone-views.ts';
+
+  const { notes }: { notes: readonly CloneNote[] } = $props();
+  const shownSubjects = 5;
+</script>
+
+{#each Object.entries(cloneNoteHeadings) as [kind, heading] (kind)}
+  {@const some = notes.filter((note) => note.kind === kind)}
+  {#if some.length > 0}
+    <div class="notes wide">
+      <h3>{heading}</h3>
+      <ul aria-label={heading}>
+        {#each some as note (note.text)}
+          <li>
+            {#if note.subjects.length > shownSubjects}
+              <details>
+                <summary>{describeNote(note, shownSubjects)}</summary>
+                {note.subjects.slice(shownSubjects).join(', ')}
+              </details>
+            {:else}{describeNote(note)}{/if}
+          </li>
+        {/each}
+      </ul>
+    </div>
+  {/if}
+{/each}
+
+<style>
+  .notes {
+    font-size: var(--size-table);
+    line-height: 16px;
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    font-size: inherit;
+    font-weight: 600;
+  }
+  ul {
+    display: grid;
+    gap: 4px;
+    margin: 4px 0 0;
+    padding-left: 16px;
+    list-style: disc;
+    color: var(--text-2);
+  }
+  summary {
+    cursor: pointer;
+  }
+</style>

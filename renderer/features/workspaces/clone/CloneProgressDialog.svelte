@@ -1,0 +1,71 @@
+<!-- Follows a clone that is being built, and shows its report. The build continues if the dialog is closed. -->
+<script lang="ts">
+  import { describeCloneContents } from '../../../../main/contract/clone-text.ts';
+  import type { CloneJobView } from '../../../../main/contract/clone-views.ts';
+  import { getPage } from '../../../state/context.ts';
+  import { RequestState } from '../../../state/loaded.svelte.ts';
+  import { formatCount, plural } from '../../../text/format.ts';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import DialogForm from '../../../ui/DialogForm.svelte';
+  import FormWarning from '../../../ui/FormWarning.svelte';
+  import ProgressBar from '../../../ui/ProgressBar.svelte';
+  import RefusalBox from '../../../ui/RefusalBox.svelte';
+  import CloneNotes from './CloneNotes.svelte';
+
+  const { id, name }: { id: string; name: string } = $props();
+  const { router, workspaceActions } = getPage();
+  const pollIntervalMs = 300;
+
+  const request = new RequestState<CloneJobView>();
+  const job = $derived(request.value);
+  const load = () => request.load(workspaceActions.request('clone.progress', { id }));
+  $effect(() => {
+    if (request.loading || request.refusal !== null || (job !== null && job.state !== 'running')) return;
+    const timer = setTimeout(load, job === null ? 0 : pollIntervalMs);
+    return () => clearTimeout(timer);
+  });
+
+  const action = $derived.by(() => {
+    if (job?.state === 'complete') return { submit: 'Start cluster', onsubmit: startCluster };
+    return job?.state === 'stopped' && job.canResume ? { submit: 'Resume', onsubmit: resume } : {};
+  });
+
+  async function startCluster(): Promise<void> {
+    await workspaceActions.request('workspaces.start', { id });
+    router.go('workspaces', [], { selected: id });
+    workspaceActions.close();
+  }
+
+  async function resume(): Promise<void> {
+    await workspaceActions.request('clone.resume', { id });
+    await load();
+  }
+
+  const cancel = () => request.load(workspaceActions.request('clone.cancel', { id }));
+</script>
+
+<Dialog
+  bind:open={() => true, () => workspaceActions.close()}
+  title={job?.state === 'complete' ? `${name} is complete` : `Cloning to ${name}`}
+  width={600}
+>
+  <DialogForm {...action} onclose={() => workspaceActions.close()} close="Close">
+    {#if request.refusal !== null}<RefusalBox refusal={request.refusal} onretry={load} />
+    {:else if job?.state === 'running'}
+      {@const { text, done, total } = job.progress}
+      <ProgressBar label="Clone progress" {done} of={total} {text} oncancel={cancel} />
+      <p class="note">The clone continues if you close this dialog.</p>
+    {:else if job?.state === 'stopped'}
+      <p role="alert">{job.problem}</p>
+      {#if job.canResume}<p class="note">You can resume it until you quit Highwater.</p>{/if}
+    {:else if job?.state === 'complete'}
+      {@const { records, notes } = job.report}
+      <p role="status">
+        {describeCloneContents(job.report)}.
+        {#if records !== null}{plural(records.copied, 'record')} copied, {formatCount(records.skipped)} skipped.{/if}
+      </p>
+      {#each records?.warnings ?? [] as warning (warning)}<FormWarning>{warning}</FormWarning>{/each}
+      <CloneNotes {notes} />
+    {/if}
+  </DialogForm>
+</Dialog>

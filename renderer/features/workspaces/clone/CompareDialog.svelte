@@ -1,0 +1,100 @@
+<!-- Lists the differences between two running clusters. -->
+<script lang="ts">
+  import { describeComparison, describeNote } from '../../../../main/contract/clone-text.ts';
+  import type { ClusterComparison, ClusterDifference } from '../../../../main/contract/comparison-views.ts';
+  import type { WorkspaceView } from '../../../../main/contract/workspace-views.ts';
+  import { getPage } from '../../../state/context.ts';
+  import DataTable, { type Column } from '../../../ui/DataTable.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import DialogForm from '../../../ui/DialogForm.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import FormWarning from '../../../ui/FormWarning.svelte';
+
+  const { workspace }: { workspace: WorkspaceView } = $props();
+  const { workspaces, workspaceActions } = getPage();
+
+  const others = $derived(
+    (workspaces.list?.workspaces ?? []).filter(({ id, state }) => id !== workspace.id && state === 'running'),
+  );
+  let chosenId = $state('');
+  let topics = $state('');
+  const other = $derived(others.find(({ id }) => id === chosenId) ?? others[0] ?? null);
+  /** The result keeps the names of its clusters, because the form may have changed since. */
+  let result = $state.raw<(ClusterComparison & Record<'first' | 'second', string>) | null>(null);
+
+  const columns = $derived<Column<ClusterDifference>[]>([
+    { id: 'name', label: 'Name', width: 150, grow: true, text: ({ name }) => name },
+    { id: 'kind', label: 'Kind', width: 70, quiet: true, text: ({ kind }) => kind },
+    { id: 'property', label: 'Property', width: 170, grow: true, text: ({ property }) => property },
+    { id: 'first', label: result?.first ?? '', width: 160, grow: true, text: ({ first }) => first },
+    { id: 'second', label: result?.second ?? '', width: 160, grow: true, text: ({ second }) => second },
+  ]);
+
+  async function compare(): Promise<void> {
+    if (other === null) return;
+    const names = { first: workspace.name, second: other.name };
+    result = null;
+    const input = { first: workspace.id, second: other.id, topics };
+    result = { ...names, ...(await workspaceActions.request('clone.compare', input)) };
+  }
+</script>
+
+<Dialog
+  bind:open={() => true, () => workspaceActions.close()}
+  title="Compare {workspace.name} with another cluster"
+  description="Compares topics, their explicit settings and schemas. Different defaults are not differences."
+  width={860}
+>
+  <DialogForm
+    onsubmit={compare}
+    onclose={() => workspaceActions.close()}
+    submit="Compare"
+    submitting="Reading…"
+    close="Close"
+    columns={2}
+    disabled={other === null}
+  >
+    {#if other === null}
+      <p class="wide">No other cluster is running or connected. Start or connect one on the Clusters screen.</p>
+    {:else}
+      <Field label="Other cluster">
+        {#snippet control(props)}
+          <select {...props} value={other.id} onchange={(event) => (chosenId = event.currentTarget.value)}>
+            {#each others as { id, name } (id)}<option value={id}>{name}</option>{/each}
+          </select>
+        {/snippet}
+      </Field>
+      <Field label="Topics" hint="like orders, payments-*">
+        {#snippet control(props)}
+          <input {...props} type="text" bind:value={topics} placeholder="all" spellcheck="false" autocomplete="off" />
+        {/snippet}
+      </Field>
+    {/if}
+    {#if result !== null}
+      <p class="wide" role="status">{describeComparison(result)}</p>
+      {#each result.notCompared as gap, index (index)}
+        <FormWarning>Not read from {result[gap.cluster]}. {describeNote(gap)}</FormWarning>
+      {/each}
+      {#if result.differences.length > 0}
+        <div class="wide differences">
+          <DataTable
+            label="Differences"
+            rows={result.differences}
+            {columns}
+            keyOf={({ kind, name, property }) => `${kind} ${name} ${property}`}
+          />
+        </div>
+      {/if}
+    {/if}
+  </DialogForm>
+</Dialog>
+
+<style>
+  .differences {
+    display: grid;
+    height: min(300px, 40vh);
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-control);
+  }
+</style>
