@@ -96,6 +96,8 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
   at('rebalances', '#/groups/shipping?tab=rebalances', (page) =>
     page.getByRole('group', { name: 'Members over time' }).waitFor(),
   ),
+  at('health', '#/health', (page) => text(page, /checks? passed/)),
+  at('what-if', '#/health?without=broker:2', (page) => text(page, /Partitions offline/)),
   at('producers', '#/producers', (page) => text(page, /durable/i)),
   {
     name: 'transactions',

@@ -19,6 +19,7 @@ export const screens: readonly { readonly name: string; readonly hash: string; r
   { name: 'Messages of ten million', hash: `#/messages/${longTopicName}`, ready: row1(`Messages of ${longTopicName}`) },
   { name: 'Groups', hash: '#/groups', ready: row1('Consumer groups') },
   { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: row1('Partitions of the group') },
+  { name: 'What if', hash: '#/health?without=broker:1', ready: row1('Safe to restart now') },
   { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Views of the quorum"]' },
   { name: 'Producers', hash: '#/producers', ready: '[aria-label="Presets side by side"]' },
   { name: 'Transactions', hash: '#/producers?tab=transactions', ready: row1('Transactions') },

@@ -30,7 +30,8 @@
   ]);
   let resultWidth = $state(520);
 
-  const choose = (next: readonly OutageTarget[]): void => router.setQuery({ without: writeTargets(next) });
+  const choose = (next: readonly OutageTarget[]): void =>
+    router.setQuery({ tab: 'what-if', without: writeTargets(next) });
 </script>
 
 <TargetPicker brokers={cluster.brokers} {targets} ontoggle={(target) => choose(toggleTarget(targets, target))} />
