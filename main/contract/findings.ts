@@ -39,7 +39,7 @@ export type Finding = {
   readonly level: FindingLevel;
   /** One line without a full stop, such as "3 topics have only one replica". */
   readonly title: string;
-  /** What would happen, in complete sentences. */
+  /** The effect on clients and data, in complete sentences. */
   readonly consequence: string;
   readonly affected: Affected;
   /** The evidence, with one line for each affected topic, group or broker. */

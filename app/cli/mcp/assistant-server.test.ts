@@ -107,7 +107,7 @@ test("explain_lag explains a group's lag and rejects an unknown group", async ()
   expect(noted).toEqual(['explain_lag billing', 'explain_lag nobody']);
 });
 
-test('check_cluster returns the findings or a predicted outage, and says how much it left out of a long list', async () => {
+test('check_cluster returns the findings or a predicted outage, and counts the items that it omits', async () => {
   const { call } = await assistant();
   expect(JSON.parse((await call('check_cluster')).text)).toMatchObject({ findings: [{ id: 'single-replica' }] });
   const { offline } = JSON.parse((await call('check_cluster', { without: ['rack:b'] })).text) as { offline: string[] };

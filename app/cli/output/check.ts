@@ -34,7 +34,7 @@ export function formatCheck(cluster: string, summary: CheckSummary): string {
     ...(hasCommands
       ? ['For the commands, set BOOTSTRAP to the cluster’s address. A login needs --command-config.']
       : []),
-    `Result: ${countFindings(findings)}. ${passedText(summary)}${notChecked.length === 0 ? '' : ', and some data could not be read'}.`,
+    `Result: ${countFindings(findings)}. ${passedText(summary)}.`,
   ].join('\n\n');
 }
 

@@ -91,13 +91,14 @@ function checkRetention(evidence: Evidence, positions: readonly Tracked[]): Find
       ),
     );
   const soon = 'Unless the group catches up, retention deletes records that it has not read.';
-  const reset = 'its auto.offset.reset decides: latest skips every remaining record, and none fails.';
+  const reset =
+    'the consumer follows auto.offset.reset: with "latest" it skips every remaining record, and with "none" it fails.';
   return [
     ...finding('retention-overtakes-group:lost', {
       // A group without members may simply have been abandoned.
       level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
       title: `Records were deleted before ${plural(groupCount(lost), 'group')} read them`,
-      consequence: `The committed offset is below the log start. When a consumer resumes from there, ${reset}`,
+      consequence: `The committed offset is below the log start. After a restart, ${reset}`,
       ...groupFields(lost, (own) => {
         return `${plural(
           sum(own, ({ logStartOffset, committed }) => logStartOffset - committed),
@@ -158,7 +159,12 @@ function resetFix(advice: string, positions: readonly Position[]): Finding['fix'
     const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
       '--topic',
       // The tool for share groups resets only whole topics.
-      type === 'share' ? name : `${name}:${same.map(({ partition }) => partition.partition).join(',')}`,
+      type === 'share'
+        ? name
+        : `${name}:${same
+            .map(({ partition }) => partition.partition)
+            .sort((a, b) => a - b)
+            .join(',')}`,
     ]);
     const tool = type === 'share' ? 'share-groups' : type === 'streams' ? 'streams-groups' : 'consumer-groups';
     const args = type === 'streams' ? topics.map((word) => (word === '--topic' ? '--input-topic' : word)) : topics;
@@ -237,7 +243,7 @@ function checkUnassigned({ shape, earlier }: Evidence): Finding[] {
   });
 }
 
-/** OffsetFetch does not report when an offset was committed, so these findings can only say "may". */
+/** OffsetFetch does not report when an offset was committed, so these findings are only possibilities. */
 function checkExpiry(evidence: Evidence, all: readonly Tracked[], committing: ReadonlySet<ShapeGroup>): Finding[] {
   const { shape, maxTimestamps } = evidence;
   const minutes = brokerSetting(shape, 'offsets.retention.minutes') ?? offsetsRetentionMinutesDefault;

@@ -1,4 +1,4 @@
-// The checks of what the logs hold: hanging transactions, state topics that are cleaned up wrongly, producer ids and
+// The checks of log contents: hanging transactions, state topics that are cleaned up wrongly, producer ids and
 // timestamps.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';

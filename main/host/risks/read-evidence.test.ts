@@ -155,7 +155,7 @@ test('finds the risks in groups and in the contents of logs', async () => {
   ]);
 });
 
-test('what a user may not see is reported as not checked, and no check passes on it', async () => {
+test('data that a user may not read is reported as not checked, and no check passes on it', async () => {
   const { cluster, create, commit, check, access, settle } = await startCluster({
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',

@@ -155,7 +155,7 @@ describe('the quorum', () => {
     expect(findingIds(clusterShape({ brokers: inRacks('abcab'), quorum }))).toEqual(ids);
   });
 
-  test('of dedicated controllers has unknown racks, and does not pass', () => {
+  test('does not pass if it has dedicated controllers, whose racks are unknown', () => {
     const { findings, notChecked, passed } = reportOf(clusterShape({ quorum: voters(101, 102, 103) }));
     expect(findings).toEqual([]);
     expect(notChecked).toMatchObject([{ id: 'controller-racks' }]);

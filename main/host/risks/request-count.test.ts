@@ -7,6 +7,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { NodeConnections } from '../../wire/net/node-connections.ts';
 import type { DescribeConfigsRequest } from '../../wire/protocol/messages/describe-configs.ts';
 import type { DescribeGroupsRequest } from '../../wire/protocol/messages/describe-groups.ts';
+import type { DescribeProducersRequest } from '../../wire/protocol/messages/describe-producers.ts';
 import type { DescribeTopicPartitionsRequest } from '../../wire/protocol/messages/describe-topic-partitions.ts';
 import type { ListOffsetsRequest } from '../../wire/protocol/messages/list-offsets.ts';
 import type { OffsetFetchRequest } from '../../wire/protocol/messages/offset-fetch.ts';
@@ -75,7 +76,12 @@ const responses: Readonly<Record<string, (request: never, brokerId: number) => o
       return { groupId, errorCode: 0, topics: [{ name: groupId, partitions: own }] };
     }),
   }),
-  DescribeProducers: () => ({ topics: [] }),
+  DescribeProducers: (request: DescribeProducersRequest) => ({
+    topics: request.topics.map(({ name }) => {
+      const activeProducers = Array.from({ length: name === 't1000' ? 1000 : 1 }, (_, producerId) => ({ producerId }));
+      return { name, partitions: [{ partitionIndex: 0, errorCode: 0, activeProducers }] };
+    }),
+  }),
   Fetch: () => ({ responses: [] }),
 };
 
@@ -98,5 +104,6 @@ test('a check of 10,000 partitions and 2,000 groups takes at most 120 requests',
     10_000,
   );
   expect(report.findings.find(({ id }) => id === 'stalled-group:no-members')?.affected.groups).toHaveLength(2000);
+  expect(report.findings.find(({ id }) => id === 'producer-ids')?.details).toEqual(['t1000-0: 1,000 producer ids']);
   expect(report.notChecked.map(({ id }) => id)).toEqual(['producer-sample']);
 });

@@ -11,8 +11,9 @@ export function countsText({ counts }: Pick<CheckSummary, 'counts'>): string {
   return [...parts, plural(groups, 'group')].join(', ');
 }
 
-export function passedText({ passed }: CheckSummary): string {
-  return `${passed.length} of ${Object.keys(checkNames).length} checks passed`;
+export function passedText({ passed, notChecked }: CheckSummary): string {
+  const missing = notChecked.length === 0 ? '' : ', and some data could not be read';
+  return `${passed.length} of ${Object.keys(checkNames).length} checks passed${missing}`;
 }
 
 export function incompleteChecksText({ checks }: NotChecked): string {
