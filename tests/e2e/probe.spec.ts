@@ -20,8 +20,8 @@ test('a probe finds the fault that breaks a program, and the finding can be repl
   await expectAccessible(page, 'form');
 
   await page.getByRole('textbox', { name: 'Command', exact: true }).fill(`node "${service}" {bootstrap} commits-first`);
-  await page.getByRole('textbox', { name: 'Reads topic' }).fill('orders');
-  await page.getByRole('textbox', { name: 'Writes topic' }).fill('invoices');
+  await page.getByRole('textbox', { name: 'Reads topics' }).fill('orders');
+  await page.getByRole('textbox', { name: 'Writes topics' }).fill('invoices');
   await page.getByRole('button', { name: 'Probe it' }).click();
   const probe = page.getByRole('region', { name: 'Probe at work' });
   await expect(probe).toContainText('1 moment broke it so far', { timeout: 60_000 });

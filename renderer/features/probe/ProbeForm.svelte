@@ -4,6 +4,7 @@
   import Play from '@lucide/svelte/icons/play';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { deliveryGuarantees, type DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
+  import { recordIdKinds, type RecordIdKind } from '../../../main/contract/program-settings.ts';
   import { splitCommand } from './command-line.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -17,13 +18,45 @@
 
   const { cluster, clusterPreferences } = getPage();
 
-  let command = $state('');
-  let from = $state('');
-  let to = $state('');
-  let directory = $state('');
-  let match = $state('');
-  let check = $state('');
-  let record = $state('');
+  const idLabels: Readonly<Record<RecordIdKind, string>> = { text: 'Text', uuid: 'UUID', integer: 'Integer' };
+  const textSchema = v.object({
+    command: v.string(),
+    from: v.string(),
+    to: v.string(),
+    directory: v.string(),
+    match: v.string(),
+    check: v.string(),
+    record: v.string(),
+    key: v.string(),
+    schema: v.string(),
+    message: v.string(),
+    file: v.string(),
+    reset: v.string(),
+    send: v.string(),
+    ready: v.string(),
+  });
+  type TextSetting = keyof v.InferOutput<typeof textSchema>;
+
+  let texts = $state<Record<TextSetting, string>>({
+    command: '',
+    from: '',
+    to: '',
+    directory: '',
+    match: '',
+    check: '',
+    record: '',
+    key: '',
+    schema: '',
+    message: '',
+    file: '',
+    reset: '',
+    send: '',
+    ready: '',
+  });
+  let headerLines = $state('');
+  let ids = $state<RecordIdKind>('text');
+  let port = $state<number | null>(null);
+  let registryPort = $state<number | null>(null);
   let environment = $state('');
   let promise = $state<DeliveryGuarantee>('at-least-once');
   let minutes = $state<number | null>(5);
@@ -32,53 +65,72 @@
   let sending = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
 
-  // The environment is not remembered, because it commonly holds credentials.
+  // The environment and the headers are not remembered, because they commonly hold credentials.
   rememberForm(clusterPreferences, 'probe', {
     schema: v.object({
-      command: v.string(),
-      from: v.string(),
-      to: v.string(),
-      directory: v.string(),
-      match: v.string(),
-      check: v.string(),
-      record: v.string(),
+      ...textSchema.entries,
+      ids: v.picklist(recordIdKinds),
+      port: v.nullable(v.number()),
+      registryPort: v.nullable(v.number()),
       promise: v.picklist(deliveryGuarantees),
       minutes: v.nullable(v.number()),
       partitions: v.nullable(v.number()),
     }),
-    read: () => ({ command, from, to, directory, match, check, record, promise, minutes, partitions }),
-    write: (saved) => ({ command, from, to, directory, match, check, record, promise, minutes, partitions } = saved),
+    read: () => ({ ...texts, ids, port, registryPort, promise, minutes, partitions }),
+    write: (saved) => ({ ids, port, registryPort, promise, minutes, partitions, ...texts } = saved),
   });
 
-  const words = $derived(splitCommand(command));
-  const checkWords = $derived(splitCommand(check));
   const env = $derived(parseEnvironmentVariables(environment));
-  const needed = (text: string): string | null => (wasSent && text.trim() === '' ? 'needed' : null);
-  const commandError = $derived(words === null ? 'a quote is not closed' : needed(command));
-  const toError = $derived(to.trim() === '' && check.trim() === '' ? needed(to) : null);
+  const headers = $derived(parseEnvironmentVariables(headerLines));
+  const needed = (...names: TextSetting[]): string | null =>
+    wasSent && names.every((name) => texts[name].trim() === '') ? 'needed' : null;
+  const quoteError = (name: TextSetting): string | null =>
+    splitCommand(texts[name]) === null ? 'a quote is not closed' : null;
+  const errors: Partial<Record<TextSetting, string | null>> = $derived({
+    command: quoteError('command') ?? needed('command'),
+    from: needed('from', 'send'),
+    to: needed('to', 'check'),
+    check: quoteError('check'),
+    reset: quoteError('reset'),
+    send: quoteError('send'),
+  });
+
+  const textOf = (name: TextSetting): string | undefined => texts[name].trim() || undefined;
+  const topicsOf = (name: TextSetting): string[] => texts[name].split(/[\s,]+/).filter((topic) => topic !== '');
+  const wordsOf = (name: TextSetting): string[] | undefined =>
+    textOf(name) === undefined ? undefined : [...(splitCommand(texts[name]) ?? [])];
 
   async function start(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     wasSent = true;
     refusal = null;
-    const isWhole =
-      from.trim() !== '' && (to.trim() !== '' || check.trim() !== '') && minutes !== null && partitions !== null;
-    if (words === null || words.length === 0 || checkWords === null || env === null || !isWhole) return;
-    const given = (name: string, text: string) => (text.trim() === '' ? {} : { [name]: text.trim() });
+    if (Object.values(errors).some(Boolean) || env === null || headers === null) return;
+    if (minutes === null || partitions === null) return;
     sending = true;
     try {
       await cluster.bridge.request('probe.start', {
-        command: [...words],
-        from: from.trim(),
-        ...given('to', to),
-        ...given('directory', directory),
-        ...given('match', match),
-        ...given('record', record),
-        ...(checkWords.length === 0 ? {} : { check: [...checkWords] }),
+        command: wordsOf('command') ?? [],
+        from: topicsOf('from'),
+        to: topicsOf('to'),
+        directory: textOf('directory'),
+        match: textOf('match'),
+        check: wordsOf('check'),
+        reset: wordsOf('reset'),
+        send: wordsOf('send'),
+        record: textOf('record'),
+        key: textOf('key'),
+        schema: textOf('schema'),
+        message: textOf('message'),
+        file: textOf('file'),
+        ready: textOf('ready'),
+        port: port ?? undefined,
+        registryPort: registryPort ?? undefined,
+        ids,
+        headers,
         env,
         promise,
-        partitions: partitions ?? 2,
-        forMs: (minutes ?? 5) * 60_000,
+        partitions,
+        forMs: minutes * 60_000,
       });
     } catch (error) {
       refusal = toRefusal(error);
@@ -88,28 +140,29 @@
   }
 </script>
 
-<form onsubmit={start} novalidate aria-label="Probe a program">
-  <Field
-    label="Command"
-    hint={'{bootstrap} is the cluster’s address, also in HIGHWATER_BOOTSTRAP'}
-    wide
-    error={commandError}
-  >
+{#snippet textField(name: TextSetting, label: string, hint = '', placeholder = '', wide = false)}
+  <Field {label} {hint} {wide} error={errors[name] ?? null}>
     {#snippet control(props)}<input
         {...props}
         class="mono"
         spellcheck="false"
         autocomplete="off"
-        placeholder={'node service.js {bootstrap}'}
-        bind:value={command}
+        {placeholder}
+        bind:value={texts[name]}
       />{/snippet}
   </Field>
-  <Field label="Reads topic" error={needed(from)}>
-    {#snippet control(props)}<input {...props} spellcheck="false" placeholder="orders" bind:value={from} />{/snippet}
-  </Field>
-  <Field label="Writes topic" error={toError}>
-    {#snippet control(props)}<input {...props} spellcheck="false" placeholder="invoices" bind:value={to} />{/snippet}
-  </Field>
+{/snippet}
+
+<form onsubmit={start} novalidate aria-label="Probe a program">
+  {@render textField(
+    'command',
+    'Command',
+    '{bootstrap}, {registry}, {port} and {instance} are filled in',
+    'node service.js {bootstrap}',
+    true,
+  )}
+  {@render textField('from', 'Reads topics', 'separated by commas', 'orders')}
+  {@render textField('to', 'Writes topics', 'separated by commas', 'invoices')}
   <div class="wide">
     <ChoiceField
       label="It must handle each record"
@@ -122,45 +175,44 @@
   <details class="wide">
     <summary>More settings</summary>
     <div class="more">
-      <Field label="Folder" hint="where the command runs">
-        {#snippet control(props)}<input
-            {...props}
-            class="mono"
-            spellcheck="false"
-            placeholder="where Highwater was started"
-            bind:value={directory}
-          />{/snippet}
-      </Field>
-      <Field label="Id of the record in a result" hint="an expression">
-        {#snippet control(props)}<input
-            {...props}
-            class="mono"
-            spellcheck="false"
-            placeholder="key"
-            bind:value={match}
-          />{/snippet}
-      </Field>
-      <Field label="Value of the records" hint={'{id} and {number} are filled in'}>
-        {#snippet control(props)}<input
-            {...props}
-            class="mono"
-            spellcheck="false"
-            placeholder={'{"id":"{id}","number":{number}}'}
-            bind:value={record}
-          />{/snippet}
-      </Field>
-      <Field
-        label="Command that prints the ids of all results"
-        hint="for results outside Kafka"
-        error={checkWords === null ? 'a quote is not closed' : null}
-      >
-        {#snippet control(props)}<input {...props} class="mono" spellcheck="false" bind:value={check} />{/snippet}
-      </Field>
+      <h3>Program</h3>
+      {@render textField('directory', 'Folder', 'where the commands run', 'where Highwater was started')}
+      {@render textField('ready', 'Ready text', 'printed when the program has started')}
       <Field label="Environment" hint="NAME=value, one per line" error={env === null ? 'a line has no "="' : null} wide>
         {#snippet control(props)}<textarea {...props} class="mono" rows="2" spellcheck="false" bind:value={environment}
           ></textarea>{/snippet}
       </Field>
-      <NumberField label="Partitions of both topics" min={1} max={12} required bind:value={partitions} />
+      <h3>Input records</h3>
+      {@render textField('record', 'Value', '{id} and {number} are filled in', '{"id":"{id}","number":{number}}')}
+      {@render textField('key', 'Key', '', '{id}')}
+      {@render textField('schema', 'Schema file', 'Avro, Protobuf or JSON Schema')}
+      {@render textField('message', 'Protobuf message type', '', 'the first in the file')}
+      <Field label="Headers" hint="name=value, one per line" error={headers === null ? 'a line has no "="' : null}>
+        {#snippet control(props)}<textarea {...props} class="mono" rows="2" spellcheck="false" bind:value={headerLines}
+          ></textarea>{/snippet}
+      </Field>
+      <ChoiceField
+        label="Ids"
+        choices={recordIdKinds.map((value) => ({ value, label: idLabels[value] }))}
+        value={ids}
+        onchange={(next: RecordIdKind) => (ids = next)}
+      />
+      {@render textField('send', 'Send command', 'hands {record} to a program that only produces', '', true)}
+      <h3>Results</h3>
+      {@render textField('match', 'Id of the record in a result', 'an expression', 'key', true)}
+      {@render textField('check', 'Check command', 'prints the ids of results outside Kafka')}
+      {@render textField('reset', 'Reset command', 'runs first, to clear a database')}
+      <h3>Cluster</h3>
+      {@render textField('file', 'Project file', 'other topics, schemas and seed data', 'highwater.yaml', true)}
+      <NumberField label="Broker port" hint="empty for a free port" min={1} max={65_535} bind:value={port} />
+      <NumberField
+        label="Schema registry port"
+        hint="empty for a free port"
+        min={1}
+        max={65_535}
+        bind:value={registryPort}
+      />
+      <NumberField label="Partitions per topic" min={1} max={12} required bind:value={partitions} />
       <NumberField label="At most" hint="minutes" min={1} max={60} required bind:value={minutes} />
     </div>
   </details>
@@ -186,6 +238,16 @@
   }
   .more {
     padding-top: 12px;
+  }
+  h3 {
+    grid-column: 1 / -1;
+    padding-bottom: 4px;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-body);
+    font-weight: 600;
+  }
+  h3:not(:first-child) {
+    margin-top: 8px;
   }
   summary {
     cursor: pointer;
