@@ -57,6 +57,20 @@ export type RecordOutcome = {
   readonly handledMs: number | null;
 };
 
+/** The history of one lost record. Times are counted from the moment at which the record was sent. */
+export type LostRecordStory = {
+  readonly id: string;
+  /** The input topic, or an empty string for a record that the send command delivered. */
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number | null;
+  /** The number of results that the record has despite the loss. */
+  readonly copies: number;
+  /** Null if no commit past the record was observed. */
+  readonly committedAfterMs: number | null;
+  readonly disturbedAfterMs: number;
+};
+
 export type ProbeMomentResult = {
   readonly moment: ProbeMoment;
   /**
@@ -84,6 +98,8 @@ export type ProbeMomentResult = {
   readonly lastWords: string | null;
   /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordOutcome[];
+  /** The story of one lost record. Absent if none was lost, and in older reports. */
+  readonly story?: LostRecordStory;
   /** Identifies the finding that explains this result, by that finding's `cause` field. */
   readonly cause: string | null;
 };
@@ -106,6 +122,9 @@ export type ProbeReport = {
   readonly from: string;
   readonly to: string | null;
   readonly promise: DeliveryGuarantee;
+  /** All input and output topics, of which `from` and `to` are the first. Absent in older reports. */
+  readonly inputs?: readonly string[];
+  readonly outputs?: readonly string[];
   /** The client software that the program reported, for example `kafkajs 2.2.4`. */
   readonly clients: readonly string[];
   readonly passed: boolean;

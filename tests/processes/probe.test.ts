@@ -108,3 +108,18 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
   expect(tried).toBe(1);
   expect(left).toEqual([]);
 });
+
+test('rows of an earlier run do not hide a lost record from the check command @extended', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
+  const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
+  const file = join(directory, 'rows');
+  const what = ['--in', 'orders', '--check', `cat '${file}'`, '--only', 'killed after it committed', '--json'];
+  for (const [commits, outcome] of [
+    ['after', 'passed'],
+    ['before', 'broken'],
+  ] as const) {
+    const { stdout } = await runHighwaterCli('probe', ...what, '--', 'node', ledger, '{bootstrap}', file, commits);
+    expect(JSON.parse(stdout)).toMatchObject({ outcome });
+  }
+  rmSync(directory, { recursive: true });
+});

@@ -19,6 +19,8 @@ import type { ProgramTraits } from './advice.ts';
 import { combineAttempts, needsAnotherAttempt, type AttemptContext } from './attempts.ts';
 import { buildFindings, hasWeakAcks } from './explain.ts';
 import { listProbeTrials } from './moments.ts';
+import { findFirstCommit } from '../program/observed-commits.ts';
+import { buildRecordStory } from './record-story.ts';
 import { whyNotDisturbed, whyUndecided } from './untried.ts';
 
 export type ProbeRunOptions = {
@@ -205,7 +207,9 @@ export class ProbeRun {
     const context = this.#context;
     // A result that arrived after its trial had ended shows that the record was delayed and not lost.
     const moments = this.#trials.map(({ attempts, result }) =>
-      result.lost === 0 ? result : combineAttempts(result.moment, attempts, context, result.elapsedMs),
+      result.lost === 0
+        ? result
+        : { ...combineAttempts(result.moment, attempts, context, result.elapsedMs), ...this.#storyOf(attempts) },
     );
     const clients = clientsOf(conversation.clients, plan.command);
     const traits: ProgramTraits = {
@@ -224,6 +228,8 @@ export class ProbeRun {
       command: plan.command,
       from: plan.from,
       to: plan.to,
+      inputs: plan.inputs,
+      outputs: plan.outputs,
       promise,
       clients,
       passed: outcome === 'passed',
@@ -237,6 +243,20 @@ export class ProbeRun {
       notTried: this.#left,
       findings,
     };
+  }
+
+  #storyOf(attempts: readonly ProgramTrialResult[]): Pick<ProbeMomentResult, 'story'> {
+    const { feed, conversation } = this.#program;
+    const [story] = attempts.flatMap(
+      ({ count, lastMs }) =>
+        buildRecordStory({
+          lost: count().lost,
+          records: feed.records,
+          committedMs: (record) => findFirstCommit(conversation.commits, record)?.atMs ?? null,
+          disturbedMs: lastMs,
+        }) ?? [],
+    );
+    return story === undefined ? {} : { story };
   }
 
   #reportProgress(tried: number, planned: number, text: string): void {

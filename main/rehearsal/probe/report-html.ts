@@ -4,8 +4,10 @@
 import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
 import { renderReportPage, formatReportTime } from '../report-page.ts';
+import { describeInputRecord, describeProbeTopics } from '../timeline/probe-topic-words.ts';
 import { formatDuration, plural } from '../timeline/format.ts';
 import {
+  describeResultCount,
   describeTrialImpact,
   describeProbeTrial,
   requestText,
@@ -13,8 +15,9 @@ import {
   probeVerdictText,
   probeVerdictTitle,
 } from '../timeline/probe-words.ts';
+import { renderRecordStory, storyStyle } from './story-html.ts';
 
-const style = `
+const style = `${storyStyle}
 code,pre{font:12px/1.5 ui-monospace,monospace;overflow-wrap:anywhere}
 .finding{border-left:4px solid var(--bad);background:var(--panel);padding:12px 16px;border-radius:4px;margin:16px 0;max-width:76ch}.finding p{margin:4px 0}.sound{border-color:var(--ok)}
 .talk{border-collapse:collapse;width:100%}.talk td,.talk th{padding:0 8px;vertical-align:top;text-align:left}.talk th{color:var(--soft);font-weight:500;padding-bottom:8px}
@@ -25,23 +28,39 @@ table.list{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums
 @media(max-width:640px){.talk .wire{width:60px}.talk .who{width:120px}}`;
 
 export function renderProbeReportHtml(report: ProbeReport): string {
-  const { command, conversation, findings, from, to, passed, failure, startedWallMs, elapsedMs } = report;
+  const { command, conversation, findings, passed, failure, startedWallMs, elapsedMs } = report;
   const title = probeVerdictTitle(report);
-  const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>reads ${text(from)}${to === null ? '' : `, writes ${text(to)}`} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
+  const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>${text(describeProbeTopics(report))} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
 ${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(probeVerdictText(report))}</div>`}
+${storyHtml(report)}
 ${conversation.length === 0 ? '' : talkHtml(report)}
-${report.moments.length === 0 ? '' : listHtml(report)}`;
+${report.moments.length === 0 ? '' : listHtml(report)}
+${untriedHtml(report)}`;
   return renderReportPage({ title, kind: 'probe report', style, body });
 }
 
 function findingHtml({ title, why, advice, moments }: ProbeFinding, report: ProbeReport): string {
-  const ids = report.moments[moments[0] ?? 0]?.examples.slice(0, 3).map(({ id, copies, partition, offset }) => {
-    const fate = copies === 0 ? 'no result' : `${copies} results`;
-    return `${id} (${report.from}-${partition}, offset ${offset ?? 'unknown'}): ${fate}`;
-  });
+  const examples = report.moments[moments[0] ?? -1]?.examples.slice(0, 3);
+  const ids = examples?.map((example) => `${describeInputRecord(example, report)}: ${describeResultCount(example)}`);
   return `<div class="finding"><b>${text(title)}</b><p>${text(why)}</p><p><b>Fix:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
+}
+
+/** Draws the lost record of the clearest trial that has one. */
+function storyHtml({ findings, moments }: ProbeReport): string {
+  const found = findings
+    .flatMap((finding) => finding.moments.map((index) => moments[index]))
+    .find((each) => each?.story);
+  return found?.story === undefined ? '' : renderRecordStory(found.story, found.moment);
+}
+
+function untriedHtml({ notTried }: ProbeReport): string {
+  if (notTried.length === 0) return '';
+  const rows = notTried.map(
+    (moment) => `<tr><td>${text(describeProbeTrial(moment))}</td><td>${text(moment.api)}</td></tr>`,
+  );
+  return `<h2>Moments not tried</h2><p class="soft">The probe ended before ${plural(notTried.length, 'moment')}. To try one, pass its name to <code>--only</code>, or allow more time with <code>--for</code>.</p><table class="list"><tr><th>moment</th><th>request</th></tr>${rows.join('')}</table>`;
 }
 
 /** Renders a sequence diagram, with the program on the left and the cluster on the right. */
@@ -80,12 +99,10 @@ function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMoment
   return `<tr><td class="who">${text(requestText(api))}<br><span class="soft">${text(api)}, ${plural(count, 'request')}</span></td><td class="wire">${arrows}</td><td class="marks"><div>${marks('before')}</div><div>${marks('after')}</div></td></tr>`;
 }
 
-function listHtml({ moments, notTried }: ProbeReport): string {
+function listHtml({ moments }: ProbeReport): string {
   const rows = moments.map(
     (result) =>
       `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(describeProbeTrial(result.moment))}</td><td>${result.records}</td><td>${text(describeTrialImpact(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
   );
-  const left =
-    notTried.length === 0 ? '' : `<p class="soft">Not tried: ${text(notTried.map(describeProbeTrial).join('; '))}.</p>`;
-  return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>took</th></tr>${rows.join('')}</table>${left}`;
+  return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>took</th></tr>${rows.join('')}</table>`;
 }

@@ -8,6 +8,7 @@
     probeVerdictText,
     probeVerdictTitle,
   } from '../../../main/rehearsal/timeline/probe-words.ts';
+  import { describeInputRecord, describeProbeTopics } from '../../../main/rehearsal/timeline/probe-topic-words.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
@@ -67,7 +68,7 @@
   {#if report}
     <p class="command">
       <code>{report.command.join(' ')}</code>
-      reads {report.from}{report.to === null ? '' : `, writes ${report.to}`}
+      {describeProbeTopics(report)}
     </p>
     {#if report.failure !== null}<pre class="finding failure">{report.failure}</pre>{/if}
     {#each report.findings as finding (finding.cause)}
@@ -78,9 +79,7 @@
         <p><strong>Fix:</strong> {finding.advice}</p>
         {#if example}
           <p class="example">
-            For example {example.id} ({report.from}-{example.partition}, offset {example.offset ?? 'unknown'}): {describeResultCount(
-              example,
-            )}
+            For example {describeInputRecord(example, report)}: {describeResultCount(example)}
           </p>
         {/if}
       </section>

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { buildRecordStory } from './record-story.ts';
+import { renderRecordStory } from './story-html.ts';
+
+/** Returns the step titles for a record that was sent at 1000 ms, with a kill at 1050 ms. */
+function stepsOf(committedMs: number | null, copies = 0): readonly string[] {
+  const record = { id: 'r1', number: 1, topic: 'orders', partition: 0, offset: 4, sentMs: 1000 };
+  const story = buildRecordStory({
+    lost: [{ ...record, copies, handledMs: null }],
+    records: new Map([['r1', record]]),
+    committedMs: () => committedMs,
+    disturbedMs: 1050,
+  });
+  const html =
+    story === null ? '' : renderRecordStory(story, { disturbance: 'kill', api: 'OffsetCommit', when: 'after' });
+  return html.match(/(?<=<b>)[^<]+/g) ?? [];
+}
+
+test('a story shows only the steps that were observed, in their order', () => {
+  expect(stepsOf(1020)).toEqual(['Sent', 'Read', 'Committed', 'Killed', 'Never written']);
+  expect(stepsOf(2000)).toEqual(['Sent', 'Killed', 'Committed', 'Never written']);
+  expect(stepsOf(null, 1)).toEqual(['Sent', 'Killed', 'Partly written']);
+});

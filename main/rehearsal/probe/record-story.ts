@@ -1,0 +1,37 @@
+// Reconstructs what happened to one lost record, from its write to the disturbance. Pure.
+
+import type { LostRecordStory, RecordOutcome } from '../../contract/probe-views.ts';
+import type { InputRecord } from '../program/record-feed.ts';
+
+type StoryEvidence = {
+  readonly lost: readonly RecordOutcome[];
+  readonly records: ReadonlyMap<string, InputRecord>;
+  /** Returns the wall-clock time of the first commit past a record, or null if none was observed. */
+  readonly committedMs: (record: InputRecord) => number | null;
+  /** The wall-clock time of the kill, or else of the intercepted request. */
+  readonly disturbedMs: number;
+};
+
+/** Prefers a record that was committed before the disturbance, which is the clearest case. */
+export function buildRecordStory({ lost, records, committedMs, disturbedMs }: StoryEvidence): LostRecordStory | null {
+  const stories = lost.flatMap(({ id, copies }) => {
+    const record = records.get(id);
+    if (record === undefined) return [];
+    const { topic, partition, offset, sentMs } = record;
+    const commitMs = committedMs(record);
+    const committedAfterMs = commitMs === null ? null : Math.round(commitMs - sentMs);
+    return {
+      id,
+      topic,
+      partition,
+      offset,
+      copies,
+      committedAfterMs,
+      disturbedAfterMs: Math.round(disturbedMs - sentMs),
+    };
+  });
+  const clearest = stories.find(
+    ({ committedAfterMs, disturbedAfterMs }) => (committedAfterMs ?? Infinity) <= disturbedAfterMs,
+  );
+  return clearest ?? stories[0] ?? null;
+}
