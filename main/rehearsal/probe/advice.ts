@@ -39,12 +39,12 @@ const libraries = [
   ['faststream', /faststream/],
   ['nestjs', /nestjs/],
   ['sarama', /sarama/],
-  ['kafka-go', /segmentio|kafka-go\b(?<!confluent-kafka-go)/],
+  ['kafka-go', /segmentio|(?<!confluent-)kafka-go\b/],
   ['franz-go', /\bkgo\b/],
   ['kafkajs', /kafkajs/],
   ['java', /apache-kafka-java/],
   ['librdkafka', /librdkafka|confluent/],
-  ['kafka-python', /kafka-python/],
+  ['kafka-python', /(?<!confluent-)kafka-python/],
 ] as const;
 
 type Library = (typeof libraries)[number][0];

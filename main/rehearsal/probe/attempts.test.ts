@@ -11,6 +11,7 @@ const context: AttemptContext = {
   producers: [],
   hasSeveralPatterns: false,
   isOrderOpen: false,
+  commitsOnTimer: false,
   knownCauses: new Set(),
 };
 const counts = { records: 9, lost: [], twice: [], waiting: 0, outOfOrder: 0, slowestMs: 5 };

@@ -12,6 +12,8 @@ export type AttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
   readonly hasSeveralPatterns: boolean;
   /** Whether the program commits early, and no trial has shown yet whether that loses records. */
   readonly isOrderOpen: boolean;
+  /** Whether the program commits on a timer, which hits an unfinished record only by chance. */
+  readonly commitsOnTimer: boolean;
   /** The causes of the trials that have already failed. */
   readonly knownCauses: ReadonlySet<string>;
 };
@@ -43,7 +45,8 @@ export function needsAnotherAttempt(
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
-  if (context.isOrderOpen) return true;
+  // If the results are in Kafka, holding the writes settles the order without a race. Other sinks need more attempts.
+  if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
 

@@ -68,3 +68,8 @@ test.each<[Partial<ProgramTraits>, string]>([
   const { advice } = explainCause('commits-first', { when: null, traits: { ...traits, ...change }, lastWords: null });
   expect(advice).toContain(text);
 });
+
+test('does not mistake confluent-kafka-python for kafka-python', () => {
+  const context = { when: null, traits: { ...traits, hints: ['confluent-kafka-python'] }, lastWords: null };
+  expect(explainCause('weak-acks', context).advice).toContain('acks=all');
+});

@@ -10,6 +10,7 @@ import type {
   ProbeReport,
 } from '../../contract/probe-views.ts';
 import { ProgramNotReadyError } from '../program/not-ready.ts';
+import { timerCommitFromMs } from '../program/patience.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { ProgramUnderTest, type ProbeEnvironment } from '../program/program-under-test.ts';
 import type { ProducerSettings } from '../program/request-log.ts';
@@ -181,6 +182,13 @@ export class ProbeRun {
     return this.#commitsEarly && this.#options.promise !== 'at-most-once' && !hasLost;
   }
 
+  /** Why the order of the program's commits prevents a pass, although it is no evidence of a loss. */
+  get #orderDoubt(): string | null {
+    const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';
+    if (isHarmless || this.#program.baseline?.commitsOutOfOrder !== true) return null;
+    return 'its committed offsets move backwards, so a worker may commit past a record that another has not finished';
+  }
+
   get #context(): AttemptContext {
     const { conversation, baseline } = this.#program;
     return {
@@ -190,6 +198,7 @@ export class ProbeRun {
       producers: this.#producers,
       hasSeveralPatterns: (baseline?.patterns.length ?? 0) > 1,
       isOrderOpen: this.#isOrderOpen,
+      commitsOnTimer: this.#program.times.commitDelayMs >= timerCommitFromMs,
       knownCauses: new Set(this.#trials.flatMap(({ result }) => result.cause ?? [])),
     };
   }
@@ -222,7 +231,8 @@ export class ProbeRun {
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#left, isAborted: this.#isAborted };
     const failure = error ?? whyNotDisturbed({ ...coverage, only, heard: this.#possibleMoments });
-    const undecided = failure === null ? whyUndecided({ ...coverage, promise, isSelection: only !== null }) : null;
+    const gap = whyUndecided({ ...coverage, promise, isSelection: only !== null });
+    const undecided = failure === null ? (gap ?? this.#orderDoubt) : null;
     const outcome = findings.length > 0 ? 'broken' : failure === null && undecided === null ? 'passed' : 'undecided';
     return {
       command: plan.command,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chooseControls, findEarlyCommits, learnPatterns, measureTimes } from './baseline.ts';
+import { chooseControls, commitsOutOfOrder, findEarlyCommits, learnPatterns, measureTimes } from './baseline.ts';
 import { commit, record } from './evidence.test-kit.ts';
 import { countRecordsToWrite } from './feed-pace.ts';
 import { derivePatience } from './patience.ts';
@@ -44,6 +44,12 @@ test.each([
   ['the commits of a faster second group', [commit(1, 1), commit(2, 3), commit(35, 3, { group: 'slow' })]],
 ])('finds no early commits in %s', (_what, commits) => {
   expect(findEarlyCommits(written, commits)).toEqual([]);
+});
+
+test('recognizes workers that commit their own records by offsets that move backwards', () => {
+  const commits = (...offsets: number[]) => offsets.map((offset, index) => commit(index, offset));
+  expect(commitsOutOfOrder(commits(2, 1, 4, 3))).toBe(true);
+  expect(commitsOutOfOrder(commits(1, 2, 2, 4))).toBe(false);
 });
 
 test('a slow start extends every limit that includes a restart', () => {

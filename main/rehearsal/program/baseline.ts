@@ -94,6 +94,23 @@ export function findEarlyCommits(
   return new Set(early.map(({ committedMs }) => committedMs)).size >= earlyCommitsMin ? early : [];
 }
 
+/**
+ * Whether offsets repeatedly move backwards, which means that workers commit their own records as they finish. Such a
+ * program can commit past an unfinished record, even if no commit in a small sample did.
+ */
+export function commitsOutOfOrder(commits: readonly ObservedCommit[]): boolean {
+  const latest = new Map<string, number>();
+  let regressions = 0;
+  for (const { group, topic, partition, firstOffset, offset } of commits.toSorted((a, b) => a.atMs - b.atMs)) {
+    // A share group acknowledges single records, in any order.
+    if (firstOffset > 0) continue;
+    const place = `${group} ${topic} ${partition}`;
+    if (offset < (latest.get(place) ?? 0)) regressions += 1;
+    latest.set(place, offset);
+  }
+  return regressions >= earlyCommitsMin;
+}
+
 function distinct(patterns: readonly ResultCounts[]): readonly ResultCounts[] {
   return patterns.filter((one, index) => patterns.findIndex((other) => isSamePattern(one, other)) === index);
 }

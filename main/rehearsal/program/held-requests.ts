@@ -6,6 +6,7 @@ import type { ProgramUnderTest } from './program-under-test.ts';
 
 /** Holds are always ended explicitly. This limit only has to outlast the start of a slow program. */
 const holdMsMax = 600_000;
+const watchMs = 3;
 
 /** The same fault on every running broker, because any of them may receive the request. */
 export class BrokerFaults {
@@ -56,7 +57,7 @@ export class BrokerFaults {
 export async function catchMessage(
   program: ProgramUnderTest,
   holds: BrokerFaults,
-  { api, when }: ProbeMoment,
+  { disturbance, api, when }: ProbeMoment,
   isAtStart: boolean,
 ): Promise<ActiveFault | null> {
   const message = when === 'before' ? 'request' : 'answer';
@@ -81,8 +82,27 @@ export async function catchMessage(
   const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
   // A program that is processing records again has finished its startup without the request.
   const isPastStart = (): boolean => isAtStart && program.handlesAllSince(program.instances.startedMs);
-  await awaitRequest(program, () => find() !== null || isPastStart());
+  const stopWatching = disturbance === 'kill' && when === 'after' ? killOnceHeld(program, find) : null;
+  try {
+    await awaitRequest(program, () => find() !== null || isPastStart());
+  } finally {
+    stopWatching?.();
+  }
   return find();
+}
+
+/**
+ * Kills the program as soon as a message is held. A program that commits in the background keeps working meanwhile, and
+ * would finish the committed records during one slow poll of the results. Returns a function that stops watching.
+ */
+function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
+  const { clock } = world.runtime;
+  const check = (): void => {
+    if (find() === null) timer = clock.at(clock.monotonicMs() + watchMs, check);
+    else void instances.kill();
+  };
+  let timer = clock.at(clock.monotonicMs(), check);
+  return () => timer.cancel();
 }
 
 /** Waits for a request that the program sends regularly. The time that a process needs to start is not counted. */

@@ -47,6 +47,13 @@ export function explainNotReady(
   if (unread !== undefined) {
     return new ProgramNotReadyError(`the program connected but read nothing from ${unread}${output}`, 'is --in right?');
   }
+  const written = [...results.copies.values()].flat();
+  if (written.some(({ topic }) => topic === null || plan.outputs.includes(topic))) {
+    return new ProgramNotReadyError(
+      `the program wrote results, but not for every input partition${output}`,
+      'it may be stuck, or read only some partitions; if it reads one, use --partitions 1',
+    );
+  }
   const where = to === '' ? 'the check found no result' : `nothing was written to ${to}`;
   const action = from === '' ? 'accepts records' : `reads ${from}`;
   return new ProgramNotReadyError(`the program ${action}, but ${where}${output}`, 'is --out right?');

@@ -22,7 +22,7 @@ export type Patience = {
 export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, paceMs: 300, commitDelayMs: 5000 };
 
 /** A longer delay between a result and its commit means that the program commits on a timer. */
-const timerCommitFromMs = 400;
+export const timerCommitFromMs = 400;
 /** Most clients commit automatically every 5 s. */
 const usualCommitIntervalMs = 5000;
 /** A held write must be released before clients give up on it. */

@@ -74,6 +74,13 @@ export class RequestLog {
     return this.#inFlight.size > 0 ? 0 : nowMs - this.lastRequestMs;
   }
 
+  /** Returns the wall-clock time of the first request after `sinceMs`, or Infinity if there is none. */
+  firstRequestAfter(sinceMs: number): number {
+    let firstMs = Infinity;
+    for (const { wallMs } of this.requests.values()) if (wallMs > sinceMs) firstMs = Math.min(firstMs, wallMs);
+    return firstMs;
+  }
+
   /** Whether a Produce request is in flight. */
   get isWriting(): boolean {
     return [...this.#inFlight.values()].some(({ api }) => api === 'Produce');

@@ -5,6 +5,7 @@ import type { ProbeMoment } from '../../contract/probe-views.ts';
 import { injectDisturbance } from './disturbance.ts';
 import type { OutcomeCounts } from './judge.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
+import type { ProgramResult } from './results.ts';
 
 export type ProgramTrialResult = {
   /** The wall-clock time at which a broker intercepted the targeted request, or null if the program never sent it. */
@@ -44,6 +45,7 @@ export async function runTrial(
   const ended = instances.ended;
   feed.flow();
   const strike = await injectDisturbance(program, moment, isAtStart);
+  const restartedMs = instances.startedMs;
   const struckMs = strike?.atMs ?? null;
   const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
   // Stopping is a legitimate response to a fatal error, so it is neither awaited for long nor counted as a stall.
@@ -63,10 +65,12 @@ export async function runTrial(
   if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
     await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
   }
+  // A write that was in flight at the kill may be appended shortly after it, but not after the new process has connected.
+  const resumedMs = program.conversation.firstRequestAfter(restartedMs);
+  const isFromNewProcess = ({ topic, absentUntilMs }: ProgramResult): boolean =>
+    absentUntilMs > (topic === null ? lastMs : resumedMs);
   const hasRecoveredCommitted = (strike?.exposed ?? []).some(
-    (record) =>
-      !ledger.wasForwarded(record) &&
-      ledger.resultsOf(record).some(({ absentUntilMs }) => absentUntilMs > lastMs + program.times.startMs / 2),
+    (record) => !ledger.wasForwarded(record) && ledger.resultsOf(record).some(isFromNewProcess),
   );
   return {
     struckMs,

@@ -1,6 +1,13 @@
 // Observes a program without faults, to learn what its normal results and times are.
 
-import { chooseControls, findEarlyCommits, learnPatterns, measureTimes, type EarlyCommit } from './baseline.ts';
+import {
+  chooseControls,
+  commitsOutOfOrder,
+  findEarlyCommits,
+  learnPatterns,
+  measureTimes,
+  type EarlyCommit,
+} from './baseline.ts';
 import type { ResultCounts } from './judge.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import type { InputRecord } from './record-feed.ts';
@@ -12,11 +19,14 @@ export type Baseline = {
   /** Describes why a missing result proves nothing for this program. Null if its results are repeatable. */
   readonly irregularity: string | null;
   readonly earlyCommits: readonly EarlyCommit[];
+  readonly commitsOutOfOrder: boolean;
 };
 
 /** The sample has this many records, or fewer if the program needs longer than `sampleMsMax` for them. */
 const sampleSize = 48;
 const sampleMsMax = 6000;
+/** A program with several workers is observed this much longer, because only some of its commits may be early. */
+const workerPoolMs = 15_000;
 /** How long to wait for the first commit. Kafka Streams commits every 30 s by default. */
 const firstCommitMsMax = 35_000;
 
@@ -31,6 +41,10 @@ export async function observeUndisturbed(program: ProgramUnderTest, startMs: num
   const hasSample = (): boolean =>
     ledger.records.length >= (clock.monotonicMs() < untilMs ? sampleSize : 2 * feed.partitionCount);
   if (!(await program.waitFor(hasSample, () => feed.records.size))) return null;
+  const direct = ledger.records.filter((record) => !ledger.wasForwarded(record));
+  if (ledger.count(direct).outOfOrder > 1 || commitsOutOfOrder(conversation.commits)) {
+    await program.pollUntil(() => findEarlyCommitsOf(program, ledger.records).length > 0, workerPoolMs);
+  }
   await feed.pause();
   const { records } = ledger;
   const hasGroup = plan.inputs.some((topic) => conversation.readers.has(topic) || positions.hasCommitted(topic));
@@ -47,12 +61,20 @@ export async function observeUndisturbed(program: ProgramUnderTest, startMs: num
   if (!(await finish(controlled.flatMap((record) => ledger.controlOf(record) ?? [])))) return null;
 
   program.times = measureTimes(evidence(), conversation.commits, startMs);
-  const direct = records.filter((record) => !ledger.wasForwarded(record));
-  const earlyCommits = findEarlyCommits(
+  return {
+    ...learnPatterns(evidence()),
+    records,
+    earlyCommits: findEarlyCommitsOf(program, records),
+    commitsOutOfOrder: commitsOutOfOrder(conversation.commits),
+  };
+}
+
+function findEarlyCommitsOf(program: ProgramUnderTest, records: readonly InputRecord[]): readonly EarlyCommit[] {
+  const direct = records.filter((record) => !program.ledger.wasForwarded(record));
+  return findEarlyCommits(
     direct.map((record) => ({ ...record, absentUntilMs: findAbsenceEnd(program, record) })),
-    conversation.commits,
+    program.conversation.commits,
   );
-  return { ...learnPatterns(evidence()), records, earlyCommits };
 }
 
 /** Returns the latest time at which one of the record's results is known not to have existed. */
