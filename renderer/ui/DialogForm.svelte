@@ -5,7 +5,7 @@
   Classes for children: `wide` spans all columns, `note` is secondary text, and `consequences` lists what will happen.
 -->
 <script lang="ts">
-  import { onDestroy, type Snippet } from 'svelte';
+  import { onDestroy, tick, type Snippet } from 'svelte';
   import type { Refusal } from '../../main/contract/contract.ts';
   import { toRefusal } from '../engine/engine-link.ts';
   import Button from './Button.svelte';
@@ -57,7 +57,7 @@
       event.currentTarget.querySelector<HTMLElement>(':is(input, select, textarea):invalid')?.focus();
       return;
     }
-    const what = submit ?? '';
+    const [form, what] = [event.currentTarget, submit ?? ''];
     sending = true;
     refusal = null;
     try {
@@ -65,6 +65,8 @@
     } catch (error) {
       if (isClosed) reportLateRefusal(`“${what}” failed`, toRefusal(error));
       else refusal = toRefusal(error);
+      // In a form that scrolls, the error would otherwise be hidden behind the footer.
+      void tick().then(() => form.querySelector(':scope > .refusal')?.scrollIntoView({ block: 'center' }));
     } finally {
       sending = false;
     }

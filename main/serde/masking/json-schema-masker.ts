@@ -59,7 +59,7 @@ export class JsonSchemaMasker {
     };
   }
 
-  /** Adds the schema and all that apply with it. Of several alternatives, the one that the original matches applies. */
+  /** Collects the schema and those that apply with it. For `anyOf` and `oneOf`, that is the original’s branch. */
   #collect(schema: AnySchema | undefined, value: unknown, schemas: Set<Schema>): void {
     if (typeof schema !== 'object' || schemas.has(schema)) return;
     schemas.add(schema);

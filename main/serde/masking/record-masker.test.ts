@@ -190,6 +190,7 @@ test('different short keys never get the same mask, which would let compaction d
   const masker = maskerOf(only('value'));
   const numbers = Array.from({ length: 300 }, (_, index) => String(index - 100));
   const keys = [...numbers, ...numbers.map((number) => `u${number}`), ...'0123456789'.replace(/./g, '0$& ').split(' ')];
+  keys.push(...numbers.map((_, index) => String.fromCharCode(0x738b + index)), 'Jörg', 'Jürg', 'Ян', 'Ия');
   const masked = keys.map((key) => maskPlain(masker, key));
   expect(new Set(masked).size).toBe(keys.length);
   expect(keys.filter((key, index) => key !== '' && masked[index] === key)).toEqual([]);

@@ -62,11 +62,39 @@ function maskCharacters(masks: ValueMasks, text: string): string {
   const characters = [...text];
   const alphabets = characters.map((each) => {
     if (each >= '0' && each <= '9') return digits;
-    if (each !== each.toLowerCase()) return upperCase;
-    return (each >= 'a' && each <= 'z') || each > '\x7f' ? lowerCase : each;
+    if (each >= 'A' && each <= 'Z') return upperCase;
+    if (each >= 'a' && each <= 'z') return lowerCase;
+    return each > '\x7f' ? alphabetOf(each) : each;
   });
   const isAllKept = alphabets.every((alphabet) => alphabet.length === 1);
   return replaceCharacters(masks, characters, isAllKept ? alphabets.map(() => lowerCase) : alphabets);
+}
+
+/** The first and last code points of the Chinese characters and of the Korean syllables. */
+const largeScripts = [
+  [0x4e00, 0x9fa5],
+  [0xac00, 0xd7a3],
+] as const;
+const letterKinds = [/\p{Lu}/gu, /\p{Ll}/gu, /\p{Lo}/gu];
+const alphabetSizeMin = 10;
+const scriptAlphabets = new Map<string, string>();
+
+/**
+ * Returns the letters of the same kind from a non-ASCII character's part of Unicode, or else the Latin letters. If all
+ * letters were replaced with Latin ones, the many short names of a large script would have to share few masks.
+ */
+function alphabetOf(character: string): string {
+  const code = character.codePointAt(0) ?? 0;
+  const kind = letterKinds.find((each) => character.match(each) !== null);
+  if (kind === undefined || code > 0xffff) return lowerCase;
+  const [first, last] = largeScripts.find(([from, to]) => code >= from && code <= to) ?? [code & ~0x7f, code | 0x7f];
+  const key = `${first} ${kind.source}`;
+  if (!scriptAlphabets.has(key)) {
+    const block = Array.from({ length: last - first + 1 }, (_, at) => String.fromCharCode(first + at)).join('');
+    const letters = block.match(kind) ?? [];
+    scriptAlphabets.set(key, letters.length < alphabetSizeMin ? lowerCase : letters.join(''));
+  }
+  return scriptAlphabets.get(key) ?? lowerCase;
 }
 
 /** Replaces each character with one from the alphabet at its position. */
@@ -74,8 +102,9 @@ function replaceCharacters(masks: ValueMasks, characters: readonly string[], alp
   const places = alphabets.map((alphabet, at) => alphabet.indexOf(characters[at] ?? ''));
   if (characters.length > permutedLengthMax || places.includes(-1)) {
     const random = masks.permutation.random(`text ${characters.join('')}`);
-    const bytes = random.bytes(characters.length);
-    return alphabets.map((alphabet, at) => alphabet[(bytes[at] ?? 0) % alphabet.length]).join('');
+    return alphabets
+      .map((alphabet) => (alphabet.length > 1 ? alphabet[random.below(alphabet.length)] : alphabet))
+      .join('');
   }
   // Read the characters as the digits of one number, permute that number, and write it back.
   let [value, size] = [0n, 1n];

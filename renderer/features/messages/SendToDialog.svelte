@@ -54,6 +54,7 @@
     const { request } = linkForWorkspace(link, clusterId).bridge;
     return { request, hasRegistry: Boolean(snapshot.value?.view.schemaRegistryUrl) };
   });
+  const hasClusterChoice = $derived(otherWorkspaces.length > 0 || other !== null);
   let registersSchemas = $state(false);
   let masking = $state.raw<Masking | null>(null);
   let isMaskingValid = $state(true);
@@ -167,8 +168,8 @@
     close="Close"
     disabled={sendable.length === 0 || target === '' || isCheckingSchema || !isMaskingValid}
   >
-    <fieldset disabled={running !== null}>
-      {#if otherWorkspaces.length > 0 || other !== null}
+    <fieldset class:two={masking !== null} disabled={running !== null}>
+      {#if hasClusterChoice}
         <Field label="Cluster">
           {#snippet control(props)}
             <select {...props} value={clusterId} onchange={(event) => chooseCluster(event.currentTarget.value)}>
@@ -185,7 +186,7 @@
           refusal={snapshot.refusal}
           onretry={loadOther}
         />{/if}
-      <Field label="Topic">
+      <Field label="Topic" wide={!hasClusterChoice}>
         {#snippet control(props)}
           <select {...props} bind:value={target}>
             <option value="" disabled>Choose a topic</option>
@@ -241,7 +242,9 @@
       </p>
     {/if}
     {#each unwritten as [reason, { length }] (reason)}
-      <p class="lost" role="alert">{reason} ({plural(length, 'message')})</p>
+      <p class="lost" role="alert" {@attach (node) => node.scrollIntoView({ block: 'center' })}>
+        {reason} ({plural(length, 'message')})
+      </p>
     {/each}
     {#snippet before()}
       {#if running}
@@ -253,7 +256,9 @@
           oncancel={() => running?.abort()}
         />
       {:else if results.length > 0}
-        <span class="ok" role="status">{plural(written, 'message')} written to {sentName}</span>
+        <span class={written === results.length ? 'ok' : 'lost'} role="status"
+          >{plural(written, 'message')} written to {sentName}</span
+        >
         <Button size="small" onclick={showSent}>Show them</Button>
       {/if}
     {/snippet}
@@ -268,6 +273,10 @@
     padding: 0;
     border: 0;
     min-width: 0;
+  }
+  fieldset.two {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 8px 12px;
   }
   .ok {
     color: var(--ok-text);

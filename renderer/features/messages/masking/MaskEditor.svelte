@@ -53,7 +53,7 @@
   }
 </script>
 
-<div class="editor wide" role="group" aria-label="Masking">
+<div class="editor" role="group" aria-label="Masking">
   <div class="modes">
     <Segmented label="Masking mode" choices={modes} value={mode} onchange={(one) => (mode = one)} />
   </div>
@@ -82,7 +82,7 @@
       >
         {#snippet control(props)}
           <input {...props} type="password" autocomplete="off" placeholder="random" bind:value={typedSecret} />
-          <p class="quiet">The same secret gives the same masks in a later copy.</p>
+          <p class="quiet">Reuse a secret to get the same masks again.</p>
         {/snippet}
       </Field>
     </div>
@@ -98,6 +98,7 @@
 
 <style>
   .editor {
+    grid-column: 1 / -1;
     display: grid;
     gap: 10px;
     min-width: 0;

@@ -1,0 +1,25 @@
+// Searches every file below a directory for text. Log segments are also searched after decompression, because a
+// compressed batch would hide the text from a plain search.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
+import { batchesIn } from '../../main/wire/records/record-batch.ts';
+import { recordsOf } from '../../main/wire/records/record.ts';
+
+export async function searchFiles(
+  directory: string,
+  texts: readonly string[],
+): Promise<{ readonly files: number; readonly found: readonly string[] }> {
+  await prepareCompression();
+  const entries = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  const found = new Set<string>();
+  for (const { parentPath, name } of entries) {
+    const bytes = readFileSync(join(parentPath, name));
+    const records = /^\d{20}\.log$/.test(name) ? [...batchesIn(bytes)].flatMap((batch) => [...recordsOf(batch)]) : [];
+    const parts = records.flatMap(({ key, value, headers }) => [key, value, ...headers.map((each) => each.value)]);
+    const contents = Buffer.concat([bytes, ...parts.filter((part) => part !== null)]);
+    for (const text of texts) if (contents.includes(text)) found.add(text);
+  }
+  return { files: entries.length, found: [...found] };
+}

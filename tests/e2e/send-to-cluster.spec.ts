@@ -1,0 +1,79 @@
+// Tests that records are never read under another registry's schema of the same id, whether they are sent or imported.
+
+import { expect, test } from '@playwright/test';
+import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
+import { expectAccessible } from '../support/accessible.ts';
+import { eventually, TestCluster } from '../support/cluster.ts';
+import { ContractClient } from '../support/contract-client.ts';
+
+const schemaWith = (...names: string[]) => ({
+  subject: 'users-value',
+  kind: 'AVRO' as const,
+  text: JSON.stringify({ type: 'record', name: 'User', fields: names.map((name) => ({ name, type: 'string' })) }),
+  references: [],
+});
+
+test('Send to masks records for another cluster, and Import questions foreign schema ids @extended', async ({
+  page,
+}) => {
+  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  const client = await ContractClient.connect(cluster.ready.uiUrl ?? '');
+  try {
+    const local = { brokers: 1, racks: [], profile: 'laptop' as const, port: null, configs: {}, schemaRegistry: true };
+    const { id } = await client.request('workspaces.create', {
+      name: 'Sandbox',
+      settings: { kind: 'local', ...local },
+      secrets: {},
+    });
+    await client.request('workspaces.start', { id });
+    await eventually('the second cluster runs', async () =>
+      (await client.request('workspaces.list', {})).workspaces.every(({ state }) => state === 'running'),
+    );
+    for (const workspace of [undefined, id]) {
+      await client.request('topic.create', { topic: 'users', partitions: 1, configs: {} }, workspace);
+    }
+    await client.request('schemas.register', schemaWith('email', 'plan'));
+    await client.request('schemas.register', { ...schemaWith('city', 'country'), subject: 'places-value' }, id);
+    const framed = addConfluentFraming(1, null, Buffer.from('\x1eada@example.com\x08gold'));
+    const value = Buffer.from(framed).toString('base64');
+    const records = [{ partition: 0, key: btoa('u1'), value, headers: [], timestamp: null }];
+    await client.request('messages.produceMany', { topic: 'users', compression: 'none', acks: -1, records });
+
+    const dialog = page.getByRole('dialog');
+    const send = dialog.getByRole('button', { name: 'Send', exact: true });
+    await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/users`);
+    await page.getByRole('row', { name: 'u1' }).getByRole('checkbox').check();
+    await page.getByRole('button', { name: 'Send to…' }).click();
+    await dialog.getByLabel('Cluster').selectOption('Sandbox');
+    await dialog.getByLabel('Topic', { exact: true }).selectOption('users');
+    await dialog.getByRole('button', { name: 'Mask these fields' }).click();
+    await dialog.getByLabel('Fields to mask').fill('emial');
+    await expect(dialog.getByText('matches emial')).toBeVisible();
+    await send.click();
+    await expect(dialog.getByText('Nothing was sent')).toBeInViewport();
+
+    await dialog.getByLabel('Fields to mask').fill('');
+    await dialog.getByRole('button', { name: 'Mask value.email' }).click();
+    await expect(dialog.getByRole('region', { name: 'Mask preview' }).getByText('ada@example.com')).toHaveCount(1);
+    await expectAccessible(page, '', '[role="dialog"]');
+    await send.click();
+    await expect(dialog.getByText('which the target’s registry does not have')).toBeInViewport();
+    await dialog.getByRole('switch', { name: 'Register schemas' }).click();
+    await send.click();
+    await expect(dialog.getByText('1 message written to users on Sandbox')).toBeVisible();
+    await dialog.getByRole('button', { name: 'Show them' }).click();
+    await expect(page.getByRole('row', { name: 'u1' })).toContainText(/"email":"(?!ada@)\w{3}@.*"plan":"gold"/);
+
+    await page.getByRole('button', { name: 'Import' }).first().click();
+    const exported = { key: 'u2', value: { base64: value, decoded: { email: 'ada@example.com', plan: 'gold' } } };
+    await dialog.getByRole('textbox', { name: 'Records', exact: true }).fill(JSON.stringify(exported));
+    await dialog.getByRole('button', { name: 'Import 1' }).click();
+    await expect(dialog.getByText('its value differs from "decoded"')).toBeVisible();
+    await dialog.getByLabel('Write the bytes unchanged').check();
+    await dialog.getByRole('button', { name: 'Continue' }).click();
+    await expect(dialog.getByText('0 @ 1')).toBeVisible();
+  } finally {
+    client.close();
+    await cluster.down();
+  }
+});
