@@ -56,6 +56,7 @@ test('clones a cluster with masked records, stops and resumes, and compares the 
   await clusters.choose('Ephemeral cluster', 'Compare with');
   await dialog.getByRole('button', { name: 'Compare' }).click();
   await expect(dialog.getByRole('row', { name: /later/ })).toContainText('exists');
-  await expect(dialog).toContainText('1 difference in 2 topics');
+  await expect(dialog.getByRole('row', { name: /people/ })).toContainText('preallocate');
+  await expect(dialog).toContainText('2 differences in 2 topics');
   await expectAccessible(page, 'the comparison', '[role=dialog]');
 });
