@@ -75,12 +75,15 @@ export type ProbeMomentResult = {
   readonly moment: ProbeMoment;
   /**
    * `sound` means that the delivery guarantee held, and `broken` that it did not. `not reached` means that the program
-   * never sent the request. `undecided` means that the trial produced no evidence either way, and `note` gives the reason.
+   * never sent the request. `undecided` means that the trial produced no evidence either way, and `note` gives the
+   * reason.
    */
   readonly outcome: 'sound' | 'broken' | 'not reached' | 'undecided';
   /** Why the trial is undecided, or an observation that does not violate the guarantee. */
   readonly note?: string;
-  /** How often the fault was injected, and how many of those attempts violated the guarantee. Absent in older reports. */
+  /**
+   * How often the fault was injected, and how many of those attempts violated the guarantee. Absent in older reports.
+   */
   readonly attempts?: number;
   readonly failedAttempts?: number;
   readonly elapsedMs: number;

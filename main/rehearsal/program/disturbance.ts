@@ -1,5 +1,5 @@
-// Injects one fault into a program. Most faults wait until a broker intercepts the chosen request, and then kill or freeze
-// a process, or drop or delay the message. Afterwards the program and all brokers are running.
+// Injects one fault into a program. Most faults wait until a broker intercepts the chosen request, and then kill or
+// freeze a process, or drop or delay the message. Afterwards the program and all brokers are running.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';

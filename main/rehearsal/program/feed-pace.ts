@@ -1,5 +1,5 @@
-// Decides how many records the feed may write to a partition. The program always has a few records waiting, but never so
-// many that a slow program needs long to catch up.
+// Decides how many records the feed may write to a partition. The program always has a few records waiting, but never
+// so many that a slow program needs long to catch up.
 
 import { inputPartitionName, type InputPartition, type InputRecord } from './record-feed.ts';
 

@@ -51,8 +51,8 @@ export class BrokerFaults {
 }
 
 /**
- * Returns the fault that caught the message, or null if the program did not send it. The holds on the other brokers stay
- * in `holds` until the caller ends them. `isAtStart` means that the request is sent only at startup.
+ * Returns the fault that caught the message, or null if the program did not send it. The holds on the other brokers
+ * stay in `holds` until the caller ends them. `isAtStart` means that the request is sent only at startup.
  */
 export async function catchMessage(
   program: ProgramUnderTest,

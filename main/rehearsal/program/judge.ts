@@ -21,7 +21,9 @@ export type RecordEvidence = {
   /** Null if the record was never acknowledged, in which case the program may never see it. */
   readonly offset: number | null;
   readonly sentMs: number;
-  /** The record's results, without those in topics that the program only passes records through, such as retry topics. */
+  /**
+   * The record's results, without those in topics that the program only passes records through, such as retry topics.
+   */
   readonly results: readonly JudgedResult[];
   /** Whether the program has committed past the record, and all results written until then have been read. */
   readonly isFinished: boolean;
@@ -69,8 +71,8 @@ export function judgeRecord(record: RecordEvidence, rules: JudgingRules): Record
 }
 
 /**
- * Counts the outcomes of a trial. `before` maps each record that an earlier trial has judged to the number of duplicates
- * that it had then, because this trial may cause such a record to be processed again.
+ * Counts the outcomes of a trial. `before` maps each record that an earlier trial has judged to the number of
+ * duplicates that it had then, because this trial may cause such a record to be processed again.
  */
 export function countOutcomes(
   records: readonly RecordEvidence[],

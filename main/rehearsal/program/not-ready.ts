@@ -1,7 +1,7 @@
 // Explains why a program cannot be observed.
 
 import { exitText } from './instances.ts';
-import type { ProgramUnderTest } from './program-under-test.ts';
+import type { ObservedProgram } from './observed-program.ts';
 
 /** The program cannot be observed, because it does not start or its results cannot be found. */
 export class ProgramNotReadyError extends Error {
@@ -16,7 +16,7 @@ export class ProgramNotReadyError extends Error {
 
 /** `commandFailure` describes a failing `send` or `check` command. */
 export function explainNotReady(
-  { instances, plan, conversation, results }: ProgramUnderTest,
+  { instances, plan, conversation, results }: ObservedProgram,
   waitedMs: number,
   commandFailure: string | null,
 ): ProgramNotReadyError {

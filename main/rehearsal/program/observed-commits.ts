@@ -1,4 +1,5 @@
-// Extracts offset commits and share acknowledgements from decoded requests, and finds the one that covers a record. Pure.
+// Extracts offset commits and share acknowledgements from decoded requests, and finds the one that covers a record.
+// Pure.
 
 import type { MessageField } from '../../contract/request-views.ts';
 

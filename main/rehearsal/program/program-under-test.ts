@@ -12,6 +12,7 @@ import type { ProgramInstances } from './instances.ts';
 import type { OutcomeCounts } from './judge.ts';
 import { findProgramGroups, listGroupMembers, removeGroupMembers } from './members.ts';
 import { explainNotReady, ProgramNotReadyError } from './not-ready.ts';
+import type { Condition, ObservedProgram } from './observed-program.ts';
 import { assumedTimes, derivePatience, type Patience } from './patience.ts';
 import { ProgramIo } from './program-io.ts';
 import type { ProgramPlan } from './program-plan.ts';
@@ -38,8 +39,6 @@ export type ProgramUnderTestOptions = {
   readonly onPoll?: (subject: ProgramUnderTest) => void;
 };
 
-type Condition = () => boolean | Promise<boolean>;
-
 const pollMs = 40;
 const positionsEveryMs = 150;
 /** A slower poll means that the machine is overloaded, so only this much of it is counted against the program. */
@@ -52,7 +51,7 @@ const stallPeriodsMax = 4;
 /** Internal topics, the registry's topic and the state of Kafka Streams hold no results. */
 const stateTopic = /^_|-changelog$/;
 
-export class ProgramUnderTest {
+export class ProgramUnderTest implements ObservedProgram {
   readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
   readonly feed: RecordFeed;
@@ -215,8 +214,8 @@ export class ProgramUnderTest {
   }
 
   /**
-   * Waits for a condition while the value of `progress` keeps changing. Returns false if the program stalls: it makes no
-   * progress for `limitMs`, or it has also stopped sending requests, or it has exited and is not restarted.
+   * Waits for a condition while the value of `progress` keeps changing. Returns false if the program stalls: it makes
+   * no progress for `limitMs`, or it has also stopped sending requests, or it has exited and is not restarted.
    */
   async waitFor(
     isMet: Condition,
@@ -289,7 +288,9 @@ export class ProgramUnderTest {
     return handled.size >= Math.max(1, this.feed.partitionCount);
   }
 
-  /** Whether there is a result in an output topic or in the check's list, and not only in topics that were discovered. */
+  /**
+   * Whether there is a result in an output topic or in the check's list, and not only in topics that were discovered.
+   */
   get #hasDeclaredResults(): boolean {
     const results = [...this.results.copies.values()].flat();
     return results.some(({ topic }) => topic === null || this.plan.outputs.includes(topic));

@@ -113,8 +113,8 @@ export class RecordLedger {
   }
 
   /**
-   * Ends a trial that covers these records. The returned function counts its outcomes, and takes into account the results
-   * of supposedly lost records that have arrived since.
+   * Ends a trial that covers these records. The returned function counts its outcomes, and takes into account the
+   * results of supposedly lost records that have arrived since.
    */
   endTrial(records: readonly InputRecord[]): () => OutcomeCounts {
     const before = this.#judged;

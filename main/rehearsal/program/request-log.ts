@@ -1,4 +1,4 @@
-// Collects the requests that the program sends to the brokers, and what they reveal: its commits, its groups, the topics
+// Collects the requests that the program sends to the brokers. They reveal its commits, its groups, the topics
 // that it writes, and its producer settings. Brokers report only a sample of a burst of requests, so a request in this
 // log is evidence, but the absence of one is not.
 

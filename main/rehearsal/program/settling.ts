@@ -2,7 +2,7 @@
 // the program has committed past it and every result written until then has been read, and then it needs a control.
 
 import { slowPaceMs } from './feed-pace.ts';
-import type { ProgramUnderTest } from './program-under-test.ts';
+import type { ObservedProgram } from './observed-program.ts';
 import { inputPartitionName, type InputRecord } from './record-feed.ts';
 
 /** The most records that one partition gets at once in order to fill a batch. */
@@ -10,7 +10,7 @@ const fillerMax = 32;
 
 /** Waits until every record has a verdict, and sends the controls that this requires. False if the program stalls. */
 export async function awaitVerdicts(
-  program: ProgramUnderTest,
+  program: ObservedProgram,
   records: readonly InputRecord[],
   limitMs?: number,
 ): Promise<boolean> {
@@ -27,7 +27,7 @@ export async function awaitVerdicts(
 }
 
 /** Returns false if the program does not accept a control. */
-export async function sendControls(program: ProgramUnderTest, records: readonly InputRecord[]): Promise<boolean> {
+export async function sendControls(program: ObservedProgram, records: readonly InputRecord[]): Promise<boolean> {
   for (const record of records) {
     const isSent = await program.waitFor(async () => {
       const control = await program.feed.writeOne(record, record.number);
@@ -41,7 +41,7 @@ export async function sendControls(program: ProgramUnderTest, records: readonly 
 
 /** Marks the awaited records as finished as the evidence arrives, until none is left. False if the program stalls. */
 export function awaitFinished(
-  program: ProgramUnderTest,
+  program: ObservedProgram,
   findAwaited: () => readonly InputRecord[],
   limitMs?: number,
 ): Promise<boolean> {
@@ -59,8 +59,8 @@ export function awaitFinished(
     }
     const graceMs = program.lateResultMs;
     const due = awaited.filter(({ id }) => nowMs - (passedMs.get(id) ?? Infinity) >= graceMs);
-    // The offsets were read before the results, so every result that preceded the commit is seen. Those results may show
-    // that the record was forwarded to a retry topic, which is why `isPassed` is checked again.
+    // The offsets were read before the results, so every result that preceded the commit is seen. Those results may
+    // show that the record was forwarded to a retry topic, which is why `isPassed` is checked again.
     if (due.length > 0 && !conversation.isWriting && (await results.readToEnd())) {
       for (const record of due) if (ledger.isPassed(record)) ledger.markFinished(record);
     }
@@ -76,10 +76,10 @@ export function awaitFinished(
 }
 
 /**
- * Returns a function that writes more records behind those that are stuck, at doubling intervals. Some programs flush or
- * commit only when a batch is full, or commit a filtered record only together with the next one.
+ * Returns a function that writes more records behind those that are stuck, at doubling intervals. Some programs flush
+ * or commit only when a batch is full, or commit a filtered record only together with the next one.
  */
-function createFiller(program: ProgramUnderTest): (stuck: readonly InputRecord[], progress: string) => Promise<void> {
+function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[], progress: string) => Promise<void> {
   const { clock } = program.world.runtime;
   let [seen, sinceMs, factor] = ['', 0, 1];
   return async (stuck, progress) => {

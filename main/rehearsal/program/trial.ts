@@ -65,7 +65,8 @@ export async function runTrial(
   if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
     await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
   }
-  // A write that was in flight at the kill may be appended shortly after it, but not after the new process has connected.
+  // A write that was in flight at the kill may be appended shortly after it, but not after the new process has
+  // connected.
   const resumedMs = program.conversation.firstRequestAfter(restartedMs);
   const isFromNewProcess = ({ topic, absentUntilMs }: ProgramResult): boolean =>
     absentUntilMs > (topic === null ? lastMs : resumedMs);

@@ -9,7 +9,7 @@ import {
   type EarlyCommit,
 } from './baseline.ts';
 import type { ResultCounts } from './judge.ts';
-import type { ProgramUnderTest } from './program-under-test.ts';
+import type { ObservedProgram } from './observed-program.ts';
 import type { InputRecord } from './record-feed.ts';
 import { awaitFinished, sendControls } from './settling.ts';
 
@@ -31,7 +31,7 @@ const workerPoolMs = 15_000;
 const firstCommitMsMax = 35_000;
 
 /** Returns null if the program stalls. `startMs` is the time that it took to start. */
-export async function observeUndisturbed(program: ProgramUnderTest, startMs: number): Promise<Baseline | null> {
+export async function observeUndisturbed(program: ObservedProgram, startMs: number): Promise<Baseline | null> {
   const { feed, ledger, conversation, positions, plan } = program;
   const { clock } = program.world.runtime;
   // A program that starts at the end of the log skips the records that were written before it joined.
@@ -69,7 +69,7 @@ export async function observeUndisturbed(program: ProgramUnderTest, startMs: num
   };
 }
 
-function findEarlyCommitsOf(program: ProgramUnderTest, records: readonly InputRecord[]): readonly EarlyCommit[] {
+function findEarlyCommitsOf(program: ObservedProgram, records: readonly InputRecord[]): readonly EarlyCommit[] {
   const direct = records.filter((record) => !program.ledger.wasForwarded(record));
   return findEarlyCommits(
     direct.map((record) => ({ ...record, absentUntilMs: findAbsenceEnd(program, record) })),
@@ -78,6 +78,6 @@ function findEarlyCommitsOf(program: ProgramUnderTest, records: readonly InputRe
 }
 
 /** Returns the latest time at which one of the record's results is known not to have existed. */
-function findAbsenceEnd({ ledger }: ProgramUnderTest, record: InputRecord): number {
+function findAbsenceEnd({ ledger }: ObservedProgram, record: InputRecord): number {
   return Math.max(0, ...ledger.resultsOf(record).map(({ absentUntilMs }) => absentUntilMs));
 }
