@@ -38,7 +38,12 @@ test('finds that committing before writing loses a record in a crash, and saves 
   expect(code).toBe(1);
 
   expect(await runHighwaterCli('drill', 'run', found)).toMatchObject({ code: 1 });
-  writeFileSync(found, readFileSync(found, 'utf8').replace('commits-first', 'writes-first'));
+  writeFileSync(
+    found,
+    readFileSync(found, 'utf8')
+      .replace('commits-first', 'writes-first')
+      .replace(/tries: \d+/, 'tries: 1'),
+  );
   expect(await runHighwaterCli('drill', 'run', found)).toMatchObject({ code: 0 });
   rmSync(directory, { recursive: true });
 });
