@@ -10,7 +10,7 @@ import { WebSocketServer } from 'ws';
 import { clientMessageBytesMax } from '../../main/contract/contract.ts';
 import { openSession, type AppApi } from '../../main/contract/host.ts';
 import { localWebSocketOrigins } from '../../main/contract/page-policy.ts';
-import { requireUnsharedPort } from '../../main/runtime/node/shared-ports.ts';
+import { requirePortFreeOnOtherAddresses } from '../../main/runtime/node/shared-ports.ts';
 import { buildSecurityHeaders, readRendererFile } from '../renderer-files.ts';
 import { OneTimeCodes } from './entry-codes.ts';
 import { limitUnauthenticatedConnections } from './waiting-connections.ts';
@@ -34,7 +34,7 @@ const headers = buildSecurityHeaders(localWebSocketOrigins);
 
 /** Serves `rendererDir` and the app on 127.0.0.1:`port` (0 picks a free one). */
 export async function startUiServer(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {
-  await requireUnsharedPort('127.0.0.1', options.port);
+  await requirePortFreeOnOtherAddresses('127.0.0.1', options.port);
   const token = randomBytes(24).toString('base64url');
   const sockets = new WebSocketServer({ noServer: true, maxPayload: clientMessageBytesMax, perMessageDeflate: false });
   const codes = new OneTimeCodes();

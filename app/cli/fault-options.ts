@@ -5,12 +5,12 @@ import {
   type FaultParameter,
   faultKindNames,
   makeFault,
-  type NumberParameter,
+  type NumericFaultParameter,
   faultKindDefinition,
-  defaultPeer,
+  defaultFaultPeer,
 } from '../../main/core/fault-kinds.ts';
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
-import { closestName } from '../../main/core/closest-name.ts';
+import { findClosestName } from '../../main/core/closest-name.ts';
 import { stringOption } from './options.ts';
 import { flagOption, valueOption, type OptionDefinitions, type ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
@@ -76,7 +76,7 @@ export function parseFaultKind(name: string, parsed: ParsedArguments): Given {
   const known: readonly Given[] = [...faultKindNames, powerLoss];
   const kind = known.find((each) => each === name);
   if (kind === undefined) {
-    const near = closestName(name, known);
+    const near = findClosestName(name, known);
     throw new UsageError(
       `there is no fault "${name}"${near === null ? `; there are ${known.join(', ')}` : `; did you mean ${near}?`}`,
     );
@@ -145,14 +145,14 @@ function valueOf(kind: FaultKind, amount: FaultParameter, given: string | undefi
   }
 }
 
-function numberOf({ option, unit }: NumberParameter, given: string): number {
+function numberOf({ option, unit }: NumericFaultParameter, given: string): number {
   if (!/^-?\d+(\.\d+)?$/.test(given)) throw new UsageError(`--${option} must be a number, not "${given}"`);
   return unit === 'percent' ? Number(given) / 100 : Number(given);
 }
 
 function peerOf(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
   const given = stringOption(parsed, 'peer');
-  if (given === undefined) return defaultPeer(kind);
+  if (given === undefined) return defaultFaultPeer(kind);
   if (given === 'brokers' || given === 'clients' || given === 'everyone') return given;
   if (/^\d+$/.test(given)) return Number(given);
   throw new UsageError(`--peer must be a broker's id, brokers, clients or everyone, not "${given}"`);

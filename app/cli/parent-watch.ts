@@ -1,7 +1,7 @@
 // Shuts a cluster down when the program that started it ends, so that a killed test runner leaves nothing behind.
 
 import { fstatSync } from 'node:fs';
-import { isRunning, lookUpProcess } from '../../main/runtime/node/process-table.ts';
+import { isProcessRunning, lookUpProcess } from '../../main/runtime/node/process-table.ts';
 import { UsageError } from './usage.ts';
 
 /** The parent process is polled, because there is no portable notification of a parent's exit. */
@@ -16,7 +16,7 @@ export function watchParentExit(onGone: () => void): void {
   const starter = starterAbove(direct);
   const timer = setInterval(() => {
     // An orphaned process gets a new parent, except on Windows, where it keeps the old parent id.
-    if (process.ppid === direct && isRunning(direct) && isRunning(starter)) return;
+    if (process.ppid === direct && isProcessRunning(direct) && isProcessRunning(starter)) return;
     clearInterval(timer);
     onGone();
   }, pollIntervalMs);

@@ -1,6 +1,6 @@
 // The errors that commands report to the user.
 
-import { closestName } from '../../main/core/closest-name.ts';
+import { findClosestName } from '../../main/core/closest-name.ts';
 
 /** Reports an invalid command line. The process exits with code 2. */
 export class UsageError extends Error {
@@ -12,7 +12,7 @@ export class UsageError extends Error {
  * `written`.
  */
 export function didYouMean(written: string, names: readonly string[], format = (name: string) => `"${name}"`): string {
-  const near = closestName(written, names);
+  const near = findClosestName(written, names);
   return near === null ? '' : `; did you mean ${format(near)}?`;
 }
 

@@ -46,7 +46,7 @@ import { BrokerServices } from './services.ts';
 import { SessionLease } from './registration/session-lease.ts';
 import { Telemetry } from './reporting/telemetry.ts';
 import { TopicLogConfigs } from './topic-log-configs.ts';
-import type { MissingLibrary } from '../wire/records/native-library.ts';
+import type { MissingNativeLibrary } from '../wire/records/native-library.ts';
 
 export type RunningBroker = {
   /**
@@ -67,7 +67,7 @@ export type RunningBroker = {
   /** Applies retention to one topic now, ahead of the periodic check. */
   checkRetention(topic: string): void;
   /** Adds a journal event stating that a native library could not be loaded. */
-  noteMissingLibrary(missing: MissingLibrary): void;
+  noteMissingLibrary(missing: MissingNativeLibrary): void;
 };
 
 export type ProcessLogWriter = (text: string) => void;
@@ -284,7 +284,7 @@ class BrokerNode implements RunningBroker {
     if (!this.#isStopping) this.#maintenance?.checkRetention(topic);
   }
 
-  noteMissingLibrary(missing: MissingLibrary): void {
+  noteMissingLibrary(missing: MissingNativeLibrary): void {
     this.#journal.record({ kind: 'library.missing', ...missing });
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createRedactor, hasSecretName, maskConfig, restoreMasks } from './config-secrets.ts';
-import { maskOffsets, serializeOffsets } from './connector-offsets.ts';
+import { createSecretRedactor, hasSecretName, maskConfigSecrets, restoreMaskedValues } from './config-secrets.ts';
+import { maskOffsetSecrets, serializeConnectorOffsets } from './connector-offsets.ts';
 
 test.each([
   ['database.password', 's3cr3t-value', '[hidden]'],
@@ -31,9 +31,9 @@ test.each([
   ['options', '{"user":"ann","password":"s3cr3t-value"}', '{"user":"ann","password":"[hidden]"}'],
 ])('%s=%s is masked, restored, and removed from text', (key, value, masked) => {
   const config = { [key]: value };
-  expect(maskConfig(config, hasSecretName)).toEqual({ [key]: masked });
-  expect(restoreMasks({ [key]: masked }, config)).toEqual(config);
-  expect(createRedactor(config, hasSecretName)(`cannot use ${value}`)).not.toContain('s3cr3t');
+  expect(maskConfigSecrets(config, hasSecretName)).toEqual({ [key]: masked });
+  expect(restoreMaskedValues({ [key]: masked }, config)).toEqual(config);
+  expect(createSecretRedactor(config, hasSecretName)(`cannot use ${value}`)).not.toContain('s3cr3t');
 });
 
 test('placeholders and ordinary values stay readable', () => {
@@ -46,22 +46,24 @@ test('placeholders and ordinary values stay readable', () => {
     'mongodb.uri': 'mongodb://${file:/secrets/db:user}:${file:/secrets/db:password}@db/shop',
     'http.url': 'https://api:8443/users/ann@example.com',
   };
-  expect(maskConfig(config, hasSecretName)).toEqual(config);
+  expect(maskConfigSecrets(config, hasSecretName)).toEqual(config);
 });
 
 test('a value that was edited around its mask is rejected', () => {
   const stored = { url: 'mongodb://ann:hush@db/shop' };
-  expect(() => restoreMasks({ url: 'mongodb://ann:[hidden]@other/shop' }, stored)).toThrow('url contains a mask');
+  expect(() => restoreMaskedValues({ url: 'mongodb://ann:[hidden]@other/shop' }, stored)).toThrow(
+    'url contains a mask',
+  );
 });
 
 test('a short password is removed only as a whole word', () => {
-  expect(createRedactor({ password: 'ab' }, hasSecretName)('table rejects ab')).toBe('table rejects [hidden]');
+  expect(createSecretRedactor({ password: 'ab' }, hasSecretName)('table rejects ab')).toBe('table rejects [hidden]');
 });
 
 test('a password in a source partition is masked, and restored when the offset is changed', () => {
   const current = [{ partition: '{"ns":"mongodb://ann:hush@db/shop"}', offset: '{"n":1}' }];
-  const masked = maskOffsets(current);
+  const masked = maskOffsetSecrets(current);
   expect(masked[0]?.partition).not.toContain('hush');
-  expect(serializeOffsets(masked, current)).toContain('ann:hush@db');
-  expect(() => serializeOffsets(masked, [])).toThrow('contains a mask');
+  expect(serializeConnectorOffsets(masked, current)).toContain('ann:hush@db');
+  expect(() => serializeConnectorOffsets(masked, [])).toThrow('contains a mask');
 });

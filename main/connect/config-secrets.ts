@@ -6,16 +6,16 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import { hiddenSecretPlaceholder as mask, isSecretSetting } from '../core/secret-settings.ts';
 
 /** Returns whether a key's whole value is secret. */
-export type IsSecretKey = (key: string) => boolean;
+export type SecretKeyPredicate = (key: string) => boolean;
 
 /** Names that plugins use for secrets, in addition to those of Kafka's own settings. */
 const secretName =
   /(?:^|[._-])(?:pass|passwd|pwd|authorization|keyfile|user\.info|(?:api|access|account|private|secret|sas)[_-]?key|(?:password|secret|credentials?)[._-](?:json|value|base64)|connection[._-]?string)$/i;
 
-export const hasSecretName: IsSecretKey = (key) => isSecretSetting(key) || secretName.test(key);
+export const hasSecretName: SecretKeyPredicate = (key) => isSecretSetting(key) || secretName.test(key);
 
 const placeholder = /\$\{[^}:]+:[^}]*\}/;
-export const hasPlaceholder = (value: string): boolean => placeholder.test(value);
+export const hasConfigProviderPlaceholder = (value: string): boolean => placeholder.test(value);
 /** A config provider's placeholder, such as `${env:DB_PASSWORD}`, only refers to a secret. */
 const isPlaceholder = (value: string): boolean => placeholder.exec(value)?.[0] === value.trim();
 const unquote = (text: string): string => text.replaceAll(/^["']|["']$/g, '');
@@ -43,12 +43,12 @@ export function maskEmbeddedSecrets(text: string): string {
   );
 }
 
-function maskValue(key: string, value: string, isSecret: IsSecretKey): string {
+function maskValue(key: string, value: string, isSecret: SecretKeyPredicate): string {
   if (value === '' || isPlaceholder(value)) return value;
   return isSecret(key) ? mask : maskEmbeddedSecrets(value);
 }
 
-export function maskConfig(config: ConnectorConfig, isSecret: IsSecretKey): ConnectorConfig {
+export function maskConfigSecrets(config: ConnectorConfig, isSecret: SecretKeyPredicate): ConnectorConfig {
   return Object.fromEntries(Object.entries(config).map(([key, value]) => [key, maskValue(key, value, isSecret)]));
 }
 
@@ -56,7 +56,7 @@ export function maskConfig(config: ConnectorConfig, isSecret: IsSecretKey): Conn
 const distinctiveLengthMin = 6;
 
 /** Returns a function that removes the config's secrets from a trace or an error message. */
-export function createRedactor(config: ConnectorConfig, isSecret: IsSecretKey): (text: string) => string {
+export function createSecretRedactor(config: ConnectorConfig, isSecret: SecretKeyPredicate): (text: string) => string {
   const secrets = Object.entries(config)
     .flatMap(([key, value]) => [
       ...(isSecret(key) ? [value.trim()] : []),
@@ -76,13 +76,13 @@ export function createRedactor(config: ConnectorConfig, isSecret: IsSecretKey): 
 }
 
 /** Replaces each unchanged mask with the stored value. Throws ClusterError if a mask remains. */
-export function restoreMasks(config: ConnectorConfig, stored: ConnectorConfig): ConnectorConfig {
+export function restoreMaskedValues(config: ConnectorConfig, stored: ConnectorConfig): ConnectorConfig {
   const restored = Object.entries(config).map(([key, value]): [string, string] => {
     const original = stored[key];
     if (original === undefined || !value.includes(mask)) return [key, value];
     return [key, value === mask || value === maskEmbeddedSecrets(original) ? original : value];
   });
-  rejectMasks(restored.filter(([key, value]) => value !== stored[key]));
+  rejectMaskedValues(restored.filter(([key, value]) => value !== stored[key]));
   return Object.fromEntries(restored);
 }
 
@@ -90,7 +90,7 @@ export function restoreMasks(config: ConnectorConfig, stored: ConnectorConfig): 
 const foreignMask = /^(?:\*{4,}|•{4,})$/;
 
 /** Throws ClusterError if a value is or contains a mask, which would replace the real password. */
-export function rejectMasks(entries: readonly (readonly [key: string, value: string | null])[]): void {
+export function rejectMaskedValues(entries: readonly (readonly [key: string, value: string | null])[]): void {
   for (const [key, value] of entries) {
     if (value === null || !(value.includes(mask) || (hasSecretName(key) && foreignMask.test(value)))) continue;
     const advice = 'enter the whole value, including its secret';

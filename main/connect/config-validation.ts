@@ -4,28 +4,34 @@
 // returns the resolved secret for every type except PASSWORD.
 
 import type { ConfigField, ConfigValidation, ConnectorConfig } from '../contract/connect-views.ts';
-import { closestName } from '../core/closest-name.ts';
-import { createRedactor, hasPlaceholder, hasSecretName, type IsSecretKey } from './config-secrets.ts';
+import { findClosestName } from '../core/closest-name.ts';
+import {
+  createSecretRedactor,
+  hasConfigProviderPlaceholder,
+  hasSecretName,
+  type SecretKeyPredicate,
+} from './config-secrets.ts';
 import type { ValidationResponse } from './responses.ts';
 
 /** Prefixes of keys that Connect passes on to clients and converters without defining them. */
-const passedThrough = /^(?:(?:key|value|header)\.converter|(?:producer|consumer|admin)\.override|topic\.creation)\./;
+const passThroughKeyPrefixes =
+  /^(?:(?:key|value|header)\.converter|(?:producer|consumer|admin)\.override|topic\.creation)\./;
 
 /** `wasMasked` identifies values that the editor has only as masks, which the chosen plugin may not treat as secret. */
-export function buildValidation(
+export function buildValidationForm(
   config: ConnectorConfig,
   { groups, configs }: ValidationResponse,
-  wasMasked: IsSecretKey,
+  wasMasked: SecretKeyPredicate,
 ): ConfigValidation {
   const passwords = new Set(
     configs.flatMap(({ definition }) => (definition?.type === 'PASSWORD' ? definition.name : [])),
   );
   const isSecret = (key: string): boolean => passwords.has(key) || hasSecretName(key);
-  const redactConfig = createRedactor(config, (key) => isSecret(key) || wasMasked(key));
+  const redactConfig = createSecretRedactor(config, (key) => isSecret(key) || wasMasked(key));
   const resolved = configs.flatMap(({ value }) =>
-    value?.value && hasPlaceholder(config[value.name] ?? '') ? [[value.name, value.value] as const] : [],
+    value?.value && hasConfigProviderPlaceholder(config[value.name] ?? '') ? [[value.name, value.value] as const] : [],
   );
-  const redactResolved = createRedactor(Object.fromEntries(resolved), () => true);
+  const redactResolved = createSecretRedactor(Object.fromEntries(resolved), () => true);
   const redact = (text: string): string => redactResolved(redactConfig(text));
 
   // A key can appear twice, once from Connect and once from the plugin.
@@ -54,8 +60,8 @@ export function buildValidation(
   return {
     fields: [...fields.values()].toSorted((a, b) => groups.indexOf(a.group ?? '') - groups.indexOf(b.group ?? '')),
     unknownKeys: Object.keys(config)
-      .filter((key) => !fields.has(key) && !passedThrough.test(key))
-      .map((name) => ({ name, suggestion: closestName(name, names) })),
+      .filter((key) => !fields.has(key) && !passThroughKeyPrefixes.test(key))
+      .map((name) => ({ name, suggestion: findClosestName(name, names) })),
   };
 }
 
@@ -65,7 +71,7 @@ export function buildValidation(
  */
 function readableErrors(errors: readonly string[], written: string | undefined): readonly string[] {
   const relevant = errors.filter((error, index) => index === 0 || !error.startsWith('Invalid value null for '));
-  if (written === undefined || !hasPlaceholder(written)) return relevant;
+  if (written === undefined || !hasConfigProviderPlaceholder(written)) return relevant;
   return relevant.map((error) =>
     error.startsWith('Invalid value ') ? `The value that ${written} resolves to is not valid here.` : error,
   );

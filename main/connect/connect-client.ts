@@ -6,19 +6,24 @@ import { connectorNameProblem, type ConnectAccess } from '../contract/connect-vi
 import { ClusterError } from '../cluster/cluster-error.ts';
 import {
   resolveRegistryEndpoint,
-  type Authorization,
+  type HttpAuthorization,
   type RegistryEndpoint,
-  type ServiceName,
+  type HttpServiceName,
 } from '../registry/client/registry-endpoint.ts';
 import type { HttpRequest, HttpResponse, HttpTls } from '../runtime/node/node-http.ts';
 import { PacedHttpClient } from '../runtime/node/paced-http-client.ts';
 import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
 import { LoginError } from '../wire/net/sasl/sasl-client.ts';
-import { classifyNetworkError, classifyResponse, outcomeUnknown, type Failure } from './connect-errors.ts';
+import {
+  classifyNetworkError,
+  classifyErrorResponse,
+  toUnknownOutcomeError,
+  type ConnectRequestFailure,
+} from './connect-errors.ts';
 import { parseResponse } from './responses.ts';
 
-export const connectService: ServiceName = { noun: 'Connect worker', code: 'CONNECT' };
+export const connectServiceName: HttpServiceName = { noun: 'Connect worker', code: 'CONNECT' };
 
 export type ConnectOptions = ConnectAccess & {
   /** The TLS settings of the Kafka connection, which apply unless Connect has its own. */
@@ -68,7 +73,7 @@ export class ConnectClient {
       },
       clusterTls,
       clock,
-      service: connectService,
+      service: connectServiceName,
     });
     this.#reads = new PacedHttpClient(clock, this.endpoint.tls);
     this.#changes = new PacedHttpClient(clock, this.endpoint.tls);
@@ -97,7 +102,7 @@ export class ConnectClient {
     for (let delayMs = retryDelayMs.first; ; delayMs = Math.min(2 * delayMs, retryDelayMs.max)) {
       const result = await this.#tryWorkers(request);
       if (typeof result === 'string') return result;
-      if (result.kind === 'uncertain' && request.isChange) throw outcomeUnknown(result.error);
+      if (result.kind === 'uncertain' && request.isChange) throw toUnknownOutcomeError(result.error);
       if (result.kind !== 'transient' || !this.hasTime(request.deadlineMs - delayMs)) throw result.error;
       await pause(this.clock, delayMs);
     }
@@ -108,10 +113,10 @@ export class ConnectClient {
     return deadlineMs - this.clock.monotonicMs() >= attemptMsMin;
   }
 
-  async #tryWorkers(request: ConnectRequest): Promise<string | Failure> {
+  async #tryWorkers(request: ConnectRequest): Promise<string | ConnectRequestFailure> {
     const urls = this.endpoint.urls.toSorted((a, b) => Number(b === this.#preferred) - Number(a === this.#preferred));
     const late = new ClusterError('CONNECT_TIMEOUT', 'Kafka Connect responds too slowly', 'try again');
-    let failure: Failure = { kind: 'unavailable', error: late };
+    let failure: ConnectRequestFailure = { kind: 'unavailable', error: late };
     for (const url of urls) {
       if (!this.hasTime(request.deadlineMs)) break;
       const leftMs = Math.floor(request.deadlineMs - this.clock.monotonicMs());
@@ -122,7 +127,7 @@ export class ConnectClient {
           this.prefer(url);
           return body;
         }
-        failure = classifyResponse(status, body, url.host);
+        failure = classifyErrorResponse(status, body, url.host);
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
         failure = classifyNetworkError(error);
@@ -160,7 +165,7 @@ export class ConnectClient {
     });
   }
 
-  async #authorization(): Promise<Authorization | null> {
+  async #authorization(): Promise<HttpAuthorization | null> {
     try {
       return (await this.endpoint.authorization?.()) ?? null;
     } catch (error) {
@@ -183,4 +188,5 @@ export function connectorPath(name: string): string {
   throw new ClusterError('BAD_CONNECTOR_NAME', problem, 'the REST API cannot read or delete a connector of that name');
 }
 
-export const pluginPath = (className: string): string => `/connector-plugins/${encodeURIComponent(className.trim())}`;
+export const connectorPluginPath = (className: string): string =>
+  `/connector-plugins/${encodeURIComponent(className.trim())}`;

@@ -6,7 +6,7 @@ import { systemErrorCode } from '../runtime/node/disk-errors.ts';
 import type { NetworkError } from '../runtime/runtime.ts';
 import { responseSchemas, tryParseResponse } from './responses.ts';
 
-export type Failure = {
+export type ConnectRequestFailure = {
   /**
    * - `final`: Connect rejected the request.
    * - `transient`: the request was not applied, and may succeed shortly.
@@ -23,14 +23,19 @@ const groupHasMembers = /tasks haven't stopped completely yet/;
 const noResult = /^Request timed out|^Request interrupted|trying to forward/i;
 
 /** Returns the message of an error response, or null if the response does not come from Connect's REST resources. */
-export function connectErrorMessage(body: string): string | null {
+export function parseConnectErrorMessage(body: string): string | null {
   if (tryParseResponse(responseSchemas.jettyNotFound, body) !== null) return null;
   return tryParseResponse(responseSchemas.message, body)?.message ?? null;
 }
 
-export function classifyResponse(status: number, body: string, host: string): Failure {
-  const message = connectErrorMessage(body);
-  const failure = (kind: Failure['kind'], code: string, text: string, advice: string | null = null): Failure => ({
+export function classifyErrorResponse(status: number, body: string, host: string): ConnectRequestFailure {
+  const message = parseConnectErrorMessage(body);
+  const failure = (
+    kind: ConnectRequestFailure['kind'],
+    code: string,
+    text: string,
+    advice: string | null = null,
+  ): ConnectRequestFailure => ({
     kind,
     error: new ClusterError(code, text, advice),
   });
@@ -67,7 +72,7 @@ const withoutPluginList = (message: string): string =>
 
 const neverConnected = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
 
-export function classifyNetworkError(error: NetworkError): Failure {
+export function classifyNetworkError(error: NetworkError): ConnectRequestFailure {
   const isUnsent =
     error.code === 'refused' || error.code === 'handshake' || neverConnected.has(systemErrorCode(error.cause) ?? '');
   const advice = 'check that the workers are running and that their addresses are correct';
@@ -77,7 +82,7 @@ export function classifyNetworkError(error: NetworkError): Failure {
   };
 }
 
-export function outcomeUnknown({ message }: ClusterError): ClusterError {
+export function toUnknownOutcomeError({ message }: ClusterError): ClusterError {
   return new ClusterError(
     'OUTCOME_UNKNOWN',
     `The change may have been applied, or may still be. ${message.replace(/\.$/, '')}.`,
@@ -85,4 +90,5 @@ export function outcomeUnknown({ message }: ClusterError): ClusterError {
   );
 }
 
-export const hasCode = (error: unknown, code: string): boolean => error instanceof ClusterError && error.code === code;
+export const hasClusterErrorCode = (error: unknown, code: string): boolean =>
+  error instanceof ClusterError && error.code === code;

@@ -11,11 +11,11 @@ import { normalizeClientTls } from '../cluster/external/connection-settings.ts';
 import type { HttpTls } from '../runtime/node/node-http.ts';
 import type { Disk } from '../runtime/runtime.ts';
 
-const pathIn = (directory: string): string => `${directory}/highwater/connect.json`;
+const connectFilePath = (directory: string): string => `${directory}/highwater/connect.json`;
 
 /** Returns null if the cluster has no Connect address. Throws ClusterError if the file is damaged. */
 export function readConnectAccess(disk: Disk, directory: string): ConnectAccess | null {
-  const path = pathIn(directory);
+  const path = connectFilePath(directory);
   if (!disk.exists(path)) return null;
   try {
     return v.parse(connectAccessSchema, JSON.parse(new TextDecoder().decode(disk.readFile(path))));
@@ -31,13 +31,13 @@ export function readConnectAccess(disk: Disk, directory: string): ConnectAccess 
 }
 
 export function writeConnectAccess(disk: Disk, directory: string, access: ConnectAccess | null): void {
-  if (access === null) return disk.remove(pathIn(directory));
+  if (access === null) return disk.remove(connectFilePath(directory));
   disk.makeDirectory(`${directory}/highwater`);
-  disk.writeFileAtomic(pathIn(directory), new TextEncoder().encode(JSON.stringify(access)));
+  disk.writeFileAtomic(connectFilePath(directory), new TextEncoder().encode(JSON.stringify(access)));
 }
 
 /** Returns the certificates of a Kafka connection, which Connect uses unless it has its own. */
-export function clusterTlsOf(settings: ExternalSettings, { privateKey }: ConnectionSecrets): HttpTls | null {
+export function toHttpTlsSettings(settings: ExternalSettings, { privateKey }: ConnectionSecrets): HttpTls | null {
   const { protocol, authority, certificate } = settings;
   return usesTls(protocol) ? normalizeClientTls({ authority, certificate, privateKey }) : null;
 }

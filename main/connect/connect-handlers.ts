@@ -27,8 +27,8 @@ export function createConnectHandlers(
       }
       const key = JSON.stringify(access);
       if (opened?.key !== key) {
-        const handlers = import('./open-connect.ts').then(({ openConnect }) =>
-          openConnect({ ...access, ...environment }),
+        const handlers = import('./open-connect.ts').then(({ createConnectClientHandlers }) =>
+          createConnectClientHandlers({ ...access, ...environment }),
         );
         opened = { key, handlers };
       }

@@ -7,7 +7,7 @@ import { recorded } from '../../tests/support/connect/recordings.ts';
 import type { ConnectAccess, ConnectSettings } from '../contract/connect-views.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { createConnectHandlers } from './connect-handlers.ts';
-import { testConnect } from './test-connect.ts';
+import { testConnectWorkers } from './test-connect.ts';
 
 let worker: RecordedWorker;
 let other: RecordedWorker;
@@ -315,7 +315,8 @@ test('a worker with TLS and a login needs both, and the test names what is missi
   worker = await RecordedWorker.start({ cert: broker.certificate, key: broker.privateKey });
   worker.authorization = `Basic ${btoa('ann:hush')}`;
   const tls = { authority: authority.certificate, certificate: null };
-  const messageOf = async (access: ConnectAccess) => (await testConnect({ ...access, ...environment }))[0]?.message;
+  const messageOf = async (access: ConnectAccess) =>
+    (await testConnectWorkers({ ...access, ...environment }))[0]?.message;
   expect(await messageOf(accessTo({ url: worker.url }))).toContain('add that authority to the worker’s certificates');
   expect(await messageOf(accessTo({ url: worker.url, tls }))).toContain('refuses the login');
   const access = accessTo({ url: worker.url, tls, login: 'basic', user: 'ann' }, 'hush');

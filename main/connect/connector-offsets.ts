@@ -4,16 +4,16 @@ import type { ConnectorOffset } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { isJson, jsonItems, jsonMembers } from '../serde/json/exact-json.ts';
 import { parseJson, printJson } from '../serde/json/json-tree.ts';
-import { maskEmbeddedSecrets, rejectMasks } from './config-secrets.ts';
-import { unexpectedResponse } from './responses.ts';
+import { maskEmbeddedSecrets, rejectMaskedValues } from './config-secrets.ts';
+import { unexpectedResponseError } from './responses.ts';
 
 const memberOf = (text: string, name: string): string =>
   jsonMembers(text)?.find((member) => member.name === name)?.text ?? 'null';
 const compact = (text: string): string => printJson(parseJson(text));
 
-export function parseOffsets(body: string): readonly ConnectorOffset[] {
+export function parseConnectorOffsets(body: string): readonly ConnectorOffset[] {
   const items = jsonItems(memberOf(body, 'offsets'));
-  if (items === null) throw unexpectedResponse();
+  if (items === null) throw unexpectedResponseError();
   return items
     .map((item) => {
       const offset = compact(memberOf(item, 'offset'));
@@ -23,15 +23,18 @@ export function parseOffsets(body: string): readonly ConnectorOffset[] {
 }
 
 /** Some sources use their connection URL, including its password, as the partition. */
-export const maskOffsets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
+export const maskOffsetSecrets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
   offsets.map(({ partition, offset }) => ({ partition: maskEmbeddedSecrets(partition), offset }));
 
 /** A masked partition is replaced with its original in `current`. Throws ClusterError. */
-export function serializeOffsets(offsets: readonly ConnectorOffset[], current: readonly ConnectorOffset[]): string {
+export function serializeConnectorOffsets(
+  offsets: readonly ConnectorOffset[],
+  current: readonly ConnectorOffset[],
+): string {
   const items = offsets.map(({ partition: given, offset }) => {
     const matches = current.filter((each) => maskEmbeddedSecrets(each.partition) === given);
     const partition = (matches.length === 1 ? matches[0]?.partition : undefined) ?? given;
-    rejectMasks([['the partition', partition]]);
+    rejectMaskedValues([['the partition', partition]]);
     if (!isJson(partition) || (offset !== null && jsonMembers(offset) === null)) {
       throw new ClusterError(
         'BAD_OFFSET',

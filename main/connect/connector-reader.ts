@@ -3,22 +3,22 @@
 
 import type { ConnectOverview, ConnectorDetails, ConnectorPlugin, ConnectorView } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { createRedactor, maskConfig } from './config-secrets.ts';
+import { createSecretRedactor, maskConfigSecrets } from './config-secrets.ts';
 import { connectorPath, type ConnectClient } from './connect-client.ts';
 import { buildConnectorView } from './connector-state.ts';
 import type { PluginDefinitions } from './plugin-definitions.ts';
 import { responseSchemas, type ExpandedConnector } from './responses.ts';
-import { WorkerHealth } from './worker-health.ts';
+import { WorkerHealthChecker } from './worker-health.ts';
 
 export class ConnectorReader {
   readonly #client: ConnectClient;
   readonly #definitions: PluginDefinitions;
-  readonly #health: WorkerHealth;
+  readonly #health: WorkerHealthChecker;
 
   constructor(client: ConnectClient, definitions: PluginDefinitions) {
     this.#client = client;
     this.#definitions = definitions;
-    this.#health = new WorkerHealth(client);
+    this.#health = new WorkerHealthChecker(client);
   }
 
   async list(): Promise<ConnectOverview> {
@@ -28,7 +28,7 @@ export class ConnectorReader {
       // Only a trace can quote a secret, so healthy connectors need no plugin definitions.
       const config = tracesOf(connector).length === 0 ? {} : (connector.info?.config ?? {});
       const { isSecret } = await this.#definitions.secretKeysOf(config, deadlineMs);
-      return buildConnectorView(name, connector, cluster.workers, createRedactor(config, isSecret));
+      return buildConnectorView(name, connector, cluster.workers, createSecretRedactor(config, isSecret));
     });
     return { ...cluster, connectors: await Promise.all(views) };
   }
@@ -43,11 +43,11 @@ export class ConnectorReader {
       this.#definitions.secretKeysOf(config ?? {}, deadlineMs),
       this.#usedTopics(name, deadlineMs),
     ]);
-    const redact = createRedactor(config ?? {}, isSecret);
+    const redact = createSecretRedactor(config ?? {}, isSecret);
     return {
       ...cluster,
       connector: buildConnectorView(name, connector, cluster.workers, redact),
-      config: config === undefined ? null : maskConfig(config, isSecret),
+      config: config === undefined ? null : maskConfigSecrets(config, isSecret),
       maskingNote:
         unreadPlugins.length === 0
           ? null

@@ -3,12 +3,12 @@
 
 import type { ConnectorState, ConnectorView, InstanceView, WorkerView } from '../contract/connect-views.ts';
 import type { ConnectorStatus, ExpandedConnector } from './responses.ts';
-import { isResponsive } from './worker-health.ts';
+import { isWorkerResponsive } from './worker-health.ts';
 
 const rootCauseLengthMax = 500;
 
 /** Returns the last `Caused by:` of a Java stack trace. The first line may only report that a tolerance was exceeded. */
-export function rootCauseOf(trace: string): string {
+export function extractRootCause(trace: string): string {
   // Causes of suppressed exceptions are indented, and are therefore skipped.
   const cause = trace.split(/^Caused by: /m).at(-1) ?? '';
   const [message = ''] = cause.split(/\n\s+(?:at [\w$./<>]+\(|\.\.\. \d+ more|Suppressed: )/);
@@ -30,7 +30,7 @@ export function buildConnectorView(
     state,
     worker: worker_id,
     isStale: isStale(worker_id, workers),
-    rootCause: trace === null ? null : rootCauseOf(redact(trace)),
+    rootCause: trace === null ? null : extractRootCause(redact(trace)),
   });
   const instance = status === undefined ? null : viewOf(null, status.connector);
   const reported = (status?.tasks ?? []).map((task) => viewOf(task.id, task));
@@ -58,7 +58,7 @@ export function buildConnectorView(
 /** A status is stale if its worker fails the health check, or if no configured worker passes it. */
 function isStale(workerId: string | null, workers: readonly WorkerView[]): boolean {
   const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));
-  return own === undefined ? !workers.some(isResponsive) : !isResponsive(own);
+  return own === undefined ? !workers.some(isWorkerResponsive) : !isWorkerResponsive(own);
 }
 
 function hostAndPort(url: string): string {

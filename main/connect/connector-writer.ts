@@ -6,17 +6,17 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import { hiddenSecretPlaceholder } from '../core/secret-settings.ts';
 import { pause } from '../runtime/pause.ts';
 import {
-  createRedactor,
-  hasPlaceholder,
-  maskConfig,
-  rejectMasks,
-  restoreMasks,
-  type IsSecretKey,
+  createSecretRedactor,
+  hasConfigProviderPlaceholder,
+  maskConfigSecrets,
+  rejectMaskedValues,
+  restoreMaskedValues,
+  type SecretKeyPredicate,
 } from './config-secrets.ts';
-import { buildValidation } from './config-validation.ts';
-import { connectorPath, pluginPath, type ConnectClient, type ConnectRequest } from './connect-client.ts';
-import { hasCode } from './connect-errors.ts';
-import { maskOffsets, parseOffsets, serializeOffsets } from './connector-offsets.ts';
+import { buildValidationForm } from './config-validation.ts';
+import { connectorPath, connectorPluginPath, type ConnectClient, type ConnectRequest } from './connect-client.ts';
+import { hasClusterErrorCode } from './connect-errors.ts';
+import { maskOffsetSecrets, parseConnectorOffsets, serializeConnectorOffsets } from './connector-offsets.ts';
 import type { PluginDefinitions } from './plugin-definitions.ts';
 import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts';
 
@@ -38,13 +38,16 @@ export class ConnectorWriter {
 
   async validate({ config: given, existing }: InputOf<'connect.validate'>): Promise<ConfigValidation> {
     const deadlineMs = this.#client.deadline();
-    const path = `${pluginPath(requireClass(given))}/config/validate`;
+    const path = `${connectorPluginPath(requireClass(given))}/config/validate`;
     const hasMasks = Object.values(given).some((value) => value.includes(hiddenSecretPlaceholder));
-    const config = restoreMasks(given, existing !== null && hasMasks ? await this.#stored(existing, deadlineMs) : {});
+    const config = restoreMaskedValues(
+      given,
+      existing !== null && hasMasks ? await this.#stored(existing, deadlineMs) : {},
+    );
     const request = { method: 'PUT', path, body: JSON.stringify(config), isChange: false, deadlineMs } as const;
-    const wasMasked: IsSecretKey = (key) => given[key] === hiddenSecretPlaceholder;
+    const wasMasked: SecretKeyPredicate = (key) => given[key] === hiddenSecretPlaceholder;
     const response = parseResponse(responseSchemas.validation, await this.#send(request, config, wasMasked));
-    return buildValidation(config, response, wasMasked);
+    return buildValidationForm(config, response, wasMasked);
   }
 
   async create({ name: given, config, stopped }: InputOf<'connect.create'>): Promise<null> {
@@ -52,7 +55,7 @@ export class ConnectorWriter {
     const name = given.trim();
     connectorPath(name);
     requireClass(config);
-    rejectMasks(Object.entries(config));
+    rejectMaskedValues(Object.entries(config));
     const body = JSON.stringify({ name, config: { ...config, name }, initial_state: stopped ? 'STOPPED' : undefined });
     const deadlineMs = this.#client.deadline();
     await this.#send({ method: 'POST', path: '/connectors', body, isChange: true, deadlineMs }, config);
@@ -63,7 +66,7 @@ export class ConnectorWriter {
   async update({ name, changes }: InputOf<'connect.update'>): Promise<null> {
     const deadlineMs = this.#client.deadline();
     const path = `${connectorPath(name)}/config`;
-    rejectMasks(Object.entries(changes));
+    rejectMaskedValues(Object.entries(changes));
     if (changes['name'] !== undefined && changes['name'] !== name) {
       throw new ClusterError('BAD_CONNECTOR_NAME', 'a connector cannot be renamed', 'create a new connector instead');
     }
@@ -77,8 +80,8 @@ export class ConnectorWriter {
       await this.#send({ method: 'PATCH', path, body: JSON.stringify(changes), isChange: true, deadlineMs }, config);
     } catch (error) {
       // Workers before Kafka 3.8 have no PATCH, so replace the whole config, unless the worker itself masked it.
-      if (!hasCode(error, 'CONNECT_405')) throw error;
-      rejectMasks(Object.entries(config));
+      if (!hasClusterErrorCode(error, 'CONNECT_405')) throw error;
+      rejectMaskedValues(Object.entries(config));
       await this.#send({ method: 'PUT', path, body: JSON.stringify(config), isChange: true, deadlineMs }, config);
     }
     return null;
@@ -126,12 +129,12 @@ export class ConnectorWriter {
   }
 
   async offsets(name: string): Promise<readonly ConnectorOffset[]> {
-    return maskOffsets(await this.#offsets(name, this.#client.deadline()));
+    return maskOffsetSecrets(await this.#offsets(name, this.#client.deadline()));
   }
 
   async alterOffsets({ name, offsets }: InputOf<'connect.alterOffsets'>): Promise<{ message: string }> {
     const deadlineMs = this.#client.deadline();
-    const body = serializeOffsets(offsets, await this.#offsets(name, deadlineMs));
+    const body = serializeConnectorOffsets(offsets, await this.#offsets(name, deadlineMs));
     return this.#changeOffsets(name, 'PATCH', deadlineMs, body);
   }
 
@@ -145,7 +148,7 @@ export class ConnectorWriter {
       this.#definitions.secretKeysOf(stored, deadlineMs),
       this.#definitions.secretKeysOf(config, deadlineMs),
     ]);
-    const hidden = maskConfig(stored, before.isSecret);
+    const hidden = maskConfigSecrets(stored, before.isSecret);
     const exposed = [...before.passwords].filter(
       (key) => hidden[key] === hiddenSecretPlaceholder && config[key] === stored[key] && !after.isSecret(key),
     );
@@ -162,7 +165,7 @@ export class ConnectorWriter {
       if (connector.state !== 'STOPPED') return;
     } catch (error) {
       // The restart request reports whether the connector is missing or only has no status yet.
-      if (hasCode(error, 'CONNECT_404')) return;
+      if (hasClusterErrorCode(error, 'CONNECT_404')) return;
       throw error;
     }
     throw new ClusterError('CONNECTOR_STOPPED', `${name} is stopped, and a restart would not start it`, 'resume it');
@@ -170,7 +173,7 @@ export class ConnectorWriter {
 
   async #offsets(name: string, deadlineMs: number): Promise<readonly ConnectorOffset[]> {
     const path = `${connectorPath(name)}/offsets`;
-    return parseOffsets(await this.#client.request({ method: 'GET', path, isChange: false, deadlineMs }));
+    return parseConnectorOffsets(await this.#client.request({ method: 'GET', path, isChange: false, deadlineMs }));
   }
 
   async #changeOffsets(name: string, method: 'PATCH' | 'DELETE', deadlineMs: number, body?: string) {
@@ -198,7 +201,11 @@ export class ConnectorWriter {
   }
 
   /** Sends a request, and removes the secrets of `config` from its error. */
-  async #send(request: ConnectRequest, config: ConnectorConfig, wasMasked: IsSecretKey = () => false): Promise<string> {
+  async #send(
+    request: ConnectRequest,
+    config: ConnectorConfig,
+    wasMasked: SecretKeyPredicate = () => false,
+  ): Promise<string> {
     // Read the definitions first, because a request that times out leaves no time for them.
     const { isSecret } = await this.#definitions.secretKeysOf(config, request.deadlineMs);
     try {
@@ -209,9 +216,9 @@ export class ConnectorWriter {
       const message = error.message.replaceAll(
         /^Invalid value .* for configuration (\S+):.*$/gm,
         (line, key: string) =>
-          hasPlaceholder(config[key] ?? '') ? `The value that ${key} resolves to is not valid.` : line,
+          hasConfigProviderPlaceholder(config[key] ?? '') ? `The value that ${key} resolves to is not valid.` : line,
       );
-      const redact = createRedactor(config, (key) => isSecret(key) || wasMasked(key));
+      const redact = createSecretRedactor(config, (key) => isSecret(key) || wasMasked(key));
       throw new ClusterError(error.code, redact(message), error.advice);
     }
   }

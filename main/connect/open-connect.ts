@@ -11,7 +11,7 @@ export type ConnectEndpoint = keyof ConnectOutputs;
 export type ConnectHandlers = { readonly [Name in ConnectEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> };
 
 /** Sends no request. Throws ClusterError if the settings are invalid. */
-export function openConnect(options: ConnectOptions): ConnectHandlers {
+export function createConnectClientHandlers(options: ConnectOptions): ConnectHandlers {
   const client = new ConnectClient(options);
   const definitions = new PluginDefinitions(client);
   const reader = new ConnectorReader(client, definitions);

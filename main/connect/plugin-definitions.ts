@@ -3,12 +3,12 @@
 
 import type { ConnectorConfig } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { hasSecretName, type IsSecretKey } from './config-secrets.ts';
-import { pluginPath, type ConnectClient } from './connect-client.ts';
+import { hasSecretName, type SecretKeyPredicate } from './config-secrets.ts';
+import { connectorPluginPath, type ConnectClient } from './connect-client.ts';
 import { responseSchemas } from './responses.ts';
 
-export type SecretKeys = {
-  readonly isSecret: IsSecretKey;
+export type SecretConfigKeys = {
+  readonly isSecret: SecretKeyPredicate;
   /** The keys that a plugin defines as PASSWORD. */
   readonly passwords: ReadonlySet<string>;
   /** The plugins whose definitions could not be read. All their settings are treated as secret. */
@@ -22,8 +22,8 @@ const frameworkKey =
 const nestedPluginKey = /^((?:transforms|predicates)\..+)\.type$|^((?:key|value|header)\.converter)$/;
 
 /** A plugin can be upgraded, so its definitions are read again after this time. */
-const keptMs = 60_000;
-const pluginsKeptMax = 500;
+const definitionsTtlMs = 60_000;
+const cachedPluginsMax = 500;
 
 export class PluginDefinitions {
   readonly #client: ConnectClient;
@@ -33,7 +33,7 @@ export class PluginDefinitions {
     this.#client = client;
   }
 
-  async secretKeysOf(config: ConnectorConfig, deadlineMs: number): Promise<SecretKeys> {
+  async secretKeysOf(config: ConnectorConfig, deadlineMs: number): Promise<SecretConfigKeys> {
     const plugins = Object.entries(config).flatMap(([key, className]) => {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
@@ -63,16 +63,18 @@ export class PluginDefinitions {
     const nowMs = this.#client.clock.monotonicMs();
     const known = this.#known.get(className);
     if (known !== undefined && known.untilMs > nowMs) return known.keys;
-    if (this.#known.size >= pluginsKeptMax) this.#known.clear();
-    const keys = this.#client.get(`${pluginPath(className)}/config`, responseSchemas.definitions, deadlineMs).then(
-      (definitions) => definitions.filter(({ type }) => type === 'PASSWORD').map(({ name }) => name),
-      (error: unknown) => {
-        this.#known.delete(className);
-        if (error instanceof ClusterError) return null;
-        throw error;
-      },
-    );
-    this.#known.set(className, { untilMs: nowMs + keptMs, keys });
+    if (this.#known.size >= cachedPluginsMax) this.#known.clear();
+    const keys = this.#client
+      .get(`${connectorPluginPath(className)}/config`, responseSchemas.definitions, deadlineMs)
+      .then(
+        (definitions) => definitions.filter(({ type }) => type === 'PASSWORD').map(({ name }) => name),
+        (error: unknown) => {
+          this.#known.delete(className);
+          if (error instanceof ClusterError) return null;
+          throw error;
+        },
+      );
+    this.#known.set(className, { untilMs: nowMs + definitionsTtlMs, keys });
     return keys;
   }
 }

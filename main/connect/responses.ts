@@ -96,11 +96,11 @@ export function tryParseResponse<Schema extends v.GenericSchema>(
 /** Throws ClusterError without the parser's message, which could quote a password. */
 export function parseResponse<Schema extends v.GenericSchema>(schema: Schema, body: string): v.InferOutput<Schema> {
   const parsed = tryParseResponse(schema, body);
-  if (parsed === null) throw unexpectedResponse();
+  if (parsed === null) throw unexpectedResponseError();
   return parsed;
 }
 
-export function unexpectedResponse(): ClusterError {
+export function unexpectedResponseError(): ClusterError {
   const advice = 'check that the address belongs to a Connect worker (port 8083 by default)';
   return new ClusterError('NOT_CONNECT', 'the response is not in the format of Kafka Connect', advice);
 }

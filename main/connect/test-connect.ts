@@ -4,13 +4,13 @@ import type { ConnectCheck } from '../contract/connect-views.ts';
 import { explainUnreachable } from '../registry/client/registry-causes.ts';
 import { NetworkError } from '../runtime/runtime.ts';
 import { ConnectClient, workerAddress, type ConnectOptions } from './connect-client.ts';
-import { classifyResponse } from './connect-errors.ts';
-import { responseSchemas, tryParseResponse, unexpectedResponse } from './responses.ts';
+import { classifyErrorResponse } from './connect-errors.ts';
+import { responseSchemas, tryParseResponse, unexpectedResponseError } from './responses.ts';
 
 const timeoutMs = 8000;
 
 /** Throws ClusterError if the settings are invalid or no token can be obtained. */
-export function testConnect(options: ConnectOptions): Promise<readonly ConnectCheck[]> {
+export function testConnectWorkers(options: ConnectOptions): Promise<readonly ConnectCheck[]> {
   const client = new ConnectClient(options);
   return Promise.all(client.endpoint.urls.map((url) => check(client, url)));
 }
@@ -25,9 +25,9 @@ async function check(client: ConnectClient, url: URL): Promise<ConnectCheck> {
   const get = (path: string) => client.send(url, { method: 'GET', path, isChange: false }, timeoutMs);
   try {
     const [list, root] = await Promise.all([get('/connectors'), get('/')]);
-    if (list.status !== 200) return failed(classifyResponse(list.status, list.body, url.host).error);
+    if (list.status !== 200) return failed(classifyErrorResponse(list.status, list.body, url.host).error);
     const names = tryParseResponse(responseSchemas.names, list.body);
-    if (names === null) return failed(unexpectedResponse());
+    if (names === null) return failed(unexpectedResponseError());
     const worker = tryParseResponse(responseSchemas.root, root.body);
     const product = worker === null ? 'Kafka Connect' : `Kafka Connect ${worker.version}`;
     return {

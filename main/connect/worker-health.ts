@@ -4,16 +4,16 @@
 import type { WorkerView } from '../contract/connect-views.ts';
 import { NetworkError } from '../runtime/runtime.ts';
 import { workerAddress, type ConnectClient } from './connect-client.ts';
-import { classifyResponse, connectErrorMessage } from './connect-errors.ts';
+import { classifyErrorResponse, parseConnectErrorMessage } from './connect-errors.ts';
 
 /** An unhealthy worker takes 10 s to report it. */
 const checkTimeoutMs = 12_000;
 /** How long a caller waits for a check. The check continues, and later callers get its result. */
 const waitMs = 3000;
 
-export const isResponsive = ({ health }: WorkerView): boolean => health === 'healthy' || health === 'unchecked';
+export const isWorkerResponsive = ({ health }: WorkerView): boolean => health === 'healthy' || health === 'unchecked';
 
-export class WorkerHealth {
+export class WorkerHealthChecker {
   readonly #client: ConnectClient;
   readonly #inFlight = new Map<URL, Promise<WorkerView>>();
   readonly #latest = new Map<URL, WorkerView>();
@@ -26,7 +26,7 @@ export class WorkerHealth {
   async check(): Promise<readonly WorkerView[]> {
     const { urls } = this.#client.endpoint;
     const workers = await Promise.all(urls.map((url) => this.#checkWithinWait(url)));
-    const healthy = urls[workers.findIndex(isResponsive)];
+    const healthy = urls[workers.findIndex(isWorkerResponsive)];
     if (healthy !== undefined) this.#client.prefer(healthy);
     return workers;
   }
@@ -39,7 +39,7 @@ export class WorkerHealth {
       const timer = clock.at(clock.monotonicMs() + waitMs, () => {
         const latest = this.#latest.get(url);
         const problem = `no response to the health check within ${waitMs / 1000} s`;
-        const isKnownProblem = latest !== undefined && !isResponsive(latest);
+        const isKnownProblem = latest !== undefined && !isWorkerResponsive(latest);
         resolve(isKnownProblem ? latest : { url: workerAddress(url), health: 'slow', problem });
       });
       check.finally(() => timer.cancel()).then(resolve, reject);
@@ -56,9 +56,9 @@ export class WorkerHealth {
       const request = { method: 'GET', path: '/health', isChange: false } as const;
       const { status, body } = await this.#client.send(url, request, checkTimeoutMs);
       if (status === 200) return view('healthy', null);
-      const message = connectErrorMessage(body);
+      const message = parseConnectErrorMessage(body);
       if (status === 403 || (status === 404 && message !== null)) return view('unchecked', null);
-      return view('unhealthy', message ?? classifyResponse(status, body, url.host).error.message);
+      return view('unhealthy', message ?? classifyErrorResponse(status, body, url.host).error.message);
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       return view('unreachable', error.message);

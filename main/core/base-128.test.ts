@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodeVarint, readBase128 } from './base-128.ts';
+import { encodeVarint, readVarint64 } from './base-128.ts';
 
 test.each([
   [0n, '00'],
@@ -15,12 +15,12 @@ test.each([
   const bytes = encodeVarint(value);
   expect(Buffer.from(bytes).toString('hex')).toBe(hex);
   let at = 0;
-  expect(readBase128(() => bytes[at++] ?? 0)).toBe(BigInt.asUintN(64, value));
+  expect(readVarint64(() => bytes[at++] ?? 0)).toBe(BigInt.asUintN(64, value));
   expect(at).toBe(bytes.length);
 });
 
 test('returns null for a varint longer than ten bytes', () => {
-  expect(readBase128(() => 0xff)).toBeNull();
+  expect(readVarint64(() => 0xff)).toBeNull();
 });
 
 test('encodes many values without crashing V8’s optimizer', () => {

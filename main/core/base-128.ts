@@ -2,12 +2,12 @@
 // in two 32-bit halves, because Node 20 occasionally crashes (V8's RepresentationChangerError) when it optimizes loops
 // over 64-bit bigints. Pure.
 
-const half = 32n;
+const halfWidthBits = 32n;
 
 /** Encodes a varint. Negative numbers take all ten bytes. */
 export function encodeVarint(value: bigint): readonly number[] {
   let low = Number(BigInt.asUintN(32, value));
-  let high = Number(BigInt.asUintN(32, value >> half));
+  let high = Number(BigInt.asUintN(32, value >> halfWidthBits));
   const bytes: number[] = [];
   while (high > 0 || low >= 0x80) {
     bytes.push((low & 0x7f) | 0x80);
@@ -21,7 +21,7 @@ export function encodeVarint(value: bigint): readonly number[] {
 const bytesMax = 10;
 
 /** Reads a varint from the bytes that `next` returns. Returns null if it is longer than ten bytes. */
-export function readBase128(next: () => number): bigint | null {
+export function readVarint64(next: () => number): bigint | null {
   let low = 0;
   let high = 0;
   for (let count = 0; count < bytesMax; count++) {
@@ -33,7 +33,7 @@ export function readBase128(next: () => number): bigint | null {
       low |= bits << 28;
       high |= bits >>> 4;
     }
-    if (byte < 0x80) return high === 0 ? BigInt(low >>> 0) : (BigInt(high >>> 0) << half) | BigInt(low >>> 0);
+    if (byte < 0x80) return high === 0 ? BigInt(low >>> 0) : (BigInt(high >>> 0) << halfWidthBits) | BigInt(low >>> 0);
   }
   return null;
 }

@@ -1,9 +1,9 @@
 // Converts bytes from and to Base64, hex and UTF-8. Fast enough for records of many megabytes. Pure.
 
 /** The number of arguments that String.fromCharCode can take without overflowing the stack. */
-const charactersAtOnce = 8192;
+const charactersPerCall = 8192;
 
-export function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
+export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
   const characters = atob(text);
   const bytes = new Uint8Array(characters.length);
   for (let at = 0; at < characters.length; at++) bytes[at] = characters.charCodeAt(at);
@@ -11,20 +11,20 @@ export function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Newer browsers have a native encoder that is ten times faster. */
-type SelfEncoding = { toBase64?(): string };
+type WithNativeBase64 = { toBase64?(): string };
 
-export function base64Of(bytes: Uint8Array & SelfEncoding): string {
+export function encodeBase64(bytes: Uint8Array & WithNativeBase64): string {
   if (bytes.toBase64 !== undefined) return bytes.toBase64();
   const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += charactersAtOnce) {
-    parts.push(String.fromCharCode(...bytes.subarray(at, at + charactersAtOnce)));
+  for (let at = 0; at < bytes.length; at += charactersPerCall) {
+    parts.push(String.fromCharCode(...bytes.subarray(at, at + charactersPerCall)));
   }
   return btoa(parts.join(''));
 }
 
 const hexDigits = new TextEncoder().encode('0123456789abcdef');
 
-export function hexOf(bytes: Uint8Array): string {
+export function encodeHex(bytes: Uint8Array): string {
   const digits = new Uint8Array(bytes.length * 2);
   for (let at = 0; at < bytes.length; at++) {
     const byte = bytes[at] ?? 0;
@@ -40,7 +40,7 @@ const wholeTexts = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
  * Decodes UTF-8, or returns null if it is invalid. A byte-order mark is kept, so that the text round-trips. With
  * `isCut`, the bytes are a truncated prefix, and an incomplete last character is dropped.
  */
-export function utf8Of(bytes: Uint8Array, isCut = false): string | null {
+export function decodeUtf8(bytes: Uint8Array, isCut = false): string | null {
   try {
     if (!isCut) return wholeTexts.decode(bytes);
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: true });
@@ -51,7 +51,7 @@ export function utf8Of(bytes: Uint8Array, isCut = false): string | null {
 
 const encoder = new TextEncoder();
 
-export function bytesOfUtf8(text: string): Uint8Array<ArrayBuffer> {
+export function encodeUtf8(text: string): Uint8Array<ArrayBuffer> {
   return encoder.encode(text);
 }
 
@@ -62,8 +62,8 @@ const controls = /[\u0000-\u0008\u000e-\u001f]/g;
  * because the FIX protocol uses them as separators and logs contain color codes. A value counts as binary if it has a
  * zero byte, or if it is short and has a control character.
  */
-export function readableText(bytes: Uint8Array, isCut = false): string | null {
-  const text = utf8Of(bytes, isCut);
+export function decodeIfReadableText(bytes: Uint8Array, isCut = false): string | null {
+  const text = decodeUtf8(bytes, isCut);
   if (text === null) return null;
   const count = text.match(controls)?.length ?? 0;
   if (count === 0) return text;

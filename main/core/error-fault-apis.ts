@@ -1,7 +1,7 @@
 // The client APIs that an `error` fault can fail. The broker has a rule for each (main/broker/error-faults/).
 
 /** The APIs whose responses have an error code for each topic, so that a fault can be limited to one topic. */
-export const topicErrorApis = [
+export const apisWithTopicErrors = [
   'Produce',
   'Fetch',
   'ListOffsets',
@@ -32,7 +32,7 @@ export const topicErrorApis = [
 ] as const;
 
 /** The APIs whose requests can only fail as a whole. */
-export const wholeErrorApis = [
+export const apisWithRequestErrorsOnly = [
   'FindCoordinator',
   'JoinGroup',
   'SyncGroup',
@@ -78,11 +78,11 @@ export const wholeErrorApis = [
   'WriteTxnMarkers',
 ] as const;
 
-export type TopicErrorApi = (typeof topicErrorApis)[number];
-export type WholeErrorApi = (typeof wholeErrorApis)[number];
+export type ApiWithTopicErrors = (typeof apisWithTopicErrors)[number];
+export type ApiWithRequestErrorOnly = (typeof apisWithRequestErrorsOnly)[number];
 
-export const errorFaultApis: readonly string[] = [...topicErrorApis, ...wholeErrorApis];
+export const errorFaultApis: readonly string[] = [...apisWithTopicErrors, ...apisWithRequestErrorsOnly];
 
-export function hasTopicErrors(api: string): boolean {
-  return topicErrorApis.some((each) => each === api);
+export function hasPerTopicErrorCodes(api: string): boolean {
+  return apisWithTopicErrors.some((each) => each === api);
 }

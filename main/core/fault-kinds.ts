@@ -3,11 +3,11 @@
 
 import type { ErrorFault, Fault, FaultDirection, FaultKind, FaultPeer } from './faults.ts';
 
-type Place = { readonly brokerId: number; readonly peer: FaultPeer; readonly direction: FaultDirection };
+type FaultTarget = { readonly brokerId: number; readonly peer: FaultPeer; readonly direction: FaultDirection };
 type FaultOf<K extends FaultKind> = Extract<Fault, { kind: K }>;
-type Amounts<F extends Fault> = Omit<F, 'kind' | keyof Place>;
+type FaultParameters<F extends Fault> = Omit<F, 'kind' | keyof FaultTarget>;
 
-type Common<T> = {
+type ParameterBase<T> = {
   /** The command-line option, without leading dashes. */
   readonly option: string;
   /** The key in a drill step. */
@@ -15,7 +15,7 @@ type Common<T> = {
   /** The default value, or undefined if the parameter is required. */
   readonly otherwise?: T;
 };
-export type NumberParameter = Common<number | null> & {
+export type NumericFaultParameter = ParameterBase<number | null> & {
   readonly form: 'number';
   /**
    * Drills write 'ms' values as durations such as `10s`. 'percent' values are entered in percent and stored as
@@ -27,12 +27,12 @@ export type NumberParameter = Common<number | null> & {
   /** How out-of-range errors name the parameter. */
   readonly name: string;
 };
-type TextAmount<T> = Common<T> & { readonly form: 'text'; readonly placeholder: string };
-type WordAmount<T> = Common<T> & { readonly form: 'word'; readonly words: readonly T[] };
-type WordsAmount<T> = Common<readonly T[]> & { readonly form: 'words'; readonly words: readonly T[] };
+type TextAmount<T> = ParameterBase<T> & { readonly form: 'text'; readonly placeholder: string };
+type WordAmount<T> = ParameterBase<T> & { readonly form: 'word'; readonly words: readonly T[] };
+type WordsAmount<T> = ParameterBase<readonly T[]> & { readonly form: 'words'; readonly words: readonly T[] };
 
 type AmountFor<T> = [T] extends [number | null]
-  ? NumberParameter
+  ? NumericFaultParameter
   : [T] extends [readonly (infer Word)[]]
     ? WordsAmount<Word>
     : [string] extends [T]
@@ -40,10 +40,11 @@ type AmountFor<T> = [T] extends [number | null]
       : WordAmount<T>;
 
 /** A parameter of any fault kind. */
-export type FaultParameter = NumberParameter | TextAmount<string | null> | WordAmount<string> | WordsAmount<string>;
+export type FaultParameter =
+  NumericFaultParameter | TextAmount<string | null> | WordAmount<string> | WordsAmount<string>;
 
 /** The phrases that describe the target of a drill step. */
-type StepWords = {
+type StepPhrases = {
   readonly broker: string;
   readonly others: string;
   /** The affected traffic, as a phrase such as "what broker 1 sends to its clients". */
@@ -51,7 +52,7 @@ type StepWords = {
   readonly isBothWays: boolean;
 };
 
-type Row<F extends Fault> = {
+type FaultKindRow<F extends Fault> = {
   /** The fault's target. Link and message faults have a peer, and link faults also have a direction. */
   readonly on: F extends { direction: FaultDirection }
     ? 'link'
@@ -60,25 +61,32 @@ type Row<F extends Fault> = {
       : 'requests' | 'disk' | 'clock';
   /** Describes the effect, for the help text and docs/FAULTS.md. */
   readonly does: string;
-  readonly amounts: { readonly [Name in keyof Amounts<F>]-?: AmountFor<Exclude<Amounts<F>[Name], undefined>> };
+  readonly amounts: {
+    readonly [Name in keyof FaultParameters<F>]-?: AmountFor<Exclude<FaultParameters<F>[Name], undefined>>;
+  };
   /** Whether at least one of the fault's parameters must be given. */
   readonly needsOne?: boolean;
   /**
    * Describes the active fault. The text is appended to the name of the broker or link, as in `broker 1 ↔ broker 2
    * cut`.
    */
-  state(amounts: Amounts<F>): string;
+  state(amounts: FaultParameters<F>): string;
   /** Describes the fault as a drill step. */
-  step(amounts: Amounts<F>, words: StepWords): string;
+  step(amounts: FaultParameters<F>, words: StepPhrases): string;
 } & (F extends { direction: FaultDirection }
   ? {
       /** A short label for a cell of the network matrix. */
-      cell(amounts: Amounts<F>): string;
+      cell(amounts: FaultParameters<F>): string;
     }
   : unknown);
 
 const longestMs = 600_000;
-const ms = (option: string, setting: string, name: string, limits: Partial<NumberParameter> = {}): NumberParameter => ({
+const ms = (
+  option: string,
+  setting: string,
+  name: string,
+  limits: Partial<NumericFaultParameter> = {},
+): NumericFaultParameter => ({
   form: 'number',
   unit: 'ms',
   option,
@@ -89,7 +97,7 @@ const ms = (option: string, setting: string, name: string, limits: Partial<Numbe
   ...limits,
 });
 
-export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
+export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> } = {
   cut: {
     on: 'link',
     does: 'bytes wait, new connections time out; once healed, the bytes that TCP still holds go on in order',
@@ -105,8 +113,8 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     // The flap interval has a lower limit, because shorter intervals would be indistinguishable from timer jitter.
     amounts: { everyMs: ms('ms', 'every', 'the interval of a flapping link', { least: 10 }) },
     state: ({ everyMs }) => `flaps every ${everyMs} ms`,
-    step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${faultDurationText(everyMs)}`,
-    cell: ({ everyMs }) => `flaps ${faultDurationText(everyMs)}`,
+    step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${formatFaultDuration(everyMs)}`,
+    cell: ({ everyMs }) => `flaps ${formatFaultDuration(everyMs)}`,
   },
   delay: {
     on: 'link',
@@ -116,7 +124,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
       jitterMs: ms('jitter', 'jitter', 'the jitter', { otherwise: 0 }),
     },
     state: ({ delayMs, jitterMs }) => `delayed by ${delayMs} ms${jitterMs > 0 ? ` ± ${jitterMs} ms` : ''}`,
-    step: ({ delayMs }, { traffic }) => `Delay ${traffic} by ${faultDurationText(delayMs)}`,
+    step: ({ delayMs }, { traffic }) => `Delay ${traffic} by ${formatFaultDuration(delayMs)}`,
     cell: ({ delayMs, jitterMs }) => `+${delayMs}${jitterMs > 0 ? `±${jitterMs}` : ''} ms`,
   },
   loss: {
@@ -134,9 +142,9 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
         name: 'the share of lost segments',
       },
     },
-    state: ({ share }) => `loses ${tidy(share * 100)} % of segments`,
-    step: ({ share }, { traffic }) => `Lose ${tidy(share * 100)} % of ${traffic}`,
-    cell: ({ share }) => `−${tidy(share * 100)} %`,
+    state: ({ share }) => `loses ${formatRounded(share * 100)} % of segments`,
+    step: ({ share }, { traffic }) => `Lose ${formatRounded(share * 100)} % of ${traffic}`,
+    cell: ({ share }) => `−${formatRounded(share * 100)} %`,
   },
   bandwidth: {
     on: 'link',
@@ -163,7 +171,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     },
     state: () => 'held',
     step: ({ api, message, forMs }, { broker, others }) =>
-      `Hold ${message === 'answer' ? 'the answer to ' : ''}the next ${api} from ${others} to ${broker} for up to ${faultDurationText(forMs)}`,
+      `Hold ${message === 'answer' ? 'the answer to ' : ''}the next ${api} from ${others} to ${broker} for up to ${formatFaultDuration(forMs)}`,
   },
   error: {
     on: 'requests',
@@ -207,8 +215,8 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     state: ({ syncMs, writeMs }) => `slow disk: sync + ${syncMs} ms${writeMs > 0 ? `, write + ${writeMs} ms` : ''}`,
     step: ({ syncMs, writeMs }, { broker }) => {
       const slower = [
-        ...(syncMs > 0 ? [`each sync takes ${faultDurationText(syncMs)} more`] : []),
-        ...(writeMs > 0 ? [`each write takes ${faultDurationText(writeMs)} more`] : []),
+        ...(syncMs > 0 ? [`each sync takes ${formatFaultDuration(syncMs)} more`] : []),
+        ...(writeMs > 0 ? [`each write takes ${formatFaultDuration(writeMs)} more`] : []),
       ];
       return `Slow the disk of ${broker}: ${slower.join(', ')}`;
     },
@@ -253,13 +261,13 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     needsOne: true,
     state: ({ offsetMs, rate }) => {
       const offset =
-        offsetMs === 0 ? [] : [`${tidy(Math.abs(offsetMs) / 1000)} s ${offsetMs < 0 ? 'behind' : 'ahead'}`];
-      return `clock ${[...offset, ...(rate === 1 ? [] : [`${tidy(rate)} times as fast`])].join(', ') || 'exact'}`;
+        offsetMs === 0 ? [] : [`${formatRounded(Math.abs(offsetMs) / 1000)} s ${offsetMs < 0 ? 'behind' : 'ahead'}`];
+      return `clock ${[...offset, ...(rate === 1 ? [] : [`${formatRounded(rate)} times as fast`])].join(', ') || 'exact'}`;
     },
     step: ({ offsetMs, rate }, { broker }) => {
-      const jump = `Set the clock of ${broker} ${offsetMs < 0 ? 'back' : 'forward'} by ${faultDurationText(Math.abs(offsetMs))}`;
+      const jump = `Set the clock of ${broker} ${offsetMs < 0 ? 'back' : 'forward'} by ${formatFaultDuration(Math.abs(offsetMs))}`;
       if (rate === 1) return jump;
-      const pace = `${tidy(rate)} times as fast`;
+      const pace = `${formatRounded(rate)} times as fast`;
       return offsetMs === 0 ? `Let the clock of ${broker} run ${pace}` : `${jump} and let it run ${pace}`;
     },
   },
@@ -274,7 +282,7 @@ export type FaultKindDefinition = {
   readonly amounts: Readonly<Record<string, FaultParameter>>;
   readonly needsOne?: boolean;
   state(amounts: unknown): string;
-  step(amounts: unknown, words: StepWords): string;
+  step(amounts: unknown, words: StepPhrases): string;
 };
 
 export function faultKindDefinition(kind: FaultKind): FaultKindDefinition {
@@ -285,8 +293,8 @@ export function faultKindDefinition(kind: FaultKind): FaultKindDefinition {
  * Builds a fault from parameters known only at run time. The caller must ensure that `amounts` holds the parameters of
  * this fault kind.
  */
-export function makeFault(kind: FaultKind, place: Place, amounts: Readonly<Record<string, unknown>>): Fault {
-  const { brokerId, peer, direction } = place;
+export function makeFault(kind: FaultKind, target: FaultTarget, amounts: Readonly<Record<string, unknown>>): Fault {
+  const { brokerId, peer, direction } = target;
   const { on } = faultKinds[kind];
   return {
     kind,
@@ -298,7 +306,7 @@ export function makeFault(kind: FaultKind, place: Place, amounts: Readonly<Recor
 }
 
 /** The default peer for a fault kind. */
-export function defaultPeer(kind: FaultKind): FaultPeer {
+export function defaultFaultPeer(kind: FaultKind): FaultPeer {
   return faultKinds[kind].on === 'message' ? 'everyone' : 'brokers';
 }
 
@@ -321,7 +329,7 @@ export function findFaultParameterError(fault: Fault): string | null {
 }
 
 /** Returns a phrase such as "3 Produce requests for orders with NOT_ENOUGH_REPLICAS". */
-function failedRequestsText({ api, code, topic, clientId, count, fail }: Amounts<ErrorFault>): string {
+function failedRequestsText({ api, code, topic, clientId, count, fail }: FaultParameters<ErrorFault>): string {
   const isResponse = fail === 'response';
   return [
     typeof count === 'number' ? `${count} ${api}` : api,
@@ -332,20 +340,20 @@ function failedRequestsText({ api, code, topic, clientId, count, fail }: Amounts
   ].join(' ');
 }
 
-function bytes(option: string, setting: string, name: string, least: number): NumberParameter {
+function bytes(option: string, setting: string, name: string, least: number): NumericFaultParameter {
   return { form: 'number', unit: 'bytes', option, setting, least, most: Number.MAX_SAFE_INTEGER, name };
 }
 
-export function faultDurationText(milliseconds: number): string {
+export function formatFaultDuration(milliseconds: number): string {
   return milliseconds >= 1000 ? `${Number((milliseconds / 1000).toFixed(1))} s` : `${milliseconds} ms`;
 }
 
 function bytesText(count: number): string {
-  if (count >= 1_000_000) return `${tidy(count / 1_000_000)} MB`;
-  return count >= 1000 ? `${tidy(count / 1000)} kB` : `${count} B`;
+  if (count >= 1_000_000) return `${formatRounded(count / 1_000_000)} MB`;
+  return count >= 1000 ? `${formatRounded(count / 1000)} kB` : `${count} B`;
 }
 
 /** Rounds to at most two decimal places. */
-function tidy(value: number): string {
+function formatRounded(value: number): string {
   return String(Math.round(value * 100) / 100);
 }

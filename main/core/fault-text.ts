@@ -29,13 +29,13 @@ export function describeHoldTarget(fault: MessageHold): string {
 
 /** Describes a held message and its sender. */
 export function describeHeldMessage(fault: MessageHold, { from, clientId, subject }: HeldMessage): string {
-  const whose = from === 'clients' ? (clientId ?? 'a client') : `broker ${from}`;
-  return `${messageText(fault, whose)}${subject === '' ? '' : ` for ${subject}`}`;
+  const sender = from === 'clients' ? (clientId ?? 'a client') : `broker ${from}`;
+  return `${messageText(fault, sender)}${subject === '' ? '' : ` for ${subject}`}`;
 }
 
-function messageText({ api, message, brokerId }: MessageHold, whose: string): string {
-  const asked = `${api} from ${whose} to broker ${brokerId}`;
-  return message === 'request' ? asked : `answer to ${asked}`;
+function messageText({ api, message, brokerId }: MessageHold, sender: string): string {
+  const requestText = `${api} from ${sender} to broker ${brokerId}`;
+  return message === 'request' ? requestText : `answer to ${requestText}`;
 }
 
 /** Describes a fault's target, such as `broker 1 ↔ clients`. */

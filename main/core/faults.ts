@@ -114,7 +114,7 @@ export type ActiveFault = {
 };
 
 /** How a power loss treats unsynced data. */
-export type PowerLoss = {
+export type PowerLossOptions = {
   /** If true, only some of the unsynced pages are lost. If false, all of them are. */
   readonly torn: boolean;
 };

@@ -2,13 +2,13 @@
 // from U+DC80 to U+DCFF, which valid UTF-8 cannot contain (Python's "surrogateescape"), so that every name round-trips.
 // Pure.
 
-import { bytesOfUtf8, utf8Of } from './bytes.ts';
+import { encodeUtf8, decodeUtf8 } from './bytes.ts';
 
 const escaped = /[\udc80-\udcff]/gu;
 const characterBytesMax = 4;
 
 export function decodeHeaderName(bytes: Uint8Array): string {
-  const whole = utf8Of(bytes);
+  const whole = decodeUtf8(bytes);
   if (whole !== null) return whole;
   let name = '';
   for (let at = 0; at < bytes.length;) {
@@ -21,16 +21,16 @@ export function decodeHeaderName(bytes: Uint8Array): string {
 
 function characterAt(bytes: Uint8Array, at: number): readonly [string, number] {
   for (let length = 1; length <= characterBytesMax; length++) {
-    const character = utf8Of(bytes.subarray(at, at + length));
+    const character = decodeUtf8(bytes.subarray(at, at + length));
     if (character !== null) return [character, length];
   }
   return [String.fromCharCode(0xdc00 + (bytes[at] ?? 0)), 1];
 }
 
 export function encodeHeaderName(name: string): Uint8Array<ArrayBuffer> {
-  if (name.search(escaped) < 0) return bytesOfUtf8(name);
+  if (name.search(escaped) < 0) return encodeUtf8(name);
   const parts = Array.from(name, (character) =>
-    character.search(escaped) < 0 ? [...bytesOfUtf8(character)] : [character.charCodeAt(0) - 0xdc00],
+    character.search(escaped) < 0 ? [...encodeUtf8(character)] : [character.charCodeAt(0) - 0xdc00],
   );
   return Uint8Array.from(parts.flat());
 }

@@ -21,7 +21,7 @@ export function isInternalTopic(topic: string): boolean {
  * Whether Highwater's screens and commands treat the topic as internal. This includes `_schemas`: brokers treat it as
  * an ordinary topic, so they would accept a stray record that the user produces to it.
  */
-export function countsAsInternal(topic: string): boolean {
+export function isInternalOrSchemasTopic(topic: string): boolean {
   return isInternalTopic(topic) || topic === schemasTopic;
 }
 

@@ -2,7 +2,7 @@
 // clock. Pure.
 
 /** Formats a time as ISO 8601, or returns null if it is outside the range of dates. */
-export function isoTime(wallMs: number): string | null {
+export function formatIsoTime(wallMs: number): string | null {
   const date = new Date(wallMs);
   return Number.isNaN(date.getTime()) ? null : date.toISOString();
 }

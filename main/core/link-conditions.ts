@@ -40,9 +40,9 @@ export function isNetworkFault(fault: Fault): fault is NetworkFault {
 
 /** Whether a fault affects the traffic from `from` to `to`. */
 export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
-  if (brokerId === from) return direction !== 'in' && peerIncludes(peer, to);
+  if (brokerId === from) return direction !== 'in' && faultPeerIncludes(peer, to);
   // The fault is not set on the sender, so it affects the link only if it is set on the receiving broker.
-  return brokerId === to && direction !== 'out' && peerIncludes(peer, from);
+  return brokerId === to && direction !== 'out' && faultPeerIncludes(peer, from);
 }
 
 /**
@@ -58,27 +58,27 @@ export function computeLinkCondition(faults: readonly ActiveFault[], from: LinkE
   );
 }
 
-export function peerIncludes(peer: FaultPeer, other: LinkEnd): boolean {
+export function faultPeerIncludes(peer: FaultPeer, other: LinkEnd): boolean {
   if (peer === 'everyone' || peer === other) return true;
   return peer === 'brokers' && other !== 'clients';
 }
 
 /** A link fault's kind and parameters, without its broker, peer and direction. */
-export type LinkFaultParameters = { [K in LinkKind]: Omit<FaultOf<K>, keyof Place> }[LinkKind];
+export type LinkFaultParameters = { [K in LinkKind]: Omit<FaultOf<K>, keyof FaultTarget> }[LinkKind];
 
 /** Returns the faults that would produce this link condition. */
-export function linkFaults(link: LinkCondition): readonly LinkFaultParameters[] {
+export function linkConditionToFaults(link: LinkCondition): readonly LinkFaultParameters[] {
   return linkKinds.flatMap((kind) =>
     effects[kind].read(link).map((amounts) => ({ kind, ...amounts }) as unknown as LinkFaultParameters),
   );
 }
 
-type Place = { readonly brokerId: number; readonly peer: FaultPeer; readonly direction: FaultDirection };
+type FaultTarget = { readonly brokerId: number; readonly peer: FaultPeer; readonly direction: FaultDirection };
 type LinkKind = NetworkFault['kind'];
 type FaultOf<K extends LinkKind> = Extract<Fault, { kind: K }>;
 type Effect<K extends LinkKind> = {
   lay(link: LinkCondition, fault: FaultOf<K>, sinceMonotonicMs: number): LinkCondition;
-  read(link: LinkCondition): readonly Omit<FaultOf<K>, 'kind' | keyof Place>[];
+  read(link: LinkCondition): readonly Omit<FaultOf<K>, 'kind' | keyof FaultTarget>[];
 };
 
 /**

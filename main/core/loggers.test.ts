@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { Loggers, type LogLevel } from './loggers.ts';
+import { LoggerRegistry, type LogLevel } from './loggers.ts';
 
 function loggers() {
   const written: string[] = [];
-  const all = new Loggers(['kafka.log.A', 'org.b'], { kafka: 'INFO', 'kafka.loud': 'WARN' }, (text) =>
+  const all = new LoggerRegistry(['kafka.log.A', 'org.b'], { kafka: 'INFO', 'kafka.loud': 'WARN' }, (text) =>
     written.push(text),
   );
   const say = (name: string, level: LogLevel): string[] => {

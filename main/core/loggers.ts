@@ -7,7 +7,7 @@ export type LogLevel = (typeof logLevels)[number];
 
 const ranks = Object.fromEntries(logLevels.map((level, rank) => [level, rank])) as Readonly<Record<LogLevel, number>>;
 
-export const rootLogger = 'root';
+export const rootLoggerName = 'root';
 
 export class Logger {
   readonly name: string;
@@ -36,14 +36,14 @@ export class Logger {
   }
 }
 
-export class Loggers {
+export class LoggerRegistry {
   readonly #loggers: ReadonlyMap<string, Logger>;
   /** The levels that were set explicitly. */
   readonly #levels: Map<string, LogLevel>;
 
   /** `levels` holds the initial log levels. `names` lists additional loggers, which inherit their level. */
   constructor(names: readonly string[], levels: Readonly<Record<string, LogLevel>>, write: (text: string) => void) {
-    this.#levels = new Map([[rootLogger, 'INFO'], ...Object.entries(levels)]);
+    this.#levels = new Map([[rootLoggerName, 'INFO'], ...Object.entries(levels)]);
     const all = [...new Set([...this.#levels.keys(), ...names])].sort();
     this.#loggers = new Map(all.map((name) => [name, new Logger(name, write)]));
     this.#apply();
@@ -74,6 +74,6 @@ export class Loggers {
       const level = this.#levels.get(each);
       if (level !== undefined) return level;
     }
-    return this.#levels.get(rootLogger) ?? 'INFO';
+    return this.#levels.get(rootLoggerName) ?? 'INFO';
   }
 }

@@ -2,7 +2,7 @@
 
 const ownClients = /^highwater(-(ui|supervisor|quorum-reader)(-|$)|$)/;
 
-export function isOwnClientId(clientId: string | null): boolean {
+export function isHighwaterClientId(clientId: string | null): boolean {
   return clientId !== null && ownClients.test(clientId);
 }
 

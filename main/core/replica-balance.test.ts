@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planBalancedReplicas, planReplicationFactor } from './replica-balance.ts';
+import { planBalancedReplicas, planReplicationFactorChange } from './replica-balance.ts';
 import type { PartitionPlacement } from './replica-spread.ts';
 
 const brokers = [1, 2, 3, 4].map((id) => ({ id, rack: null }));
@@ -44,10 +44,10 @@ test('keeps a partition’s replicas in different racks', () => {
 });
 
 test('adds replicas on the least loaded brokers, and keeps the leader when removing replicas', () => {
-  expect(planReplicationFactor(placed([1, 2], [1, 2]), 3, brokers).map(({ replicas }) => replicas)).toEqual([
+  expect(planReplicationFactorChange(placed([1, 2], [1, 2]), 3, brokers).map(({ replicas }) => replicas)).toEqual([
     [1, 2, 3],
     [1, 2, 4],
   ]);
-  expect(planReplicationFactor(placed([2, 1, 3]), 1, brokers)).toMatchObject([{ replicas: [2] }]);
-  expect(planReplicationFactor(placed([1, 2, 3, 4]), 5, brokers)).toEqual([]);
+  expect(planReplicationFactorChange(placed([2, 1, 3]), 1, brokers)).toMatchObject([{ replicas: [2] }]);
+  expect(planReplicationFactorChange(placed([1, 2, 3, 4]), 5, brokers)).toEqual([]);
 });

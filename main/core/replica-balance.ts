@@ -45,9 +45,9 @@ function moveOne(
       const index = placed.findIndex(({ replicas }) => canMove(replicas, from, to, brokers));
       const partition = placed[index];
       if (partition === undefined) continue;
-      const place = partition.replicas.indexOf(from.id);
-      loads.move(from.id, to.id, place);
-      placed[index] = { ...partition, replicas: partition.replicas.with(place, to.id) };
+      const replicaIndex = partition.replicas.indexOf(from.id);
+      loads.move(from.id, to.id, replicaIndex);
+      placed[index] = { ...partition, replicas: partition.replicas.with(replicaIndex, to.id) };
       return true;
     }
   }
@@ -69,7 +69,7 @@ function canMove(
 /**
  * Changes each partition's replication factor. New replicas go to the least loaded brokers, preferably in unused racks.
  */
-export function planReplicationFactor(
+export function planReplicationFactorChange(
   partitions: readonly PartitionPlacement[],
   factor: number,
   brokers: readonly BrokerWithRack[],

@@ -13,11 +13,11 @@ export type BrokerWithRack = { readonly id: number; readonly rack: string | null
 /** Counts each broker's replicas, and the partitions for which it is the preferred leader (called `firsts` here). */
 export class BrokerReplicaCounts {
   readonly #replicas = new Map<number, number>();
-  readonly #firsts = new Map<number, number>();
+  readonly #preferredLeaderCounts = new Map<number, number>();
 
   constructor(partitions: readonly PartitionPlacement[]) {
     for (const { replicas } of partitions) {
-      for (const [place, id] of replicas.entries()) this.#count(id, place, 1);
+      for (const [replicaIndex, id] of replicas.entries()) this.#count(id, replicaIndex, 1);
     }
   }
 
@@ -26,35 +26,35 @@ export class BrokerReplicaCounts {
   }
 
   firsts(id: number): number {
-    return this.#firsts.get(id) ?? 0;
+    return this.#preferredLeaderCounts.get(id) ?? 0;
   }
 
   /**
-   * Orders brokers by ascending replica count. When a preferred leader is being chosen (`place` is 0), their numbers of
+   * Orders brokers by ascending replica count. When a preferred leader is being chosen (`replicaIndex` is 0), their numbers of
    * preferred leaderships are compared first.
    */
-  compare(a: number, b: number, place: number): number {
-    const firsts = place === 0 ? this.firsts(a) - this.firsts(b) : 0;
+  compare(a: number, b: number, replicaIndex: number): number {
+    const firsts = replicaIndex === 0 ? this.firsts(a) - this.firsts(b) : 0;
     return firsts || this.replicas(a) - this.replicas(b) || a - b;
   }
 
-  add(id: number, place: number): void {
-    this.#count(id, place, 1);
+  add(id: number, replicaIndex: number): void {
+    this.#count(id, replicaIndex, 1);
   }
 
-  move(from: number, to: number, place: number): void {
-    this.#count(from, place, -1);
-    this.#count(to, place, 1);
+  move(from: number, to: number, replicaIndex: number): void {
+    this.#count(from, replicaIndex, -1);
+    this.#count(to, replicaIndex, 1);
   }
 
   swapFirst(from: number, to: number): void {
-    this.#firsts.set(from, this.firsts(from) - 1);
-    this.#firsts.set(to, this.firsts(to) + 1);
+    this.#preferredLeaderCounts.set(from, this.firsts(from) - 1);
+    this.#preferredLeaderCounts.set(to, this.firsts(to) + 1);
   }
 
-  #count(id: number, place: number, change: number): void {
+  #count(id: number, replicaIndex: number, change: number): void {
     this.#replicas.set(id, this.replicas(id) + change);
-    if (place === 0) this.#firsts.set(id, this.firsts(id) + change);
+    if (replicaIndex === 0) this.#preferredLeaderCounts.set(id, this.firsts(id) + change);
   }
 }
 
@@ -71,36 +71,38 @@ export function planBrokerRemoval(
   const moves: PartitionPlacement[] = [];
   const stuck: PartitionPlacement[] = [];
   for (const partition of partitions) {
-    const place = partition.replicas.indexOf(leaving);
-    if (place < 0) continue;
+    const replicaIndex = partition.replicas.indexOf(leaving);
+    if (replicaIndex < 0) continue;
     const staying = partition.replicas.filter((id) => id !== leaving);
     const free = others.filter(({ id }) => !staying.includes(id));
     const elsewhere = free.filter((broker) => isRackUnusedByReplicas(broker, staying, others));
-    const [best] = (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) => loads.compare(a.id, b.id, place));
+    const [best] = (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) =>
+      loads.compare(a.id, b.id, replicaIndex),
+    );
     if (best === undefined) {
       stuck.push(partition);
       continue;
     }
-    loads.move(leaving, best.id, place);
+    loads.move(leaving, best.id, replicaIndex);
     moves.push({
       ...partition,
-      replicas: balancePreferredLeader(partition.replicas.with(place, best.id), place, loads),
+      replicas: balancePreferredLeader(partition.replicas.with(replicaIndex, best.id), replicaIndex, loads),
     });
   }
   return { moves, stuck };
 }
 
 /**
- * If the preferred leader is being replaced (`place` is 0), reorders the replicas so that the broker with the fewest
+ * If the preferred leader is being replaced (`replicaIndex` is 0), reorders the replicas so that the broker with the fewest
  * preferred leaderships comes first. Reordering copies no data.
  */
 export function balancePreferredLeader(
   replicas: readonly number[],
-  place: number,
+  replicaIndex: number,
   loads: BrokerReplicaCounts,
 ): readonly number[] {
   const [first, ...others] = replicas;
-  if (place > 0 || first === undefined) return replicas;
+  if (replicaIndex > 0 || first === undefined) return replicas;
   const [least = first] = others.toSorted((a, b) => loads.firsts(a) - loads.firsts(b));
   if (loads.firsts(least) + 1 >= loads.firsts(first)) return replicas;
   loads.swapFirst(first, least);
@@ -129,14 +131,14 @@ export function planBrokerAddition(
       const isFirst = given.firsts < Math.floor(total.firsts / brokers.length);
       const choice = chooseDonor(free, joining, brokers, loads, isFirst);
       if (choice === null) break;
-      const { index, place } = choice;
+      const { index, place: replicaIndex } = choice;
       const [partition] = free.splice(index, 1);
-      const donor = partition?.replicas[place];
+      const donor = partition?.replicas[replicaIndex];
       if (partition === undefined || donor === undefined) break;
-      loads.move(donor, joining.id, place);
+      loads.move(donor, joining.id, replicaIndex);
       given.replicas++;
-      if (place === 0) given.firsts++;
-      moves.push({ ...partition, replicas: partition.replicas.with(place, joining.id) });
+      if (replicaIndex === 0) given.firsts++;
+      moves.push({ ...partition, replicas: partition.replicas.with(replicaIndex, joining.id) });
     }
   }
   return moves;
@@ -152,13 +154,14 @@ function chooseDonor(
 ): { readonly index: number; readonly place: number } | null {
   let best: { readonly index: number; readonly place: number; readonly donor: number } | null = null;
   for (const [index, { replicas }] of partitions.entries()) {
-    for (const [place, donor] of replicas.entries()) {
-      if ((place === 0) !== isFirst) continue;
+    for (const [replicaIndex, donor] of replicas.entries()) {
+      if ((replicaIndex === 0) !== isFirst) continue;
       const staying = replicas.filter((id) => id !== donor);
       const keepsRacks =
         isRackUnusedByReplicas(joining, staying, brokers) ||
         !isRackUnusedByReplicas(brokerOf(brokers, donor), staying, brokers);
-      if (keepsRacks && (best === null || loads.compare(donor, best.donor, place) > 0)) best = { index, place, donor };
+      if (keepsRacks && (best === null || loads.compare(donor, best.donor, replicaIndex) > 0))
+        best = { index, place: replicaIndex, donor };
     }
   }
   return best;

@@ -17,7 +17,7 @@ export function hideSecretValues(configs: Configs): Record<string, string> {
   return mapped(configs, (name, value) => (isSecretSetting(name) ? hiddenSecretPlaceholder : value));
 }
 
-export function withoutSecrets(configs: Configs): Record<string, string> {
+export function omitSecretSettings(configs: Configs): Record<string, string> {
   return Object.fromEntries(Object.entries(configs).filter(([name]) => !isSecretSetting(name)));
 }
 

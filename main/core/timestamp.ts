@@ -4,7 +4,7 @@
 export type Timestamp = number | string;
 
 /** Parses a decimal timestamp. Returns null if the value does not fit in 64 bits. */
-export function timestampOf(digits: string): Timestamp | null {
+export function parseRecordTimestamp(digits: string): Timestamp | null {
   const number = Number(digits);
   if (Number.isSafeInteger(number)) return number;
   const exact = BigInt(digits);
@@ -17,6 +17,6 @@ export function timestampDifference(a: Timestamp, b: Timestamp): number | bigint
   return Number.isSafeInteger(difference) ? difference : BigInt.asIntN(64, BigInt(a) - BigInt(b));
 }
 
-export function isLater(a: Timestamp, b: Timestamp): boolean {
+export function isLaterTimestamp(a: Timestamp, b: Timestamp): boolean {
   return typeof a === 'number' && typeof b === 'number' ? a > b : BigInt(a) > BigInt(b);
 }

@@ -4,7 +4,7 @@ import { configValueError } from '../broker/metadata/configs/config-definition.t
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
 import { managedSettings } from '../cluster/supervisor/managed-settings.ts';
-import { closestName } from '../core/closest-name.ts';
+import { findClosestName } from '../core/closest-name.ts';
 
 export type ConfigProblem = {
   readonly name: string;
@@ -37,7 +37,7 @@ export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): C
     const definition = brokerConfigs.get(base) ?? brokerConfigs.get(base.replace(ofMechanism, ''));
     if (definition === undefined && ofParts.test(name)) return [];
     if (definition === undefined) {
-      const near = closestName(name, [...brokerConfigs.keys()]);
+      const near = findClosestName(name, [...brokerConfigs.keys()]);
       const meant = near === null ? '' : `; did you mean ${near}?`;
       return [{ name, message: `Kafka knows no broker config ${name} and ignores it${meant}`, severity: 'warning' }];
     }

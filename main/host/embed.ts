@@ -7,7 +7,7 @@ import type { DeliveryGuarantee, ProbeReport } from '../contract/probe-views.ts'
 import type { ClusterView } from '../contract/views.ts';
 import type { ClientAuth, SecuredAccess } from '../cluster/security/secured-access.ts';
 import type { ProfileName } from '../cluster/supervisor/profiles.ts';
-import type { ActiveFault, Fault, PowerLoss } from '../core/faults.ts';
+import type { ActiveFault, Fault, PowerLossOptions } from '../core/faults.ts';
 import { DrillLibrary } from '../rehearsal/drills/drill-library.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
@@ -111,7 +111,7 @@ export type RunningCluster = {
   /** Clears all faults, and resolves with the number of faults cleared. */
   clearFaults(): Promise<number>;
   /** Simulates a power loss, which ends the broker and discards its unsynced writes. */
-  powerLoss(brokerId: number, how?: PowerLoss): Promise<void>;
+  powerLoss(brokerId: number, how?: PowerLossOptions): Promise<void>;
   /**
    * Runs a library drill or a drill file on this cluster, and resolves with the drill's verdict and evidence. The
    * drill's topics and groups are prefixed with `drill-`. Throws if the file is invalid or the cluster is too small.

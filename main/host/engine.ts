@@ -19,7 +19,7 @@ import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { readConnectAccess } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
 import type { ConnectHandlers } from '../connect/open-connect.ts';
-import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
+import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
 import { buildSchemaRegistryOptions } from './schema-registry-options.ts';
@@ -413,7 +413,7 @@ export class Engine implements HostedCluster {
         ...this.#rehearsals.handlers(),
         ...this.#keyLab.handlers(),
         ...this.#connect,
-        ...delegatingSchemaHandlers(() => this.#schemaRegistry?.handlers ?? null),
+        ...createDelegatingSchemaHandlers(() => this.#schemaRegistry?.handlers ?? null),
         'cluster.snapshot': () => this.#shown.snapshot(),
         'broker.start': ({ brokerId }) => done(this.#started(supervisor.start(brokerId))),
         'broker.stop': ({ brokerId }) => done(supervisor.stop(brokerId)),

@@ -29,7 +29,7 @@ import { localCredentialSources, resolveConnectionSettings } from '../cluster/ex
 import { wrapNetworkWithTls } from '../cluster/external/tls-handshake.ts';
 import { readConnectAccess } from '../connect/connect-file.ts';
 import { createConnectHandlers } from '../connect/connect-handlers.ts';
-import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
+import { createDelegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { LoginGate } from '../wire/net/login-gate.ts';
@@ -248,7 +248,7 @@ export class ExternalCluster implements HostedCluster {
       ...this.#rehearsals?.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),
       ...new AccessAdmin(client, this.#runtime).handlers(),
-      ...delegatingSchemaHandlers(() => this.#schemas, 'name it in the settings of the connection'),
+      ...createDelegatingSchemaHandlers(() => this.#schemas, 'name it in the settings of the connection'),
       'cluster.snapshot': () => {
         this.#flushDelta();
         return { number: view.number, view: view.view() };
@@ -303,9 +303,9 @@ export class ExternalCluster implements HostedCluster {
  */
 async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions): Promise<SchemaHandlers | null> {
   if (settings.registry === undefined) return null;
-  const { openRegistry } = await import('../registry/client/open-registry.ts');
+  const { createRemoteSchemaHandlers } = await import('../registry/client/open-registry.ts');
   const clusterTls = resolveConnectionSettings(settings, secrets).tls;
-  return openRegistry({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
+  return createRemoteSchemaHandlers({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
 }
 
 /** The connect timeout is longer than the default, because external clusters may be far away. */

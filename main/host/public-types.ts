@@ -101,7 +101,7 @@ export type {
   HeldMessage,
   MessageHold,
   MessagePart,
-  PowerLoss,
+  PowerLossOptions as PowerLoss,
 } from '../core/faults.ts';
 export type { EventId, EventSource, Journal, JournalEntry, JournalEvent, JournalKind } from '../core/journal.ts';
 export type { ProjectReport } from './project/project-report.ts';

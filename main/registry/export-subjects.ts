@@ -1,7 +1,7 @@
 // Reads the subjects of a registry for `schemas.export`. The local and the remote registry each supply the reader.
 
 import type { ExportedSubject, SchemaOutputs } from '../contract/endpoints/schemas.ts';
-import { resolveSubject } from './subjects.ts';
+import { resolveReferencedSubject } from './subjects.ts';
 
 /** Returns the subject, or the reason why the registry does not reveal it. */
 export type SubjectReader = (subject: string) => Promise<ExportedSubject | { readonly reason: string }>;
@@ -26,7 +26,7 @@ export async function exportSubjects(
       }
       subjects.push(result);
       for (const reference of result.versions.flatMap(({ references }) => references)) {
-        const referenced = resolveSubject(subject, reference.subject);
+        const referenced = resolveReferencedSubject(subject, reference.subject);
         if (!queued.has(referenced)) queue.push(referenced);
         queued.add(referenced);
       }

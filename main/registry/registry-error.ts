@@ -2,7 +2,7 @@
 
 import { InvalidSchema } from '../serde/schemas/invalid-schema.ts';
 
-export const errorCodes = {
+export const registryErrorCodes = {
   badRequest: 400,
   unauthorized: 401,
   forbidden: 403,
@@ -38,9 +38,9 @@ export const errorCodes = {
 export class RegistryError extends Error {
   override readonly name = 'RegistryError';
   readonly code: number;
-  constructor(kind: keyof typeof errorCodes, message: string, cause?: unknown) {
+  constructor(kind: keyof typeof registryErrorCodes, message: string, cause?: unknown) {
     super(message, { cause });
-    this.code = errorCodes[kind];
+    this.code = registryErrorCodes[kind];
   }
 
   get status(): number {

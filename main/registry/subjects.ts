@@ -35,7 +35,7 @@ export function canonicalSubject(name: string): string {
 }
 
 /** Resolves a referenced subject. An unqualified name is in the context of the referring schema. */
-export function resolveSubject(parent: string, subject: string): string {
+export function resolveReferencedSubject(parent: string, subject: string): string {
   return subject.startsWith(':.') ? canonicalSubject(subject) : joinSubject(subjectContext(parent), subject);
 }
 

@@ -4,11 +4,11 @@
 
 import type { Clock } from './runtime.ts';
 
-const turnMs = 8;
+const sliceMs = 8;
 /**
  * The length of a new task's first time slice if other tasks are already queued. Most tasks finish within this time.
  */
-const crowdedTurnMs = 2;
+const contendedSliceMs = 2;
 
 type Work = {
   readonly steps: Iterator<unknown>;
@@ -17,7 +17,7 @@ type Work = {
   reject(error: unknown): void;
 };
 
-const waitingOf = new WeakMap<Clock, Work[]>();
+const queueByClock = new WeakMap<Clock, Work[]>();
 
 /**
  * Runs an iterator's steps in time slices. Any state that the steps read may change between slices. Returns undefined
@@ -30,39 +30,39 @@ export function runInTimeSlices(
   stepsPerTurn = Infinity,
 ): Promise<void> | undefined {
   const left = steps[Symbol.iterator]();
-  const isCrowded = (waitingOf.get(clock)?.length ?? 0) > 0;
-  const endMs = clock.monotonicMs() + (isCrowded ? crowdedTurnMs : turnMs);
-  if (takeTurn(clock, left, stepsPerTurn, endMs)) return undefined;
+  const isContended = (queueByClock.get(clock)?.length ?? 0) > 0;
+  const endMs = clock.monotonicMs() + (isContended ? contendedSliceMs : sliceMs);
+  if (runSlice(clock, left, stepsPerTurn, endMs)) return undefined;
   return new Promise((resolve, reject) => wait(clock, { steps: left, stepsPerTurn, resolve, reject }));
 }
 
 function wait(clock: Clock, work: Work): void {
-  const waiting = waitingOf.get(clock);
+  const waiting = queueByClock.get(clock);
   if (waiting !== undefined) return void waiting.push(work);
-  waitingOf.set(clock, [work]);
-  clock.soon(() => takeRound(clock));
+  queueByClock.set(clock, [work]);
+  clock.soon(() => runQueuedTasks(clock));
 }
 
-/** Runs queued tasks for up to `turnMs` in total. An unfinished task moves to the back of the queue. */
-function takeRound(clock: Clock): void {
-  const waiting = waitingOf.get(clock) ?? [];
-  const endMs = clock.monotonicMs() + turnMs;
+/** Runs queued tasks for up to `sliceMs` in total. An unfinished task moves to the back of the queue. */
+function runQueuedTasks(clock: Clock): void {
+  const waiting = queueByClock.get(clock) ?? [];
+  const endMs = clock.monotonicMs() + sliceMs;
   for (let count = waiting.length; count > 0 && clock.monotonicMs() < endMs; count--) {
     const work = waiting.shift();
     if (work === undefined) break;
     try {
-      if (takeTurn(clock, work.steps, work.stepsPerTurn, endMs)) work.resolve();
+      if (runSlice(clock, work.steps, work.stepsPerTurn, endMs)) work.resolve();
       else waiting.push(work);
     } catch (error) {
       work.reject(error);
     }
   }
-  if (waiting.length === 0) waitingOf.delete(clock);
-  else clock.soon(() => takeRound(clock));
+  if (waiting.length === 0) queueByClock.delete(clock);
+  else clock.soon(() => runQueuedTasks(clock));
 }
 
 /** Runs one time slice. Returns true if the iterator has finished. */
-function takeTurn(clock: Clock, steps: Iterator<unknown>, stepsMax: number, endMs: number): boolean {
+function runSlice(clock: Clock, steps: Iterator<unknown>, stepsMax: number, endMs: number): boolean {
   let count = 0;
   do {
     if (steps.next().done === true) return true;

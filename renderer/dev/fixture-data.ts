@@ -17,7 +17,7 @@ import { unpackRecords } from '../../main/serde/records/packed-records.ts';
 import { topicConfigDefinitions } from '../../main/broker/metadata/configs/topic-config-definitions.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { RecordBatch } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { Disk } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { FixtureRefusal, type FixtureWorld, type FixturePartition, findReplica } from './fixture-world.ts';
@@ -341,7 +341,7 @@ export class FixtureData {
   #record(partition: FixturePartition, offset: number) {
     const base = offset - (offset % recordsPerBatch);
     const batch = new RecordBatch(this.#batch(partition, base));
-    for (const record of recordsOf(batch)) if (record.offset === offset) return { batch, record };
+    for (const record of readBatchRecords(batch)) if (record.offset === offset) return { batch, record };
     throw refusal('NO_RECORD', `There is no record at offset ${offset}.`);
   }
 

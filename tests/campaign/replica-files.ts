@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 
 /** Returns a message for each replica that differs from the first replica of its partition. */
 export function describeDifferingReplicas(logDirs: readonly string[], topics: ReadonlySet<string>): string[] {
@@ -31,7 +31,7 @@ function readBatches(directory: string): Map<number, string> {
   const batches = new Map<number, string>();
   const names = readdirSync(directory).filter((name) => name.endsWith('.log'));
   for (const name of names.sort()) {
-    for (const batch of batchesIn(readFileSync(join(directory, name)))) {
+    for (const batch of iterateBatches(readFileSync(join(directory, name)))) {
       batches.set(batch.baseOffset, batch.bytes.toString('latin1'));
     }
   }

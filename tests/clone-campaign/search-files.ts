@@ -4,8 +4,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 
 export async function searchFiles(
   directory: string,
@@ -16,7 +16,9 @@ export async function searchFiles(
   const found = new Set<string>();
   for (const { parentPath, name } of entries) {
     const bytes = readFileSync(join(parentPath, name));
-    const records = /^\d{20}\.log$/.test(name) ? [...batchesIn(bytes)].flatMap((batch) => [...recordsOf(batch)]) : [];
+    const records = /^\d{20}\.log$/.test(name)
+      ? [...iterateBatches(bytes)].flatMap((batch) => [...readBatchRecords(batch)])
+      : [];
     const parts = records.flatMap(({ key, value, headers }) => [key, value, ...headers.map((each) => each.value)]);
     const contents = Buffer.concat([bytes, ...parts.filter((part) => part !== null)]);
     for (const text of texts) if (contents.includes(text)) found.add(text);

@@ -15,8 +15,8 @@ import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { Connection, Random } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { clientPortOf, controllerPortOf } from '../simulation/ports.ts';
@@ -252,8 +252,8 @@ class HostileSession {
       ],
     });
     const [partition] = fetched.responses[0]?.partitions ?? [];
-    const found = [...batchesIn(partition?.records ?? Buffer.alloc(0))]
-      .flatMap((batch) => [...recordsOf(batch)])
+    const found = [...iterateBatches(partition?.records ?? Buffer.alloc(0))]
+      .flatMap((batch) => [...readBatchRecords(batch)])
       .map(({ value }) => value?.toString());
     if (partition?.errorCode !== ErrorCode.NONE || found.join() !== this.#acknowledged.join()) {
       throw this.#disturbed(`round ${round}: fetch gave ${partition?.errorCode ?? 'nothing'} and ${found.join()}`);

@@ -12,7 +12,7 @@ import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builde
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
 import { buildEndTransactionMarker } from '../../main/wire/records/control-records.ts';
 import { RecordsError } from '../../main/wire/records/errors.ts';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import { DiskError, type Disk, type Random, type Runtime } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from './fuzz-target.ts';
@@ -121,7 +121,7 @@ function readAll(log: PartitionLog, maxBytes: number, visit: (bytes: Buffer, bas
     const { records } = log.read(offset, maxBytes, 'log-end', true);
     if (records.length === 0) return;
     const before = offset;
-    for (const batch of records.flatMap((chunk) => [...batchesIn(chunk)])) {
+    for (const batch of records.flatMap((chunk) => [...iterateBatches(chunk)])) {
       if (batch.lastOffset < offset) throw new FuzzFinding(`${log.name}: asked for ${offset}, got ${batch.lastOffset}`);
       offset = batch.nextOffset;
       visit(Buffer.from(batch.bytes), batch.baseOffset);
@@ -201,7 +201,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
   let position = -1;
   try {
     readAll(log, pickRandom(random, [0, 100, 400, 3000]), (bytes, baseOffset) => {
-      const [batch] = [...batchesIn(bytes)];
+      const [batch] = [...iterateBatches(bytes)];
       if (batch === undefined || !batch.isValid) return;
       const body = bodyOf(bytes);
       const at = known?.get(body);
@@ -258,7 +258,7 @@ function use(log: PartitionLog, random: Random, nowMs: number): void {
       throw new FuzzFinding(`${log.name}: the end was ${end}, the append landed at ${firstOffset}`);
     log.updateHighWatermark(log.logEndOffset);
     const { records } = log.read(firstOffset, 1000, 'log-end', true);
-    const [batch] = records.flatMap((chunk) => [...batchesIn(chunk)]);
+    const [batch] = records.flatMap((chunk) => [...iterateBatches(chunk)]);
     if (batch?.baseOffset !== firstOffset) {
       throw new FuzzFinding(
         `${log.name}: what was appended at ${firstOffset} reads as ${batch?.baseOffset ?? 'nothing'}`,

@@ -5,8 +5,8 @@ import { prepareCompression, compress, decompress } from '../../main/wire/record
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
 import { buildEndTransactionMarker, readControlRecord } from '../../main/wire/records/control-records.ts';
 import { RecordsError } from '../../main/wire/records/errors.ts';
-import { batchesIn, RecordBatch } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { iterateBatches, RecordBatch } from '../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { computeLegacyChecksum } from '../../main/wire/records/legacy.ts';
 import {
   checkProduceRecords,
@@ -118,10 +118,11 @@ function withChecksum(bytes: Buffer): Buffer {
 
 function readEverything(bytes: Buffer): void {
   checkSafe('batches', bytes, () => {
-    for (const batch of batchesIn(bytes)) {
+    for (const batch of iterateBatches(bytes)) {
       checkSafe('records', bytes, () => {
         batch.ensureValid();
-        for (const record of recordsOf(batch, { outputBytesMax })) if (batch.isControl) readControlRecord(record);
+        for (const record of readBatchRecords(batch, { outputBytesMax }))
+          if (batch.isControl) readControlRecord(record);
       });
       if (batch.sizeInBytes >= 61) checkSafe('fields', bytes, () => void describeBatchFields(batch));
     }
@@ -146,11 +147,11 @@ function appendAsLeader(bytes: Buffer, random: Random): void {
     });
     if (!result.ok || result.recordCount === 0) return;
     let count = 0;
-    for (const batch of batchesIn(result.records)) {
+    for (const batch of iterateBatches(result.records)) {
       batch.ensureValid();
       // Check only the base offset, because a client's irregular offset deltas are preserved, as in Kafka.
       if (batch.baseOffset !== settings.nextOffset) throw new FuzzFinding(`base offset ${batch.baseOffset}`);
-      count += [...recordsOf(batch)].length;
+      count += [...readBatchRecords(batch)].length;
     }
     if (count !== result.recordCount)
       throw new FuzzFinding(`${result.recordCount} records announced, ${count} are there`);

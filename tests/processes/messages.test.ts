@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { InputOf } from '../../main/contract/contract.ts';
-import { base64Of, hexOf } from '../../main/core/bytes.ts';
+import { encodeBase64, encodeHex } from '../../main/core/bytes.ts';
 import { RecordPacker } from '../../main/serde/records/packed-records.ts';
 import { decodeJson, encodeJson, type FileRecord, type MessageRecord } from '../../main/serde/records/record-text.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
@@ -42,11 +42,11 @@ const read = (topic: string): Promise<readonly MessageRecord[]> => readPartition
 const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 const plainly = ({ key, value, headers, timestamp }: MessageRecord | FileRecord): string =>
   JSON.stringify([key, value, headers, timestamp], (_, part: unknown) =>
-    part instanceof Uint8Array ? hexOf(part) : part,
+    part instanceof Uint8Array ? encodeHex(part) : part,
   );
 
 type Incoming = InputOf<'messages.produceMany'>['records'][number];
-const encoded = (bytes: Uint8Array | null): string | null => (bytes === null ? null : base64Of(bytes));
+const encoded = (bytes: Uint8Array | null): string | null => (bytes === null ? null : encodeBase64(bytes));
 const incoming = ({ key, value, headers, timestamp }: MessageRecord | FileRecord): Incoming => ({
   partition: 0,
   key: encoded(key),
@@ -70,7 +70,7 @@ test('random records are unchanged by export and import, “Produce again” and
   for (const record of records) packer.add({ ...decodeJson(encodeJson(record)), partition: 0 });
   const answer = await messages['messages.import']({
     topic: imported,
-    records: base64Of(packer.take()),
+    records: encodeBase64(packer.take()),
     firstTold: 1,
   });
   expect(answer).toEqual({
@@ -118,7 +118,7 @@ test('accepts records up to the topic’s size limit, and rejects larger ones in
     count: 1,
   };
   const values = [10, 1_000_000, 15_000_000].map((size) => random.bytes(size));
-  for (const value of values) await messages['messages.produce']({ ...record, value: base64Of(value) });
+  for (const value of values) await messages['messages.produce']({ ...record, value: encodeBase64(value) });
   const found = await read(large);
   expect(found.map(({ value }) => value && hashOf(value))).toEqual(values.map(hashOf));
   const places = [0, 1, 2].map((offset) => ({ partition: 0, offset }));
@@ -128,7 +128,7 @@ test('accepts records up to the topic’s size limit, and rejects larger ones in
 
   const small = await topicOf('small', 1);
   await expect(
-    messages['messages.produce']({ ...record, topic: small, value: base64Of(random.bytes(2_000_000)) }),
+    messages['messages.produce']({ ...record, topic: small, value: encodeBase64(random.bytes(2_000_000)) }),
   ).rejects.toMatchObject({
     code: 'MESSAGE_TOO_LARGE',
     advice: expect.stringContaining('max.message.bytes') as string,
@@ -151,7 +151,7 @@ test('accepts records up to the topic’s size limit, and rejects larger ones in
     const timestamp = index % 2 === 0 ? future : 1;
     packer.add({ ...emptyRecord, partition: 0, timestamp, value: random.bytes(size) });
   }
-  const many = { topic: await topicOf('small-many', 1), records: base64Of(packer.take()), firstTold: 0 };
+  const many = { topic: await topicOf('small-many', 1), records: encodeBase64(packer.take()), firstTold: 0 };
   const outcome = await messages['messages.import'](many);
   expect(outcome).toMatchObject({ written: 1499, refused: 1501, refusal: null });
   expect(outcome.told.slice(0, 2)).toMatchObject([
@@ -170,7 +170,7 @@ test('imported records are written exactly once when the Produce response is los
   for (const value of ['a', 'b', 'c']) {
     packer.add({ ...emptyRecord, partition: 0, timestamp: 1, value: Buffer.from(value) });
   }
-  const outcome = messages['messages.import']({ topic, records: base64Of(packer.take()), firstTold: 1 });
+  const outcome = messages['messages.import']({ topic, records: encodeBase64(packer.take()), firstTold: 1 });
   await cluster.until('the answer is held', ({ faults }) => faults.some((each) => 'held' in each));
   await fault('drop', 'fault-1');
   expect(await outcome).toMatchObject({ written: 3, refused: 0, told: [{ index: 0, result: { offset: 0 } }] });

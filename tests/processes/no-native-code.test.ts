@@ -11,7 +11,7 @@ import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../main/wire/records/compression-type.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
 import { RecordBatch } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 
@@ -62,7 +62,7 @@ test.each(codecs)('a topic with compression %s stores batches produced with ever
     const answer = await client.ask(fetchApi, 12, { maxWaitMs: 100, minBytes: 1, topics: [{ topic, partitions }] });
     const stored = new RecordBatch(answer.responses[0]?.partitions[0]?.records ?? Buffer.alloc(0));
     expect(stored.compression).toBe(codec);
-    const values = [...recordsOf(stored)].map(({ value }) => value?.toString());
+    const values = [...readBatchRecords(stored)].map(({ value }) => value?.toString());
     expect(values).toEqual(Array.from({ length: recordCount }, (_, index) => valueOf(batch, index)));
   }
 });

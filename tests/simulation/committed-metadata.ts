@@ -3,7 +3,7 @@
 // - Consecutive voters records differ by at most one voter (KIP-853).
 
 import { readControlBatch } from '../../main/broker/raft/control-batches.ts';
-import { batchesIn, type RecordBatch } from '../../main/wire/records/record-batch.ts';
+import { iterateBatches, type RecordBatch } from '../../main/wire/records/record-batch.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import { mainDirectory } from './log-directories.ts';
 
@@ -71,7 +71,7 @@ function* batchesOn(disk: SimulatedDisk): Generator<RecordBatch> {
   const found = disk.find(directory);
   if (found?.kind !== 'directory') return;
   const logs = [...found.names].filter(([name]) => /^\d{20}\.log$/.test(name)).sort(([a], [b]) => (a < b ? -1 : 1));
-  for (const [, file] of logs) if (file.kind === 'file') yield* batchesIn(file.contents());
+  for (const [, file] of logs) if (file.kind === 'file') yield* iterateBatches(file.contents());
 }
 
 /** Identifies voters by id and directory, because the same id on a different disk is a different voter. */

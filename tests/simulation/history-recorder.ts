@@ -1,7 +1,7 @@
 // Keeps a history of the responses that clients receive, both as events for the history checker and as journal lines.
 
 import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import {
   parseRecordName,
   type DiskLoss,
@@ -196,7 +196,7 @@ export function extractDataRecords(batches: Iterable<RecordBatch>, fromOffset: n
   const records: StoredRecord[] = [];
   for (const batch of batches) {
     if (batch.isControl) continue;
-    for (const record of recordsOf(batch)) {
+    for (const record of readBatchRecords(batch)) {
       const { offset } = record;
       if (offset < fromOffset) continue;
       // A tombstone has no value, so its producer name and record number are in its first header.

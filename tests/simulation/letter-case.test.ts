@@ -11,8 +11,8 @@ import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { seedsTimeoutMs } from './seed-tests.ts';
 import { clientPortOf } from './ports.ts';
@@ -84,7 +84,9 @@ class CaseBlindCluster {
     const topics = [{ topicId, topic: name, partitions }];
     const { responses } = await this.request(leader, fetchApi, { maxWaitMs: 100, minBytes: 1, topics });
     const records = responses[0]?.partitions[0]?.records ?? Buffer.alloc(0);
-    return [...batchesIn(records)].flatMap((batch) => [...recordsOf(batch)]).map(({ value }) => value?.toString());
+    return [...iterateBatches(records)]
+      .flatMap((batch) => [...readBatchRecords(batch)])
+      .map(({ value }) => value?.toString());
   }
 }
 

@@ -4,8 +4,8 @@
 import { transactionStates } from '../../main/broker/coordinators/transaction/transaction-metadata.ts';
 import { transactionCoordinatorRecords } from '../../main/wire/protocol/messages/transaction-coordinator-records.ts';
 import { readEndTransactionMarker } from '../../main/wire/records/control-records.ts';
-import { batchesIn, type RecordBatch } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { iterateBatches, type RecordBatch } from '../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import {
   parseRecordName,
@@ -45,7 +45,7 @@ export function checkTransactionMarkers(
 function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, number>): void {
   for (const batch of batches) {
     if (batch.isControl) continue;
-    for (const { key, value } of recordsOf(batch)) {
+    for (const { key, value } of readBatchRecords(batch)) {
       const record = key === null ? null : transactionCoordinatorRecords.decode(key, value);
       const state = transactionStates[record?.value?.transactionStatus ?? -1];
       if (!record?.value || (state !== 'PrepareCommit' && state !== 'PrepareAbort')) continue;
@@ -112,7 +112,7 @@ function checkRuns(
       report('wrong-marker', `${name} offset ${baseOffset}: ${type ?? '?'}, and ${begun?.record ?? ''} was ${outcome}`);
       continue;
     }
-    for (const { value } of recordsOf(batch)) {
+    for (const { value } of readBatchRecords(batch)) {
       const record = parseRecordName(value?.toString('latin1') ?? '');
       if (record === null) continue;
       const event = transactions.get(`${record.producer}#${record.number}`);
@@ -135,7 +135,7 @@ function longestLogs(disks: ReadonlyMap<number, SimulatedDisk>): Map<string, Rec
       if (name.startsWith('__cluster_metadata')) continue;
       const batches: RecordBatch[] = [];
       for (const [file, entry] of [...directory.names].sort(([a], [b]) => (a < b ? -1 : 1))) {
-        if (entry.kind === 'file' && /^\d{20}\.log$/.test(file)) batches.push(...batchesIn(entry.contents()));
+        if (entry.kind === 'file' && /^\d{20}\.log$/.test(file)) batches.push(...iterateBatches(entry.contents()));
       }
       const end = batches.at(-1)?.nextOffset ?? 0;
       if (end > (logs.get(name)?.at(-1)?.nextOffset ?? 0)) logs.set(name, batches);

@@ -3,8 +3,8 @@
 // engine.
 
 import { decodeMetadataRecord, type MetadataRecord } from '../../main/wire/protocol/metadata-record-frame.ts';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import type { IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
 import { mainDirectory } from './log-directories.ts';
@@ -52,9 +52,9 @@ export class PartitionStateHistory {
     if (found?.kind !== 'directory') return;
     for (const [name, file] of found.names) {
       if (file.kind !== 'file' || !/^\d{20}\.log$/.test(name)) continue;
-      for (const batch of batchesIn(file.contents())) {
+      for (const batch of iterateBatches(file.contents())) {
         if (batch.isControl || batch.nextOffset > committed || this.#records.has(batch.baseOffset)) continue;
-        const records = [...recordsOf(batch)].flatMap(({ value }) =>
+        const records = [...readBatchRecords(batch)].flatMap(({ value }) =>
           value === null ? [] : [decodeMetadataRecord(value)],
         );
         this.#records.set(batch.baseOffset, records);

@@ -3,7 +3,7 @@
 
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { BrokerReport, ReplicaReport } from '../../main/broker/contract.ts';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import { isReplicaOffline, listPartitionDirectories } from './log-directories.ts';
 import { recreatedTopic } from './clients/recreator.ts';
@@ -281,7 +281,7 @@ export function readLogEndOffsetsOnDisk(disk: SimulatedDisk): Map<string, number
 function* batchesOf(directory: Directory): Generator<{ baseOffset: number; nextOffset: number; bytes: Buffer }> {
   for (const [name, file] of [...directory.names].sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (file.kind !== 'file' || !/^\d{20}\.log$/.test(name)) continue;
-    for (const batch of batchesIn(file.contents())) {
+    for (const batch of iterateBatches(file.contents())) {
       yield { baseOffset: batch.baseOffset, nextOffset: batch.nextOffset, bytes: batch.bytes };
     }
   }

@@ -10,10 +10,10 @@ import { fileURLToPath } from 'node:url';
 import { clusterStatusJson } from '../../app/cli/commands/status.ts';
 import { requestRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
 import { present } from '../../main/core/assert.ts';
-import { isRunning } from '../../main/runtime/node/process-table.ts';
+import { isProcessRunning } from '../../main/runtime/node/process-table.ts';
 import { parsePrometheusText } from './prometheus-text.ts';
 
-export { isRunning as isAlive };
+export { isProcessRunning as isAlive };
 
 export type ReadyLine = {
   readonly version: string;

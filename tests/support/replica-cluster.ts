@@ -26,8 +26,8 @@ import { offsetForLeaderEpochApi } from '../../main/wire/protocol/messages/offse
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import type { Api, Writable } from '../../main/wire/protocol/schema.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { recordsOf } from '../../main/wire/records/record.ts';
-import { batchesIn } from '../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../main/wire/records/record.ts';
+import { iterateBatches } from '../../main/wire/records/record-batch.ts';
 import type { ReplicationConfig } from '../../main/broker/replication/contract.ts';
 import { NodeLeaderConnections } from '../../main/broker/replication/node-leader-connections.ts';
 import type { Partition } from '../../main/broker/replication/partition.ts';
@@ -282,8 +282,8 @@ export function readLogValues({ log }: Partition): string[] {
   while (offset < log.logEndOffset) {
     const read = log.read(offset, 1024 * 1024, 'log-end', true);
     for (const bytes of read.records) {
-      for (const batch of batchesIn(bytes)) {
-        for (const record of recordsOf(batch)) values.push(record.value?.toString() ?? '');
+      for (const batch of iterateBatches(bytes)) {
+        for (const record of readBatchRecords(batch)) values.push(record.value?.toString() ?? '');
         offset = batch.nextOffset;
       }
     }

@@ -3,7 +3,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
+import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
@@ -34,7 +34,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   const parsed = parseArguments(args, commands.generate);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
-  if (countsAsInternal(topic) && parsed.values['allow-internal'] !== true) {
+  if (isInternalOrSchemasTopic(topic) && parsed.values['allow-internal'] !== true) {
     throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
   }
   const pace = {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
+import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { formatCount, formatList, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import type { FileAnalysis, ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
 import { isRecordFieldName, wholeLineColumn, wholeRowColumn } from '../../../main/serde/import/import-format.ts';
@@ -29,7 +29,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   const parsed = parseArguments(args, commands.produce);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('produce needs the name of one topic');
-  if (countsAsInternal(topic) && !('allow-internal' in parsed.values)) {
+  if (isInternalOrSchemasTopic(topic) && !('allow-internal' in parsed.values)) {
     throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
   }
   rejectCombination(parsed, 'file', 'value', 'value-file', 'tombstone');

@@ -4,7 +4,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { pollUntil } from '../../../main/cluster/client/poll-until.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { groupBy } from '../../../main/core/group-by.ts';
-import { countsAsInternal } from '../../../main/core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
 import { formatBytes, formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { alterTopic } from '../admin/alter-topic.ts';
@@ -126,7 +126,7 @@ async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io:
   const view = await viewOf(opened);
   const names = new Set(parsed.positionals);
   if (!('if-exists' in parsed.values)) for (const name of names) requireTopic(view, name);
-  const internal = [...names].find(countsAsInternal);
+  const internal = [...names].find(isInternalOrSchemasTopic);
   if (internal !== undefined && !('allow-internal' in parsed.values)) {
     throw new UsageError(
       `${internal} is an internal topic, on which the cluster depends. Add --allow-internal to delete it anyway.`,

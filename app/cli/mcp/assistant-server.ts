@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
-import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
+import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { DrillLibrary } from '../../../main/rehearsal/drills/drill-library.ts';
@@ -329,7 +329,7 @@ function addChanges(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: on, allowInternal, ...record }) => {
       const { topic } = record;
-      if (countsAsInternal(topic) && !allowInternal) {
+      if (isInternalOrSchemasTopic(topic) && !allowInternal) {
         throw new Error(`${internalTopicWarning(topic)} Ask the user before you retry with allowInternal.`);
       }
       const { request } = await clusterFor(options, on, 'send_message', topic);

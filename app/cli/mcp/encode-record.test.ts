@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
-import { delegatingSchemaHandlers } from '../../../main/registry/schema-handlers.ts';
+import { createDelegatingSchemaHandlers } from '../../../main/registry/schema-handlers.ts';
 import { connectInProcess } from '../in-process.ts';
 import { encodeRecord } from './encode-record.ts';
 
@@ -39,7 +39,7 @@ test('refuses a value that does not match the topic’s schema, unless the calle
 test('sends plain text to a cluster without a registry, but not while its registry is down', async () => {
   expect(
     await encoded(
-      delegatingSchemaHandlers(() => null),
+      createDelegatingSchemaHandlers(() => null),
       'x',
     ),
   ).toEqual(['61', '78']);

@@ -11,7 +11,7 @@ import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
 import { addObstacles, gapSentences, noObstacles, throttleSentence } from '../../../main/contract/read-obstacles.ts';
 import { addUndecoded, type UndecodedCount, undecodedTotal } from '../../../main/contract/undecoded.ts';
 import { displayHeaderName } from '../../../main/core/header-name.ts';
-import { isoTime } from '../../../main/core/iso-time.ts';
+import { formatIsoTime } from '../../../main/core/iso-time.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { parseTime } from '../records/log-position.ts';
 import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
@@ -140,7 +140,7 @@ function recordOf({ partition, offset, timestamp, decoded, headers, isWhole }: M
   return {
     partition,
     offset,
-    at: typeof timestamp === 'number' ? (isoTime(timestamp) ?? timestamp) : timestamp,
+    at: typeof timestamp === 'number' ? (formatIsoTime(timestamp) ?? timestamp) : timestamp,
     key: decoded.key?.text ?? null,
     value: decoded.value?.text ?? null,
     ...caveatsOf('key', decoded.key),

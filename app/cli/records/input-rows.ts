@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as pause } from 'node:timers/promises';
-import { utf8Of } from '../../../main/core/bytes.ts';
+import { decodeUtf8 } from '../../../main/core/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatPercent } from '../../../main/rehearsal/timeline/format.ts';
 import { analyzeSample, type FileAnalysis, type ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
@@ -82,7 +82,7 @@ async function useStream(
 ): Promise<void> {
   const { sample, isWhole, all } = await takeSample(input, io.isInputTerminal ? 0 : sampleWaitMs);
   if (sample.length === 0) return;
-  const text = utf8Of(sample, !isWhole);
+  const text = decodeUtf8(sample, !isWhole);
   if (text === null || sample.includes(0)) {
     const directory = mkdtempSync(join(tmpdir(), 'highwater-input-'));
     try {

@@ -3,7 +3,7 @@
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { listSubjects, SchemaIdCheck } from '../../../main/contract/schema-id-check.ts';
-import { utf8Of } from '../../../main/core/bytes.ts';
+import { decodeUtf8 } from '../../../main/core/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import {
   findSchemaHeader,
@@ -109,7 +109,7 @@ export class TopicSchemas {
       }
       if (encode === undefined) continue;
       if (reference !== null && json === null) return `its ${part} has no "decoded" form, which --reencode needs`;
-      const text = isReencoded && json !== null ? json : utf8Of(bytes);
+      const text = isReencoded && json !== null ? json : decodeUtf8(bytes);
       if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
       // A schema header takes precedence over the framing, so it would still select the original schema.
       const headers = result.headers.filter(({ key }) => reference === null || key !== schemaHeaders[part]);

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import { clusterTlsOf, readConnectAccess } from '../../../main/connect/connect-file.ts';
+import { toHttpTlsSettings, readConnectAccess } from '../../../main/connect/connect-file.ts';
 import { createConnectHandlers } from '../../../main/connect/connect-handlers.ts';
 import type { ConnectHandlers } from '../../../main/connect/open-connect.ts';
 import type { ConnectAccess } from '../../../main/contract/connect-views.ts';
@@ -47,7 +47,7 @@ export function selectConnectTarget(parsed: ParsedArguments): ConnectTarget {
     const advice = 'pass --connect URL, or add the address in the app with “Kafka Connect…” in the cluster’s menu';
     throw new ClusterError('NO_CONNECT', `${target.name} has no Kafka Connect address`, advice);
   }
-  const clusterTls = connection && clusterTlsOf(connection.settings, connection.secrets);
+  const clusterTls = connection && toHttpTlsSettings(connection.settings, connection.secrets);
   return {
     name: target.name,
     isReadOnly: access.settings.readOnly || connection?.settings.readOnly === true,

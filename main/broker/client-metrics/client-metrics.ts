@@ -7,7 +7,7 @@
 
 import { crc32c } from '../../wire/records/crc32c.ts';
 import { decompress, isCompressionReady, prepareCompression } from '../../wire/records/compression/compression.ts';
-import { compressionTypeOf, type CompressionType } from '../../wire/records/compression-type.ts';
+import { compressionTypeFromId, type CompressionType } from '../../wire/records/compression-type.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -154,7 +154,7 @@ export class ClientMetrics {
       return { errorCode: refusal };
     }
     if (request.metrics.length === 0) return this.#pushDone(instance, ErrorCode.NONE);
-    const type = compressionTypeOf(request.compressionType);
+    const type = compressionTypeFromId(request.compressionType);
     if (isCompressionReady(type)) return this.#export(instance, type, request.metrics);
     // Copy the payload, because the connection may reuse the request's buffer while the codec loads.
     const owned = Buffer.from(request.metrics);

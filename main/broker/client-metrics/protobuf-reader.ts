@@ -1,7 +1,7 @@
 // A minimal schemaless protobuf reader, sufficient for OTLP. Throws MalformedProtobuf for truncated input or an
 // unsupported wire type.
 
-import { readBase128 } from '../../core/base-128.ts';
+import { readVarint64 } from '../../core/base-128.ts';
 
 export class MalformedProtobuf extends Error {
   override readonly name = 'MalformedProtobuf';
@@ -41,7 +41,7 @@ export function* readProtobufFields(message: Buffer): Generator<ProtobufField> {
 }
 
 function varint(message: Buffer, cursor: { at: number }): bigint {
-  const value = readBase128(() => {
+  const value = readVarint64(() => {
     const byte = message[cursor.at++];
     if (byte === undefined) throw new MalformedProtobuf('the message ends inside a varint');
     return byte;

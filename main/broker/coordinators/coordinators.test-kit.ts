@@ -20,8 +20,8 @@ import type { OffsetCommitRequest } from '../../wire/protocol/messages/offset-co
 import type { SyncGroupRequest, SyncGroupResponse } from '../../wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import { batchesIn, RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches, RecordBatch } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import {
   ReplicationError,
   type CoordinatorAppendResult,
@@ -60,7 +60,7 @@ export class MemoryPartition {
 
   /** Loads the bytes of a log written by Apache Kafka and marks them as committed. */
   restore(log: Buffer): void {
-    for (const batch of batchesIn(log)) this.#batches.push(Buffer.from(batch.bytes));
+    for (const batch of iterateBatches(log)) this.#batches.push(Buffer.from(batch.bytes));
     this.highWatermark = this.logEndOffset;
   }
 
@@ -114,7 +114,7 @@ export class MemoryPartition {
 
   records(): GroupCoordinatorRecord[] {
     return this.#batches.flatMap((buffer) => {
-      const records = [...recordsOf(new RecordBatch(buffer))];
+      const records = [...readBatchRecords(new RecordBatch(buffer))];
       return records.flatMap(({ key, value }) => {
         const record = key === null ? null : groupCoordinatorRecords.decode(key, value);
         return record === null ? [] : [record];

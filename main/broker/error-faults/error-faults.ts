@@ -1,6 +1,6 @@
 // The active `error` faults of one broker process, and the number of requests that each has failed.
 
-import { isOwnClientId } from '../../core/own-clients.ts';
+import { isHighwaterClientId } from '../../core/own-clients.ts';
 import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
@@ -37,7 +37,7 @@ export class ErrorFaults {
 
   /** Returns the faults that apply to a request, oldest first. */
   matching(apiKey: number, clientId: string | null): BrokerErrorFault[] {
-    if (isOwnClientId(clientId) || clientId === drillClientId || isBrokerClientId(clientId ?? '')) return [];
+    if (isHighwaterClientId(clientId) || clientId === drillClientId || isBrokerClientId(clientId ?? '')) return [];
     return this.#faults.filter(
       (fault) => fault.apiKey === apiKey && (fault.clientId ?? clientId) === clientId && this.#isActive(fault),
     );

@@ -1,6 +1,6 @@
 // The error rules for the APIs whose responses have an error code for each topic or partition.
 
-import type { TopicErrorApi } from '../../core/error-fault-apis.ts';
+import type { ApiWithTopicErrors } from '../../core/error-fault-apis.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../wire/protocol/messages/add-partitions-to-txn.ts';
 import { alterConfigsApi } from '../../wire/protocol/messages/alter-configs.ts';
@@ -162,7 +162,7 @@ const electLeadersRule = rule(electLeadersApi, (injection) => {
   }));
 });
 
-export const topicRules: Readonly<Record<TopicErrorApi, ErrorRule>> = {
+export const topicRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>> = {
   Produce: produceRule,
   Fetch: fetchRule,
   ShareFetch: shareFetchRule,

@@ -1,6 +1,6 @@
 // The error rules for the APIs whose requests fail as a whole. They follow Kafka's `getErrorResponse` methods.
 
-import type { WholeErrorApi } from '../../core/error-fault-apis.ts';
+import type { ApiWithRequestErrorOnly } from '../../core/error-fault-apis.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import { alterUserScramCredentialsApi } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
@@ -29,7 +29,7 @@ function failGroups(groupIds: readonly string[], error: InjectedError) {
   return groupIds.map((groupId) => ({ groupId, ...error }));
 }
 
-export const wholeRules: Readonly<Record<WholeErrorApi, ErrorRule>> = {
+export const wholeRules: Readonly<Record<ApiWithRequestErrorOnly, ErrorRule>> = {
   Heartbeat: topLevelRule,
   SyncGroup: topLevelRule,
   LeaveGroup: topLevelRule,

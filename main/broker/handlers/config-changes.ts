@@ -7,7 +7,7 @@
 
 import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
-import type { Loggers } from '../../core/loggers.ts';
+import type { LoggerRegistry } from '../../core/loggers.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { route, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -30,7 +30,7 @@ export type ConfigChangesOptions = {
   readonly nodeId: number;
   readonly listeners: ResolvedListeners;
   readonly stores: TlsStores;
-  readonly loggers: Loggers;
+  readonly loggers: LoggerRegistry;
   /** Null if no authorizer is configured. */
   readonly access: AccessControl | null;
 };

@@ -2,8 +2,8 @@
 // sources and synonyms (KIP-226), and this broker's logger levels (KIP-412). Documentation is included on request
 // (KIP-569).
 
-import type { Loggers } from '../../core/loggers.ts';
-import type { SettingTexts } from '../../core/setting-texts/index.ts';
+import type { LoggerRegistry } from '../../core/loggers.ts';
+import type { SettingDescriptions } from '../../core/setting-texts/index.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DescribeConfigsRequest, DescribeConfigsResponse } from '../../wire/protocol/messages/describe-configs.ts';
@@ -31,7 +31,7 @@ type Outcome = readonly DescribedConfig[] | { readonly errorCode: number; readon
 export type DescribeConfigsOptions = {
   readonly image: () => MetadataImage;
   readonly settings: BrokerSettings;
-  readonly loggers: Loggers;
+  readonly loggers: LoggerRegistry;
 };
 
 const describedTypes: ReadonlySet<number> = new Set(Object.values(ConfigResourceType));
@@ -52,7 +52,7 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
       }));
       return { results: refused };
     }
-    const respond = (texts: SettingTexts | null): Response => {
+    const respond = (texts: SettingDescriptions | null): Response => {
       // A repeated resource gets a result for each occurrence, but is looked up only once.
       const known = new Map<string, Result>();
       const results = request.resources.map((resource) => {
@@ -73,7 +73,7 @@ function describe(
   options: DescribeConfigsOptions,
   resource: Resource,
   includesSynonyms: boolean,
-  texts: SettingTexts | null,
+  texts: SettingDescriptions | null,
 ): Result {
   const { resourceType, resourceName, configurationKeys } = resource;
   const outcome = configsOf(options, resourceType, resourceName);

@@ -1,7 +1,7 @@
 // The BROKER_LOGGER resource of IncrementalAlterConfigs and DescribeConfigs (KIP-412). Level changes last until the
 // broker stops. Behavior and error messages follow Kafka's RuntimeLoggerManager.
 
-import { logLevels, rootLogger, type Loggers, type LogLevel } from '../../core/loggers.ts';
+import { logLevels, rootLoggerName, type LoggerRegistry, type LogLevel } from '../../core/loggers.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { ConfigSource } from '../metadata/configs/config-schema.ts';
 import type { DescribedConfig } from '../metadata/configs/described-configs.ts';
@@ -17,7 +17,7 @@ const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
 
 /** Applies all of the level changes, or none if one of them is invalid. */
 export function changeLoggerLevels(
-  loggers: Loggers,
+  loggers: LoggerRegistry,
   nodeId: number,
   resourceName: string,
   changes: readonly LoggerLevelChange[],
@@ -33,7 +33,7 @@ export function changeLoggerLevels(
   return { errorCode: ErrorCode.NONE, errorMessage: null };
 }
 
-function firstProblem(loggers: Loggers, changes: readonly LoggerLevelChange[]): LoggerLevelChangeResult | null {
+function firstProblem(loggers: LoggerRegistry, changes: readonly LoggerLevelChange[]): LoggerLevelChangeResult | null {
   for (const change of changes) {
     const problem = changeProblem(loggers, change);
     if (problem !== null) return problem;
@@ -48,7 +48,7 @@ function nodeProblem(nodeId: number, resourceName: string): LoggerLevelChangeRes
 }
 
 function changeProblem(
-  loggers: Loggers,
+  loggers: LoggerRegistry,
   { name, value, configOperation }: LoggerLevelChange,
 ): LoggerLevelChangeResult | null {
   const known = loggers.get(name) === null ? invalidConfig(`Logger ${name} does not exist!`) : null;
@@ -60,8 +60,8 @@ function changeProblem(
           `Valid log levels are ${[...logLevels].sort().join(', ')}`,
       );
     case Operation.DELETE:
-      if (known !== null || name !== rootLogger) return known;
-      return invalidRequest(`Removing the log level of the ${rootLogger} logger is not allowed`);
+      if (known !== null || name !== rootLoggerName) return known;
+      return invalidRequest(`Removing the log level of the ${rootLoggerName} logger is not allowed`);
     case Operation.APPEND:
     case Operation.SUBTRACT: {
       const verb = configOperation === Operation.APPEND ? 'APPEND' : 'SUBTRACT';
@@ -84,7 +84,7 @@ function invalidConfig(errorMessage: string): LoggerLevelChangeResult {
   return { errorCode: ErrorCode.INVALID_CONFIG, errorMessage };
 }
 
-export function describeLoggers(loggers: Loggers): DescribedConfig[] {
+export function describeLoggers(loggers: LoggerRegistry): DescribedConfig[] {
   return [...loggers.levels()].map(([name, value]) => ({
     name,
     value,

@@ -1,7 +1,7 @@
 // Identifies the peer of a connection by the client id in its request headers. Highwater and Kafka brokers both put
 // their node id there, so faults that target clients can skip inter-broker connections.
 
-import { isOwnClientId } from '../../core/own-clients.ts';
+import { isHighwaterClientId } from '../../core/own-clients.ts';
 
 const brokersClientId = /^(?:broker-(?=\d+-)|raft-client-)(\d+)/;
 
@@ -24,5 +24,5 @@ export function isBrokerClientId(clientId: string): boolean {
 export function senderFromClientId(clientId: string | null): number | 'clients' | null {
   const brokerId = brokersClientId.exec(clientId ?? '')?.[1];
   if (brokerId !== undefined) return Number(brokerId);
-  return isOwnClientId(clientId) ? null : 'clients';
+  return isHighwaterClientId(clientId) ? null : 'clients';
 }

@@ -3,7 +3,7 @@
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import type { Authentication } from '../../wire/net/authentication.ts';
+import type { ListenerAuthentication } from '../../wire/net/authentication.ts';
 import { anonymousPrincipal } from '../../wire/net/handler.ts';
 import type { PeerSecurity } from '../../wire/net/peer-security.ts';
 import { logIn } from '../../wire/net/sasl/sasl-client.ts';
@@ -22,7 +22,10 @@ export type NodeSecurityOptions = {
 };
 
 /** The authentication and TLS that a listener's server uses to identify its clients. */
-export type ServerSecurity = { readonly authentication: Authentication | null; readonly tls: ListenerTls | null };
+export type ServerSecurity = {
+  readonly authentication: ListenerAuthentication | null;
+  readonly tls: ListenerTls | null;
+};
 
 /**
  * The security settings for connecting to one listener on other nodes, and the principal that this node authenticates

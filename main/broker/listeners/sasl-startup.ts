@@ -6,7 +6,7 @@ import { principalName, readDelegationTokenSecret } from '../metadata/delegation
 import { scramKey } from '../metadata/settings-image.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting } from '../metadata/configs/config-definition.ts';
-import type { Authentication } from '../../wire/net/authentication.ts';
+import type { ListenerAuthentication } from '../../wire/net/authentication.ts';
 import type { PasswordCredentials } from '../../wire/net/sasl/sasl-client.ts';
 import { createPlainSaslMechanism } from '../../wire/net/sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from '../../wire/net/sasl/sasl-authenticator.ts';
@@ -40,7 +40,7 @@ const nonceBytes = 18;
 const tokenSaltBytes = 20;
 
 /** Builds a listener's SASL authentication. Throws StartupError for unsupported mechanisms and malformed settings. */
-export function createSaslAuthentication(startup: SaslSetupOptions): Authentication {
+export function createSaslAuthentication(startup: SaslSetupOptions): ListenerAuthentication {
   const { settings, listener, runtime } = startup;
   const { clock } = runtime;
   const enabled = enabledMechanisms(startup);

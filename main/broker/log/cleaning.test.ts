@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
 import { buildEndTransactionMarker } from '../../wire/records/control-records.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -36,7 +36,7 @@ function values(log: PartitionLog): Value[] {
   for (let offset: number = log.logStartOffset; ;) {
     const { records, abortedTransactions } = log.read(offset, 300, 'last-stable', true);
     if (records.length === 0) return found;
-    for (const batch of records.flatMap((chunk) => [...batchesIn(chunk)])) {
+    for (const batch of records.flatMap((chunk) => [...iterateBatches(chunk)])) {
       offset = batch.nextOffset;
       const isAborted = abortedTransactions?.some(
         (aborted) =>
@@ -46,7 +46,7 @@ function values(log: PartitionLog): Value[] {
           batch.baseOffset <= aborted.lastOffset,
       );
       if (batch.isControl || isAborted === true) continue;
-      for (const each of recordsOf(batch)) {
+      for (const each of readBatchRecords(batch)) {
         found.push({ offset: each.offset, key: each.key?.toString() ?? '', value: each.value?.toString() ?? null });
       }
     }
@@ -196,7 +196,7 @@ test("a producer's last batch is kept as an empty batch, which preserves its seq
   log.roll();
   cleanAll(log, startMs);
   expect(values(log)).toEqual([{ offset: 1, key: 'a', value: '2' }]);
-  const batches = log.read(0, 1000, 'log-end', true).records.flatMap((chunk) => [...batchesIn(chunk)]);
+  const batches = log.read(0, 1000, 'log-end', true).records.flatMap((chunk) => [...iterateBatches(chunk)]);
   expect(batches.map((batch) => [batch.producerId, batch.recordCount])).toEqual([
     [7, 0],
     [-1, 1],

@@ -3,8 +3,8 @@
 import { toLeaderEpoch, toOffset, toPartitionId, zeroTopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
 import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { FilePool } from './file-pool.ts';
 import { DeferredWriteQueue } from './deferred-writes.ts';
@@ -111,8 +111,8 @@ export function readLogContents(
   for (;;) {
     const { records } = log.read(offset, maxBytes, limit, true);
     if (records.length === 0) return found;
-    for (const batch of records.flatMap((chunk) => [...batchesIn(chunk)])) {
-      for (const stored of recordsOf(batch)) {
+    for (const batch of records.flatMap((chunk) => [...iterateBatches(chunk)])) {
+      for (const stored of readBatchRecords(batch)) {
         if (stored.offset >= from) found.push(`${stored.offset}:${stored.value?.toString() ?? 'null'}`);
       }
       offset = batch.nextOffset;

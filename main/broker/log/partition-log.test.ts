@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { toLeaderEpoch, toOffset } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { buildEndTransactionMarker } from '../../wire/records/control-records.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -63,7 +63,7 @@ describe('reading', () => {
       append(log, ['y']);
       expect(log.read(0, 100, 'log-end', false).records).toEqual([]);
       const one = log.read(0, 100, 'log-end', true);
-      expect(one.records.flatMap((chunk) => [...batchesIn(chunk)]).length).toBe(1);
+      expect(one.records.flatMap((chunk) => [...iterateBatches(chunk)]).length).toBe(1);
       expect(one.sizeBytes).toBeGreaterThan(500);
     }
   });
@@ -118,7 +118,7 @@ describe('truncating', () => {
       const expected = fill(log, 60);
       const boundary = log
         .read(offset, 1, 'log-end', true)
-        .records.map((chunk) => [...batchesIn(chunk)][0]?.baseOffset)[0];
+        .records.map((chunk) => [...iterateBatches(chunk)][0]?.baseOffset)[0];
       expect(log.truncateTo(boundary ?? 0)).toBe(true);
       expect(log.logEndOffset).toBe(boundary);
       expect(log.highWatermark).toBe(boundary);
@@ -393,7 +393,7 @@ describe('reopening a log', () => {
           } else if (dice === 1 && log.logEndOffset > recoveryPoint) {
             const batches = log
               .read(recoveryPoint, 1 << 20, 'log-end', true)
-              .records.flatMap((chunk) => [...batchesIn(chunk)]);
+              .records.flatMap((chunk) => [...iterateBatches(chunk)]);
             const cut = batches[random.below(batches.length)]?.baseOffset ?? log.logEndOffset;
             log.truncateTo(Math.max(cut, recoveryPoint));
             written = written.slice(0, log.logEndOffset);
@@ -560,7 +560,7 @@ describe('damaged files', () => {
       return bytes;
     });
     const log = openTestLog({ disk, settings: smallSegments, tailCacheBytesMax: 0 });
-    const [head] = log.read(0, 10_000, 'log-end', true).records.flatMap((chunk) => [...batchesIn(chunk)]);
+    const [head] = log.read(0, 10_000, 'log-end', true).records.flatMap((chunk) => [...iterateBatches(chunk)]);
     expect(head?.baseOffset).toBe(0);
     const next = head?.nextOffset ?? 0;
     const error = errorOf(() => log.read(next, 10_000, 'log-end', true));

@@ -3,7 +3,7 @@
 
 import { toLeaderEpoch, toOffset, type Offset } from '../../core/ids.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import { forEachStoredBatch } from './log-file.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
 import type { TimestampAndOffset, TimestampQuery } from './log-types.ts';
@@ -66,7 +66,7 @@ function searchMaxTimestamp(segments: readonly Segment[]): TimestampAndOffset | 
 
 function firstRecordAt(batch: RecordBatch, timestamp: number, leastOffset: number): TimestampAndOffset | null {
   const epoch = batch.partitionLeaderEpoch;
-  for (const record of recordsOf(batch)) {
+  for (const record of readBatchRecords(batch)) {
     if (record.timestamp < timestamp || record.offset < leastOffset) continue;
     return {
       timestamp: record.timestamp,

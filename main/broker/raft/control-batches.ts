@@ -13,7 +13,7 @@ import {
 } from '../../wire/protocol/messages/control-records.ts';
 import { buildBatch, type NewRecord } from '../../wire/records/batch-builder.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 
 export type ControlBatchHeaderFields = {
   readonly baseOffset: number;
@@ -114,7 +114,7 @@ export function readControlBatch(batch: RecordBatch): ControlBatchContents {
   let lastContainedLogTimestampMs: number | null = null;
   let kraftVersion: Found<number> | null = null;
   let voters: Found<VotersRecord> | null = null;
-  for (const { key, value, offset } of recordsOf(batch)) {
+  for (const { key, value, offset } of readBatchRecords(batch)) {
     if (key === null || value === null || key.length < 4) continue;
     switch (key.readInt16BE(2)) {
       case ControlRecordType.SNAPSHOT_HEADER:

@@ -3,8 +3,8 @@
 // runs as a separately scheduled task, never inside `Quorum.step`, so a listener may call back into the RaftNode.
 
 import { toBrokerId, toLeaderEpoch, toOffset } from '../../core/ids.ts';
-import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { CommittedBatch, LeaderAndEpoch, RaftListener, RecordCodec } from './contract.ts';
 import type { MetadataLog } from './metadata-log.ts';
 
@@ -82,7 +82,7 @@ export class RaftListenerDispatcher<R> {
       subscription.nextOffset = snapshotId.offset;
       return;
     }
-    for (const batch of batchesIn(this.#readFrom(subscription.nextOffset))) {
+    for (const batch of iterateBatches(this.#readFrom(subscription.nextOffset))) {
       // Skip batches that the listener has already received. A read may start before the requested offset, at the
       // beginning of a batch.
       if (batch.lastOffset < subscription.nextOffset) continue;
@@ -111,7 +111,7 @@ export class RaftListenerDispatcher<R> {
   #decodeNew(batch: RecordBatch): CommittedBatch<R> {
     const records: R[] = [];
     if (!batch.isControl) {
-      for (const { value } of recordsOf(batch)) if (value !== null) records.push(this.#codec.decode(value));
+      for (const { value } of readBatchRecords(batch)) if (value !== null) records.push(this.#codec.decode(value));
     }
     return {
       baseOffset: toOffset(batch.baseOffset),

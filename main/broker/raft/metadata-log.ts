@@ -13,7 +13,7 @@ import { defaultLogConfig } from '../log/log-config.ts';
 import { LogDirectoryError } from '../log/log-error.ts';
 import type { LogEnvironment } from '../log/log-environment.ts';
 import { PartitionLog } from '../log/partition-log.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import type { OffsetAndEpoch, RaftConfig } from './contract.ts';
 import { readControlBatch } from './control-batches.ts';
@@ -244,7 +244,7 @@ export class MetadataLog implements LogView {
     let offset = this.startOffset;
     while (offset < this.endOffset) {
       const before = offset;
-      for (const batch of batchesIn(this.read(offset, recoveryReadBytes))) {
+      for (const batch of iterateBatches(this.read(offset, recoveryReadBytes))) {
         if (batch.baseOffset > offset || batch.lastOffset < offset) break;
         offset = batch.nextOffset;
       }
@@ -280,7 +280,7 @@ export function replayVoterRecords(
   offset?: number,
 ): number {
   let nextOffset = 0;
-  for (const batch of batchesIn(bytes)) {
+  for (const batch of iterateBatches(bytes)) {
     nextOffset = batch.nextOffset;
     if (!batch.isControl) continue;
     const { kraftVersion, voters } = readControlBatch(batch);

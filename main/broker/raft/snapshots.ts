@@ -10,9 +10,9 @@ import { errorMessage } from '../../core/error-message.ts';
 import { assert } from '../../core/assert.ts';
 import { LogDirectoryError } from '../log/log-error.ts';
 import { BatchBuilder, type NewRecord } from '../../wire/records/batch-builder.ts';
-import { ControlRecordType, controlRecordTypeOf } from '../../wire/records/control-records.ts';
-import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { ControlRecordType, readControlRecordType } from '../../wire/records/control-records.ts';
+import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import type { OffsetAndEpoch, RecordCodec, SnapshotReader } from './contract.ts';
 import {
@@ -213,7 +213,7 @@ export function readBootstrapCheckpoint<R>(disk: Disk, path: string, codec: Pick
 
 /** The last contained log timestamp from the snapshot's header, or -1 if there is no header. */
 export function snapshotTimestampMs(bytes: Buffer): number {
-  for (const batch of batchesIn(bytes)) {
+  for (const batch of iterateBatches(bytes)) {
     return batch.isControl ? (readControlBatch(batch).lastContainedLogTimestampMs ?? -1) : -1;
   }
   return -1;
@@ -226,7 +226,7 @@ function validateSnapshot(bytes: Buffer, path: string): void {
   let footerEnd = 0;
   let isFirst = true;
   try {
-    for (const batch of batchesIn(bytes)) {
+    for (const batch of iterateBatches(bytes)) {
       batch.ensureValid();
       if (isFirst && !holds(batch, ControlRecordType.SNAPSHOT_HEADER)) throw new Error('it has no header');
       isFirst = false;
@@ -242,7 +242,7 @@ function validateSnapshot(bytes: Buffer, path: string): void {
 
 function holds(batch: RecordBatch, type: ControlRecordType): boolean {
   if (!batch.isControl) return false;
-  for (const { key } of recordsOf(batch)) if (controlRecordTypeOf(key) === type) return true;
+  for (const { key } of readBatchRecords(batch)) if (readControlRecordType(key) === type) return true;
   return false;
 }
 
@@ -250,10 +250,10 @@ function* decodedBatches<R>(
   bytes: Buffer,
   codec: Pick<RecordCodec<R>, 'decode'>,
 ): Generator<readonly R[], void, undefined> {
-  for (const batch of batchesIn(bytes)) {
+  for (const batch of iterateBatches(bytes)) {
     if (batch.isControl) continue;
     const records: R[] = [];
-    for (const { value } of recordsOf(batch)) if (value !== null) records.push(codec.decode(value));
+    for (const { value } of readBatchRecords(batch)) if (value !== null) records.push(codec.decode(value));
     yield records;
   }
 }

@@ -14,7 +14,7 @@ import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/f
 import type { VoteRequest, VoteResponse } from '../../wire/protocol/messages/vote.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { RaftConfig, Voter } from './contract.ts';
 import { toReplicaKey } from './voter-set.ts';
 import type {
@@ -394,7 +394,7 @@ function wholeBatches(bytes: Buffer | null): QuorumFetchResponse['records'] {
   if (bytes === null || bytes.length === 0) return null;
   let end = 0;
   let baseOffset = 0;
-  for (const batch of batchesIn(bytes)) {
+  for (const batch of iterateBatches(bytes)) {
     batch.ensureValid();
     if (end === 0) ({ baseOffset } = batch);
     end = batch.endPosition;

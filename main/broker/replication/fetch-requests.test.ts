@@ -4,8 +4,8 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchRequest, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
 
 type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
@@ -26,8 +26,8 @@ function rows(response: FetchResponse): Row[] {
 
 function valuesOf(row: Row | undefined): string[] {
   const values: string[] = [];
-  for (const batch of batchesIn(row?.records ?? Buffer.alloc(0))) {
-    for (const record of recordsOf(batch)) values.push(record.value?.toString() ?? '');
+  for (const batch of iterateBatches(row?.records ?? Buffer.alloc(0))) {
+    for (const record of readBatchRecords(batch)) values.push(record.value?.toString() ?? '');
   }
   return values;
 }

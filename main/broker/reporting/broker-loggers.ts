@@ -2,7 +2,7 @@
 // log4j2.yaml.
 
 import type { JournalEntry } from '../../core/journal.ts';
-import { Loggers, type Logger } from '../../core/loggers.ts';
+import { LoggerRegistry, type Logger } from '../../core/loggers.ts';
 import { present } from '../../core/assert.ts';
 
 /** The logger name of each component. Loggers write little at INFO, and more at DEBUG and TRACE. */
@@ -27,7 +27,7 @@ export const loggerNames = {
   transactions: 'kafka.coordinator.transaction.TransactionCoordinator',
 } as const;
 
-export class BrokerLoggers extends Loggers {
+export class BrokerLoggers extends LoggerRegistry {
   constructor(write: (text: string) => void) {
     const levels = { kafka: 'INFO', 'org.apache.kafka': 'INFO', [loggerNames.requests]: 'WARN' } as const;
     super(Object.values(loggerNames), levels, write);

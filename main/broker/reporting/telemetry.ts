@@ -4,7 +4,7 @@
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { JournalEvent } from '../../core/journal.ts';
-import { countsAsInternal } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { isActive } from '../metadata/cluster-image.ts';
 import type { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -198,7 +198,7 @@ function topicReport(topic: TopicImage, image: MetadataImage): TopicReport {
   return {
     topic: topic.name,
     topicId: topic.id,
-    internal: countsAsInternal(topic.name),
+    internal: isInternalOrSchemasTopic(topic.name),
     partitions: [...topic.partitions].map(([partition, registration]) => ({
       partition,
       leader: registration.leader,

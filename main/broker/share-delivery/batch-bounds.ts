@@ -2,7 +2,7 @@
 // and which are needed to deliver a range of acquired records.
 
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
-import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
+import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
 
 export type BatchOffsetRange = { readonly firstOffset: number; readonly lastOffset: number };
 
@@ -51,5 +51,5 @@ export function selectBatchesInOffsetRange(records: readonly Buffer[], first: nu
 }
 
 function* eachBatch(records: readonly Buffer[]): Generator<RecordBatch, void, undefined> {
-  for (const buffer of records) yield* batchesIn(buffer);
+  for (const buffer of records) yield* iterateBatches(buffer);
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { errorFaultApis, hasTopicErrors } from '../../core/error-fault-apis.ts';
+import { errorFaultApis, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
 import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ApiKey, listKafkaAdvertisedVersions } from '../../wire/protocol/api-keys.ts';
@@ -102,7 +102,7 @@ test.each(advertised.filter(({ api }) => errorFaultApis.includes(api.name)))(
   async ({ api, versions }) => {
     const max = api.key === ApiKey.AddPartitionsToTxn ? 3 : versions.max;
     const code = needsSession.test(api.name) ? ErrorCode.SHARE_SESSION_NOT_FOUND : errorCode;
-    const hasTopic = hasTopicErrors(api.name) && !needsSession.test(api.name) && !needsGroup.test(api.name);
+    const hasTopic = hasPerTopicErrorCodes(api.name) && !needsSession.test(api.name) && !needsGroup.test(api.name);
     for (let version = Math.max(versions.min, api.versions.min); version <= max; version++) {
       const isGroupless = api.key === ApiKey.OffsetFetch && version === 1;
       for (const topic of isGroupless ? [] : hasTopic ? [null, 'sample'] : [null]) {

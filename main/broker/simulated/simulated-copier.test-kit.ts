@@ -12,8 +12,8 @@ import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import { NetworkError, type Clock, type Random } from '../../runtime/runtime.ts';
 
 export type CopierOptions = {
@@ -104,13 +104,13 @@ export class SimulatedCopier {
       const found = await this.#fetch(partition, offset);
       if (offset >= found.lastStableOffset) return values;
       const aborted = [...(found.abortedTransactions ?? [])].sort((a, b) => a.firstOffset - b.firstOffset);
-      for (const batch of batchesIn(found.records ?? Buffer.alloc(0))) {
+      for (const batch of iterateBatches(found.records ?? Buffer.alloc(0))) {
         while ((aborted[0]?.firstOffset ?? Infinity) <= batch.lastOffset)
           aborting.add(aborted.shift()?.producerId ?? -1);
         if (batch.isControl) {
           if (readEndTransactionMarker(batch)?.type === 'ABORT') aborting.delete(batch.producerId);
         } else if (!batch.isTransactional || !aborting.has(batch.producerId)) {
-          for (const { value } of recordsOf(batch)) values.push(Number(value?.toString()));
+          for (const { value } of readBatchRecords(batch)) values.push(Number(value?.toString()));
         }
         offset = batch.nextOffset;
       }

@@ -9,8 +9,8 @@ import { shareFetchApi, type ShareFetchResponse } from '../../wire/protocol/mess
 import { shareGroupHeartbeatApi } from '../../wire/protocol/messages/share-group-heartbeat.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import { NetworkError, type Clock, type Random } from '../../runtime/runtime.ts';
 
 const attemptTimeoutMs = 3000;
@@ -184,8 +184,8 @@ export class SimulatedShareMember {
       for (const { partitionIndex, records, acquiredRecords } of partitions) {
         const isGiven = (offset: number): boolean =>
           acquiredRecords.some(({ firstOffset, lastOffset }) => offset >= firstOffset && offset <= lastOffset);
-        for (const batch of batchesIn(records ?? Buffer.alloc(0))) {
-          for (const { offset, value } of recordsOf(batch)) {
+        for (const batch of iterateBatches(records ?? Buffer.alloc(0))) {
+          for (const { offset, value } of readBatchRecords(batch)) {
             if (!isGiven(Number(offset))) continue;
             const id = `${partitionIndex}:${value?.toString() ?? ''}`;
             this.#ledger.deliveries++;

@@ -7,8 +7,8 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 
 type Topic = MetadataResponse['topics'][number];
@@ -53,8 +53,8 @@ export class SimulatedWriter {
     const values: number[] = [];
     for (let fetchOffset = 0; ;) {
       const { records, highWatermark } = await this.#fetch(partition, fetchOffset);
-      for (const batch of batchesIn(records)) {
-        for (const { value } of recordsOf(batch)) values.push(Number(value?.toString()));
+      for (const batch of iterateBatches(records)) {
+        for (const { value } of readBatchRecords(batch)) values.push(Number(value?.toString()));
         fetchOffset = Number(batch.lastOffset) + 1;
       }
       if (fetchOffset >= highWatermark) return values;

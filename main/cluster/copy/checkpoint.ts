@@ -6,7 +6,7 @@
 
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { CopyOptions } from './copy-types.ts';
 import { keyedHashOf } from './mask-secret.ts';
@@ -56,7 +56,7 @@ export const restartAdvice = 'delete the copy and start again';
 export function fingerprintOf({ slice, masking }: CopyOptions): string {
   const rules = masking && [masking.rules.mode, masking.rules.paths.toSorted()];
   const text = `checkpoint ${JSON.stringify([slice.expression, slice.count, rules])}`;
-  return hexOf(masking ? keyedHashOf(masking.secret)(text) : createHash('sha256').update(text).digest());
+  return encodeHex(masking ? keyedHashOf(masking.secret)(text) : createHash('sha256').update(text).digest());
 }
 
 /** Returns null if no copy has been started. Throws ClusterError if it was started with other options. */

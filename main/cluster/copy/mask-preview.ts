@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
 import type { MaskPreview, PreviewedRecord } from '../../contract/endpoints/copy.ts';
-import { hexOf, readableText } from '../../core/bytes.ts';
+import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { maskPathsOfTopic } from '../../serde/masking/mask-rules.ts';
 import { PersonalFieldFinder } from '../../serde/masking/personal-fields.ts';
 import type { RecordContents } from '../../serde/masking/record-masker.ts';
@@ -77,7 +77,10 @@ function decodeRecord(decoder: RecordDecoder, stored: StoredRecord, contents: Re
   return {
     key: decoder.decode('key', record)?.text ?? null,
     value: decoder.decode('value', record)?.text ?? null,
-    headers: contents.headers.map(({ key, value }) => ({ key, value: value && (readableText(value) ?? hexOf(value)) })),
+    headers: contents.headers.map(({ key, value }) => ({
+      key,
+      value: value && (decodeIfReadableText(value) ?? encodeHex(value)),
+    })),
   };
 }
 

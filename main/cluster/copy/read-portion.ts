@@ -3,7 +3,7 @@
 import type { InputOf, OutputOf } from '../../contract/contract.ts';
 import type { CopiedPortion } from '../../contract/endpoints/copy.ts';
 import type { Position } from '../../contract/endpoints/messages.ts';
-import { base64Of } from '../../core/bytes.ts';
+import { encodeBase64 } from '../../core/bytes.ts';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
 import { maskRulesProblem, type Masking, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import { RecordMasker, type RecordContents } from '../../serde/masking/record-masker.ts';
@@ -68,7 +68,7 @@ async function pack(
     packer.add({ partition, key, value, headers, timestamp: record.exactTimestamp });
     offsets.push(record.offset);
   }
-  return { records: base64Of(packer.take()), offsets, skipped, matchedPaths: [...(masker?.matchedPaths ?? [])] };
+  return { records: encodeBase64(packer.take()), offsets, skipped, matchedPaths: [...(masker?.matchedPaths ?? [])] };
 }
 
 export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): RecordMasker {

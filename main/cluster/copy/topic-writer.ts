@@ -3,7 +3,7 @@
 import type { ConfigView } from '../../contract/endpoints/topics.ts';
 import { readConfigs } from '../../contract/retention-configs.ts';
 import { SchemaTranslator } from '../../contract/schema-translator.ts';
-import { base64Of } from '../../core/bytes.ts';
+import { encodeBase64 } from '../../core/bytes.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { pause } from '../../runtime/pause.ts';
 import { RecordPacker, unpackRecords, type PackedRecord } from '../../serde/records/packed-records.ts';
@@ -106,7 +106,7 @@ export class TopicWriter {
     const { topic } = this.#state;
     const packer = new RecordPacker();
     for (const record of records) packer.add(record);
-    const input = { topic, records: base64Of(packer.take()), firstTold: 0 };
+    const input = { topic, records: encodeBase64(packer.take()), firstTold: 0 };
     const { written, told } = await this.#options.target('messages.import', input);
     if (written === records.length) return;
     const failure = told.map(({ result }) => result).find((result) => 'code' in result);

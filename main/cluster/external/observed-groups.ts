@@ -1,7 +1,7 @@
 // Fetches every group's members and committed offsets from its coordinator.
 
 import type { GroupDetail } from '../../contract/group-views.ts';
-import { chunksOf } from '../../core/chunks.ts';
+import { splitIntoChunks } from '../../core/chunks.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
 import {
@@ -155,7 +155,7 @@ export async function fetchListedOffsets(
     offsets.set(groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false)));
   };
   // A connection allows only a limited number of requests in flight.
-  for (const chunk of chunksOf(others, groupsAtOnce)) await Promise.all(chunk.map(fetchOne));
+  for (const chunk of splitIntoChunks(others, groupsAtOnce)) await Promise.all(chunk.map(fetchOne));
   return offsets;
 }
 

@@ -9,7 +9,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { describeQuorum } from '../quorum/quorum-admin.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
-import { countsAsInternal } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
@@ -277,5 +277,5 @@ function topicReport(topic: MetadataResponse['topics'][number]): readonly (reado
       ...(offlineReplicas.length === 0 ? {} : { offlineReplicas }),
     }))
     .sort((a, b) => a.partition - b.partition);
-  return [[name, { topic: name, topicId, internal: isInternal || countsAsInternal(name), partitions }]];
+  return [[name, { topic: name, topicId, internal: isInternal || isInternalOrSchemasTopic(name), partitions }]];
 }

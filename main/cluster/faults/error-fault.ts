@@ -1,9 +1,9 @@
 // Validates the names in an `error` fault. Pure.
 
-import { closestName } from '../../core/closest-name.ts';
-import { errorFaultApis, hasTopicErrors } from '../../core/error-fault-apis.ts';
+import { findClosestName } from '../../core/closest-name.ts';
+import { errorFaultApis, hasPerTopicErrorCodes } from '../../core/error-fault-apis.ts';
 import type { ErrorFault } from '../../core/faults.ts';
-import { isOwnClientId } from '../../core/own-clients.ts';
+import { isHighwaterClientId } from '../../core/own-clients.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 
@@ -19,9 +19,9 @@ export function findErrorFaultProblem({ api, code, topic, clientId = null, fail 
   const problem = findApiProblem(api) ?? findCodeProblem(code);
   if (problem !== null) return problem;
   if (topic === '') return 'the topic must not be empty; leave it out to fail the whole request';
-  if (typeof topic === 'string' && !hasTopicErrors(api))
+  if (typeof topic === 'string' && !hasPerTopicErrorCodes(api))
     return `a ${api} response has no error code for each topic; leave the topic out to fail the whole request`;
-  if (isOwnClientId(clientId)) return `${clientId} is one of Highwater's own clients, whose requests never fail`;
+  if (isHighwaterClientId(clientId)) return `${clientId} is one of Highwater's own clients, whose requests never fail`;
   // `addFault` can be called from JavaScript, where the type is not checked.
   if (![undefined, 'request', 'response'].includes(fail)) return `fail must be request or response, not ${fail}`;
   return null;
@@ -33,7 +33,7 @@ function findApiProblem(api: string): string | null {
     return `an error fault cannot fail ${api}; to test a failed login, use a wrong password`;
   if (apis.some(({ name }) => name === api))
     return `only brokers send ${api}, and an error fault applies to the requests of clients`;
-  const near = closestName(String(api), errorFaultApis);
+  const near = findClosestName(String(api), errorFaultApis);
   return `Kafka has no request ${api}; ${near === null ? 'use a name such as Produce or OffsetCommit' : `did you mean ${near}?`}`;
 }
 
@@ -41,6 +41,6 @@ function findCodeProblem(code: string): string | null {
   if (code === 'NONE') return 'NONE means success; use an error such as NOT_ENOUGH_REPLICAS';
   if (codesByName.has(code)) return null;
   const numbered = [...codesByName].find(([, number]) => `${number}` === `${code}`)?.[0];
-  const near = numbered ?? closestName(String(code), [...codesByName.keys()]);
+  const near = numbered ?? findClosestName(String(code), [...codesByName.keys()]);
   return `Kafka has no error named ${code}; ${near === null ? 'use a name such as NOT_ENOUGH_REPLICAS' : `did you mean ${near}?`}`;
 }

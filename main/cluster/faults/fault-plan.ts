@@ -7,9 +7,9 @@ import {
   isNetworkFault,
   computeLinkCondition,
   type NetworkFault,
-  peerIncludes,
+  faultPeerIncludes,
 } from '../../core/link-conditions.ts';
-import { closestName } from '../../core/closest-name.ts';
+import { findClosestName } from '../../core/closest-name.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { noFaults, type BrokerFaults, type DiskFaults, type LinkFaults } from '../../runtime/faulty/broker-faults.ts';
@@ -29,7 +29,7 @@ export function faultsToApplyOnBroker(
 /** Returns the brokers that take part in enforcing the fault. */
 export function affectedBrokers(fault: Fault, brokerIds: readonly number[]): number[] {
   if (!isNetworkFault(fault)) return [fault.brokerId];
-  return brokerIds.filter((id) => id === fault.brokerId || peerIncludes(fault.peer, id));
+  return brokerIds.filter((id) => id === fault.brokerId || faultPeerIncludes(fault.peer, id));
 }
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
@@ -37,7 +37,7 @@ export function findFaultValidationError(fault: Fault): string | null {
   if (fault.kind === 'error') return findErrorFaultProblem(fault) ?? findFaultParameterError(fault);
   if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return findFaultParameterError(fault);
   const names = apis.map(({ name }) => name);
-  const near = closestName(fault.api, names);
+  const near = findClosestName(fault.api, names);
   return `Kafka has no request ${fault.api}${near === null ? '' : `; did you mean ${near}?`}`;
 }
 

@@ -2,7 +2,7 @@
 // tombstones for a limited time. The preview only reads the log.
 
 import type { SegmentOutputs } from '../../contract/endpoints/segments.ts';
-import { type RecordBatch, batchesIn } from '../../wire/records/record-batch.ts';
+import { type RecordBatch, iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { previewBytesAsText } from './batch-fields.ts';
@@ -117,7 +117,7 @@ function forEachRecord(
   isAborted: (batch: RecordBatch) => boolean,
   visit: (batch: RecordBatch, cursor: RecordCursor, aborted: boolean) => void,
 ): void {
-  for (const batch of batchesIn(bytes)) {
+  for (const batch of iterateBatches(bytes)) {
     if (batch.isControl || batch.isLegacy) continue;
     const aborted = isAborted(batch);
     const cursor = new RecordCursor(batch);

@@ -7,8 +7,8 @@ import { errorMessage } from '../../core/error-message.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { nextOffsetOf, type FetchedRecords } from '../messages/fetched-records.ts';
 import { fetchWithTransactions, type FetchOutcome } from '../messages/leader-fetch.ts';
@@ -150,9 +150,9 @@ function nextStep(outcome: FetchOutcome, offset: number): UnreadRecord | number 
 
 function firstRecord(fetched: FetchedRecords, fromOffset: number): UnreadRecord | null {
   const transactions = trackTransactions(fetched);
-  for (const batch of batchesIn(fetched.records)) {
+  for (const batch of iterateBatches(fetched.records)) {
     if (transactions.stateOf(batch, batch.lastOffset) === 'aborted' || batch.isControl) continue;
-    const [record] = recordsOf(batch, { fromOffset });
+    const [record] = readBatchRecords(batch, { fromOffset });
     if (record !== undefined) return { kind: 'record', offset: record.offset, timestamp: record.timestamp };
   }
   return null;

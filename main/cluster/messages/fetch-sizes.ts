@@ -1,6 +1,6 @@
 // Decides how many bytes to fetch, from the record and batch sizes seen so far and from the speed of the link. Pure.
 
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 
 export type FetchPlan = {
   /** The byte limit of each partition, in the order in which they are requested. */
@@ -51,7 +51,7 @@ export class FetchSizes {
   noteBatches(topic: string, pieces: readonly Buffer[]): void {
     let [bytes, records, batchBytes] = [0, 0, 0];
     for (const piece of pieces) {
-      for (const batch of batchesIn(piece)) {
+      for (const batch of iterateBatches(piece)) {
         bytes += batch.sizeInBytes;
         records += Math.max(1, batch.recordCount ?? 1);
         batchBytes = Math.max(batchBytes, batch.sizeInBytes);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
 import { trackTransactions } from './transactions.ts';
 
@@ -26,7 +26,7 @@ test('cached batches that follow an abort marker do not make the producer’s la
   leftovers.keep('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();
   const transactions = trackTransactions(kept);
-  const states = [...batchesIn(kept.records)].map((batch) => transactions.stateOf(batch, batch.lastOffset));
+  const states = [...iterateBatches(kept.records)].map((batch) => transactions.stateOf(batch, batch.lastOffset));
   expect(states).toEqual(['committed', 'committed']);
 });
 

@@ -4,7 +4,7 @@
 import type { PartitionBounds } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { FetchResponse } from '../../wire/protocol/messages/fetch.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 
 type PartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
@@ -31,7 +31,7 @@ export function wholeBatches({ records }: Pick<PartitionResponse, 'records'>, un
   if (records === null) return Buffer.alloc(0);
   const bytes = Buffer.isBuffer(records) ? records : Buffer.concat(records as Buffer[]);
   let end = 0;
-  for (const batch of batchesIn(bytes)) {
+  for (const batch of iterateBatches(bytes)) {
     if (batch.lastOffset >= untilOffset) break;
     end = batch.endPosition;
   }
@@ -41,7 +41,7 @@ export function wholeBatches({ records }: Pick<PartitionResponse, 'records'>, un
 /** Returns the offset after the last batch, or −1 if there is no batch. */
 export function nextOffsetOf(records: Buffer): number {
   let nextOffset = -1;
-  for (const batch of batchesIn(records)) nextOffset = batch.nextOffset;
+  for (const batch of iterateBatches(records)) nextOffset = batch.nextOffset;
   return nextOffset;
 }
 
@@ -53,7 +53,7 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
   const { lastStableOffset } = fetched;
   let aborted = fetched.abortedTransactions ?? [];
   let start = 0;
-  for (const batch of batchesIn(fetched.records)) {
+  for (const batch of iterateBatches(fetched.records)) {
     if (batch.isTransactional && batch.lastOffset >= lastStableOffset) return null;
     if (batch.lastOffset >= offset) continue;
     start = batch.endPosition;

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs, MessageView, Position } from '../../contract/endpoints/messages.ts';
-import { base64Of } from '../../core/bytes.ts';
+import { encodeBase64 } from '../../core/bytes.ts';
 import { pause } from '../../runtime/pause.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
@@ -266,7 +266,7 @@ test('imports and copies fall back to no compression if the cluster rejects lz4'
   };
   const packer = new RecordPacker();
   packer.add({ key: null, value: Buffer.from('a'), headers: [], timestamp: null, partition: 0 });
-  const imported = handlers['messages.import']({ topic, records: base64Of(packer.take()), firstTold: 0 });
+  const imported = handlers['messages.import']({ topic, records: encodeBase64(packer.take()), firstTold: 0 });
   expect(await settle(imported)).toMatchObject({ written: 1, refused: 0 });
   const copied = await settle(handlers['messages.copy']({ ...copy, places: [{ partition: 0, offset: 0 }] }));
   expect(copied.results).toEqual([{ partition: 0, offset: 16 }]);

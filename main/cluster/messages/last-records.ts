@@ -4,7 +4,7 @@
 
 import { ClusterError } from '../cluster-error.ts';
 import { messagesLimitMax } from '../../contract/endpoints/messages.ts';
-import { mergeByTime } from '../../core/merge-by-time.ts';
+import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import {
   endsOf,
   locate,
@@ -33,7 +33,7 @@ export async function rangeOfLast(
     requireInRange({ topic, partitions, from }, tail);
     const until = endsOf(tail);
     const { found, hasFailures } = await scan(client, query, { positions: tail.positions, until }, onScanned);
-    const newest = mergeByTime([...found.values()].flat()).slice(-count);
+    const newest = mergeRecordsByTimestamp([...found.values()].flat()).slice(-count);
     const firsts = offsetsByPartition(newest.toReversed());
     const starts = offsetsByPartition(tail.positions);
     const isComplete = tail.bounds.every(({ partition, logStartOffset, endOffset }) => {

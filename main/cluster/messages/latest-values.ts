@@ -13,7 +13,7 @@ import {
   type Position,
   type ReadGap,
 } from '../../contract/endpoints/messages.ts';
-import { base64Of } from '../../core/bytes.ts';
+import { encodeBase64 } from '../../core/bytes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageReader } from './message-reader.ts';
 import type { MessageSearch } from './message-search.ts';
@@ -110,7 +110,7 @@ async function findLastRecords({ topic, positions, scanMax }: Input, reader: Mes
 
 /** Identifies a key by its partition and bytes, as compaction does. */
 function keyIdOf(partition: number, key: Uint8Array): string {
-  if (key.length <= verbatimKeyBytesMax) return `${partition}:${base64Of(key)}`;
+  if (key.length <= verbatimKeyBytesMax) return `${partition}:${encodeBase64(key)}`;
   return `${partition}#${createHash('sha256').update(key).digest('base64')}`;
 }
 

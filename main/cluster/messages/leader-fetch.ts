@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listLeaderOffsets } from '../client/partition-leaders.ts';
 import { topicAddress } from '../client/topic-address.ts';
@@ -150,6 +150,6 @@ export async function fetchWithTransactions(
 }
 
 function holdsTransactions(records: Buffer): boolean {
-  for (const batch of batchesIn(records)) if (batch.isTransactional) return true;
+  for (const batch of iterateBatches(records)) if (batch.isTransactional) return true;
   return false;
 }

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import { base64Of } from '../../core/bytes.ts';
+import { encodeBase64 } from '../../core/bytes.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
@@ -54,7 +54,7 @@ const one: InputOf<'messages.produce'> = {
   topic,
   partition: 0,
   key: null,
-  value: base64Of(Buffer.from('a')),
+  value: encodeBase64(Buffer.from('a')),
   headers: [],
   compression: 'none',
   acks: -1,
@@ -66,7 +66,7 @@ function packed(...values: string[]): string {
   for (const value of values) {
     packer.add({ key: null, value: Buffer.from(value), headers: [], timestamp: 1, partition: 0 });
   }
-  return base64Of(packer.take());
+  return encodeBase64(packer.take());
 }
 
 test('records are reported as definitely not written when the leader refuses connections', async () => {

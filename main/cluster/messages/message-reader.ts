@@ -11,8 +11,8 @@ import {
   type ReadGap,
 } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf, type StoredRecord } from '../../wire/records/record.ts';
+import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
+import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -249,7 +249,7 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
   const position = reading.positions.get(partition) ?? 0;
   const until = reading.until.get(partition) ?? Infinity;
   let matched = 0;
-  for (const batch of batchesIn(answer.records)) {
+  for (const batch of iterateBatches(answer.records)) {
     if (batch.lastOffset < position) continue;
     // Call `stateOf` for every batch in offset order, including control batches, because their markers end
     // transactions.
@@ -259,7 +259,7 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
       continue;
     }
     // Skip records before the position, which may be in the middle of a large batch.
-    for (const record of recordsOf(batch, { fromOffset: position })) {
+    for (const record of readBatchRecords(batch, { fromOffset: position })) {
       if (record.offset >= until) {
         reading.positions.set(partition, until);
         return;

@@ -10,7 +10,7 @@ import {
   wholeRecordBytes,
 } from '../../contract/endpoints/messages.ts';
 import { addUndecoded, type UndecodedCount } from '../../contract/undecoded.ts';
-import { mergeByTime } from '../../core/merge-by-time.ts';
+import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileMatch } from './match.ts';
@@ -82,7 +82,7 @@ export class MessageSearch {
     const countMax = input.countMax ?? Infinity;
     const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
     const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search);
-    const merged = mergeByTime(collected);
+    const merged = mergeRecordsByTimestamp(collected);
     // The reader rounds each partition's share up, so it may exceed the limit. The excess is left for the next read.
     const [records, excess] = [merged.slice(0, countMax), merged.slice(countMax)];
     const positions = result.positions.map(({ partition, offset }) => ({

@@ -2,7 +2,7 @@
 // Searching and displaying both go through it, so a search sees exactly what the list shows. Pure.
 
 import type { DecodedView, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
-import { hexOf, readableText } from '../../core/bytes.ts';
+import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import type { Decoded } from '../../serde/decoders/decoders.ts';
@@ -97,7 +97,7 @@ export class RecordDecoder {
     const isUnframed = this.#decoders[part].id === 'auto' && this.#reference(part, record) === null;
     // Do not check whether the text is valid JSON. A text search does not need to know, and a filter expression parses
     // the text anyway.
-    const text = isUnframed ? readableText(bytes) : null;
+    const text = isUnframed ? decodeIfReadableText(bytes) : null;
     return text === null ? this.#decodeBytes(part, record, bytes) : { text, kind: 'text', problem: null };
   }
 
@@ -165,7 +165,7 @@ export class RecordDecoder {
       return decodeFramed({ topic: this.#topic, part, bytes, header: findSchemaHeader(part, record.headers) }, lookup);
     } catch (error) {
       // Fall back to hex if a decoder throws, so that one record cannot make the rest of the topic unreadable.
-      return { text: hexOf(bytes), kind: 'hex', problem: errorMessage(error) };
+      return { text: encodeHex(bytes), kind: 'hex', problem: errorMessage(error) };
     }
   }
 

@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../core/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { FetchSizes } from './fetch-sizes.ts';
 import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
@@ -180,7 +180,7 @@ function noteStarved(run: FetchRun, outcomes: readonly FetchOutcome[]): void {
  */
 function recordsBetween({ records }: FetchedRecords, fromOffset: number, untilOffset: number): number {
   let count = 0;
-  for (const batch of batchesIn(records)) {
+  for (const batch of iterateBatches(records)) {
     const offsets = Math.min(untilOffset, batch.nextOffset) - fromOffset;
     count += Math.max(0, Math.min(batch.recordCount ?? 1, offsets));
   }

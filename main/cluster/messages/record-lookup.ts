@@ -6,8 +6,8 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf, type StoredRecord } from '../../wire/records/record.ts';
+import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';
+import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 import type { FetchedRecords } from './fetched-records.ts';
@@ -77,10 +77,10 @@ export class RecordLookup {
     const offsets = this.#offsets.get(partition);
     const transactions = trackTransactions(fetched);
     this.#heldBytes += records.length;
-    for (const batch of batchesIn(records)) {
+    for (const batch of iterateBatches(records)) {
       const transaction = transactions.stateOf(batch, batch.lastOffset);
       // Start at the log start offset, because the first batch may still contain deleted records.
-      for (const record of recordsOf(batch, { fromOffset: bounds?.logStartOffset ?? 0 })) {
+      for (const record of readBatchRecords(batch, { fromOffset: bounds?.logStartOffset ?? 0 })) {
         // Count the record's size if its batch was compressed, because a cached record keeps the decompressed batch in
         // memory.
         if (batch.isCompressed) this.#heldBytes += record.sizeInBytes;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { groupCoordinatorRecords } from '../../wire/protocol/messages/group-coordinator-records.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
 import { trackTransactions } from './transactions.ts';
 
@@ -48,7 +48,7 @@ test('an offset commit record is decoded, and unrecognized records are not', () 
   });
   const read = (recordKey: Buffer, recordValue: Buffer | null, topic = '__consumer_offsets') => {
     const bytes = buildBatch({}, [{ key: recordKey, value: recordValue, timestamp: 1 }]);
-    const [record] = recordsOf(new RecordBatch(bytes));
+    const [record] = readBatchRecords(new RecordBatch(bytes));
     return record === undefined ? undefined : decodeInternalRecord(topic, record);
   };
   const readable = read(key, value);

@@ -2,8 +2,8 @@
 
 import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf, type StoredRecord } from '../../wire/records/record.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
+import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
 import { compileMatch, type MatchQuery, type Verdict } from './match.ts';
 import { type MissingSchemas, RecordDecoder, type SchemaTable } from './record-decoder.ts';
 import { SearchableRecord } from './record-scope.ts';
@@ -82,8 +82,8 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
 
 function* dataRecords(pieces: readonly PartitionBatches[]): Generator<StoredRecord> {
   for (const { fromOffset, records } of pieces) {
-    for (const batch of batchesIn(Buffer.from(records.buffer, records.byteOffset, records.byteLength))) {
-      if (batch.lastOffset >= fromOffset && !batch.isControl) yield* recordsOf(batch, { fromOffset });
+    for (const batch of iterateBatches(Buffer.from(records.buffer, records.byteOffset, records.byteLength))) {
+      if (batch.lastOffset >= fromOffset && !batch.isControl) yield* readBatchRecords(batch, { fromOffset });
     }
   }
 }

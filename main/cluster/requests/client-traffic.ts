@@ -2,7 +2,7 @@
 
 import { clientsListedMax, type ClientView } from '../../contract/request-views.ts';
 import type { ConnectionReport } from '../../broker/contract.ts';
-import { isOwnClientId } from '../../core/own-clients.ts';
+import { isHighwaterClientId } from '../../core/own-clients.ts';
 import { CounterRates } from '../view/counter-rates.ts';
 
 type Totals = {
@@ -131,5 +131,5 @@ function placeOf(brokerId: number, connection: string): string {
 
 function kindOf({ isBroker, clientId }: ConnectionReport): ClientView['kind'] {
   if (isBroker) return 'broker';
-  return isOwnClientId(clientId) ? 'highwater' : 'client';
+  return isHighwaterClientId(clientId) ? 'highwater' : 'client';
 }

@@ -3,7 +3,7 @@
 
 import type { ShapeGroup, ShapeOffset } from '../../contract/cluster-shape.ts';
 import type { GroupMemberDetail } from '../../contract/group-views.ts';
-import { chunksOf } from '../../core/chunks.ts';
+import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../wire/protocol/messages/describe-cluster.ts';
@@ -38,7 +38,7 @@ export async function readGroups(client: ClusterClient, gaps: ShapeGaps): Promis
       const subject = `broker ${coordinator}`;
       const response = await gaps.attempt('groups', [subject], client.send(coordinator, listGroupsApi, {}));
       if (response === null || !gaps.accepts('groups', response.errorCode, subject)) return;
-      for (const chunk of chunksOf(response.groups, groupsPerRequest)) {
+      for (const chunk of splitIntoChunks(response.groups, groupsPerRequest)) {
         for (const group of await readChunk(client, coordinator, chunk, gaps)) groups.set(group.groupId, group);
       }
     }),

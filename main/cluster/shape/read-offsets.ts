@@ -1,6 +1,6 @@
 // Lists one offset for each of many partitions, with few ListOffsets requests to each leader.
 
-import { chunksOf } from '../../core/chunks.ts';
+import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
@@ -51,7 +51,7 @@ export async function readOffsets<Part extends string>(
   const byLeader = groupBy(queries, ({ topic, partition }) => client.leaderOf(topic, partition));
   await Promise.all(
     [...byLeader].map(async ([leader, led]) => {
-      for (const chunk of chunksOf(led, partitionsPerRequest)) await request(leader, chunk);
+      for (const chunk of splitIntoChunks(led, partitionsPerRequest)) await request(leader, chunk);
     }),
   );
   return found;

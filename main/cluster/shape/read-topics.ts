@@ -1,7 +1,7 @@
 // Reads the topics of a cluster: replica placement, eligible leader replicas, reassignments and settings.
 
 import type { ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
-import { chunksOf } from '../../core/chunks.ts';
+import { splitIntoChunks } from '../../core/chunks.ts';
 import { partitionName } from '../../core/ids.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -124,7 +124,7 @@ async function readSettings(
   gaps: ShapeGaps,
 ): Promise<ReadonlyMap<string, TopicSettings>> {
   const settings = new Map<string, TopicSettings>();
-  for (const chunk of chunksOf(names, topicsPerRequest)) {
+  for (const chunk of splitIntoChunks(names, topicsPerRequest)) {
     const resourceType = configResourceType.topic;
     const resources = chunk.map((resourceName) => ({ resourceType, resourceName, configurationKeys: null }));
     const request = client.sendToAny(describeConfigsApi, { resources }, timeoutMs);

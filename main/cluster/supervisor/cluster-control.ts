@@ -1,7 +1,7 @@
 // The operations that a user, drill or test can perform on a cluster from outside. The supervisor implements them for
 // real processes, and a simulated cluster can implement the same interface.
 
-import type { ActiveFault, Fault, PowerLoss } from '../../core/faults.ts';
+import type { ActiveFault, Fault, PowerLossOptions } from '../../core/faults.ts';
 
 export type ClusterControl = {
   /** Starts a stopped broker, and resolves when it is registered and unfenced. */
@@ -31,5 +31,5 @@ export type ClusterControl = {
   /** Returns the active faults, oldest first. */
   listFaults(): readonly ActiveFault[];
   /** Simulates a power loss, which ends the process and discards its unsynced writes. Resolves when it has exited. */
-  powerLoss(brokerId: number, how?: PowerLoss): Promise<void>;
+  powerLoss(brokerId: number, how?: PowerLossOptions): Promise<void>;
 };

@@ -2,7 +2,7 @@
 // class starts, stops, pauses and kills the broker, and forwards cluster-level events to the supervisor.
 
 import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
-import type { PowerLoss } from '../../core/faults.ts';
+import type { PowerLossOptions } from '../../core/faults.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import type { ExitStatus, Processes } from '../../runtime/processes.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
@@ -194,7 +194,7 @@ export class SupervisedBroker {
     this.#note({ kind: 'process.resumed', brokerId: id, pid: process.pid }, 'broker.resume');
   }
 
-  async losePower({ torn }: PowerLoss): Promise<void> {
+  async losePower({ torn }: PowerLossOptions): Promise<void> {
     const process = this.#running();
     const { id } = this.place;
     if (process.state === 'paused') {

@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import type { MessageTree } from '../../contract/request-views.ts';
 import type { BrokerProcessConfig, BrokerReport } from '../../broker/contract.ts';
-import type { ActiveFault, Fault, PowerLoss } from '../../core/faults.ts';
+import type { ActiveFault, Fault, PowerLossOptions } from '../../core/faults.ts';
 import type { EventId, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import { FaultControl } from '../faults/fault-control.ts';
 import type { Processes } from '../../runtime/processes.ts';
@@ -290,7 +290,7 @@ export class Supervisor implements ClusterControl {
     return Promise.resolve();
   }
 
-  async powerLoss(brokerId: number, how: PowerLoss = { torn: false }): Promise<void> {
+  async powerLoss(brokerId: number, how: PowerLossOptions = { torn: false }): Promise<void> {
     await this.#broker(brokerId).losePower(how);
   }
 

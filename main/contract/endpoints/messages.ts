@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
-import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
+import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import type { UndecodedCount } from '../undecoded.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
@@ -20,7 +20,7 @@ const timestamp = v.union([
   v.pipe(
     v.string(),
     v.regex(/^-?\d{16,19}$/),
-    v.check((digits) => timestampOf(digits) !== null),
+    v.check((digits) => parseRecordTimestamp(digits) !== null),
   ),
 ]);
 const isolation = v.picklist(['read_uncommitted', 'read_committed']);

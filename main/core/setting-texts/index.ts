@@ -17,4 +17,4 @@ export const texts = {
   unused: ignoredSettingsPattern,
 };
 
-export type SettingTexts = typeof texts;
+export type SettingDescriptions = typeof texts;

@@ -3,7 +3,7 @@
 
 import { describeNote } from '../../contract/clone-text.ts';
 import type { ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
-import { countsAsInternal, isInternalTopic } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic, isInternalTopic } from '../../core/internal-topics.ts';
 import { typedConfigs } from '../project/convert/conversion.ts';
 import type { Conversion } from '../project/convert/project-text.ts';
 import { withEqualReplicaCounts } from './apply-plan.ts';
@@ -18,7 +18,7 @@ const settingPrefixes: Readonly<Record<string, string>> = {
 };
 
 export function convertCloneToProject({ plan, schemas }: Pick<PreparedClone, 'plan' | 'schemas'>): Conversion {
-  const topics = plan.topics.filter(({ name }) => !countsAsInternal(name));
+  const topics = plan.topics.filter(({ name }) => !isInternalOrSchemasTopic(name));
   const configs = { ...plan.settings, ...Object.fromEntries(plan.topics.flatMap(internalTopicSettings)) };
   const racks = plan.brokers.map(({ rack }) => rack);
   const cluster = {

@@ -7,7 +7,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { ClusterComparison, ClusterDifference, ComparisonGap } from '../../contract/comparison-views.ts';
 import type { ExportedSchema, ExportedSubject } from '../../contract/endpoints/schemas.ts';
-import { countsAsInternal } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { parseSchema } from '../../registry/formats/parse-schema.ts';
 import { InvalidSchema } from '../../registry/formats/parsed-schema.ts';
 import { plural } from '../../rehearsal/timeline/format.ts';
@@ -47,7 +47,7 @@ export function compareClusters(
   clusters: Pair<ComparedCluster>,
   includesTopic: ((name: string) => boolean) | null,
 ): ClusterComparison {
-  const isCompared = (name: string) => !countsAsInternal(name) && (includesTopic?.(name) ?? true);
+  const isCompared = (name: string) => !isInternalOrSchemasTopic(name) && (includesTopic?.(name) ?? true);
   const topics = pairUp(
     mapPair(clusters, ({ shape }) => shape.topics.filter(({ name }) => isCompared(name))),
     ({ name }) => name,

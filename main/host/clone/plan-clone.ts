@@ -2,7 +2,7 @@
 
 import type { CloneGroup, ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
 import type { ClusterShape, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
-import { countsAsInternal, schemasTopic } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
 import { CloneNotes } from './clone-notes.ts';
 import { planBrokers } from './plan-brokers.ts';
 import { planDefaults, planTopicSettings } from './plan-settings.ts';
@@ -37,8 +37,8 @@ export function planClone(shape: ClusterShape, options: ClonePlanOptions = {}): 
     source,
     replicaAssignment: source.partitions.map((partition) => fleet.place(source.name, targetReplicas(partition))),
   }));
-  const internal = placed.filter(({ source }) => countsAsInternal(source.name));
-  const wanted = placed.filter(({ source }) => !countsAsInternal(source.name));
+  const internal = placed.filter(({ source }) => isInternalOrSchemasTopic(source.name));
+  const wanted = placed.filter(({ source }) => !isInternalOrSchemasTopic(source.name));
   const racks = new Map(fleet.brokers.map(({ id, rack }) => [id, rack]));
   const fitting = countReplicas(wanted) > replicasMax ? reduceTopics(wanted, racks, replicasMax, notes) : wanted;
   const kept = [...internal, ...fitting];
@@ -69,7 +69,7 @@ function selectTopics(shape: ClusterShape, includesTopic: (name: string) => bool
   const brokerIds = new Set(shape.brokers.map(({ id }) => id));
   const isPlaced = (replicas: readonly number[]) => replicas.length > 0 && replicas.every((id) => brokerIds.has(id));
   const exclusionReason = ({ name, partitions }: ShapeTopic): string | null => {
-    if (!countsAsInternal(name) && !includesTopic(name)) return 'Topics that were not selected';
+    if (!isInternalOrSchemasTopic(name) && !includesTopic(name)) return 'Topics that were not selected';
     if (name === schemasTopic && partitions.length > 1) return 'A schema registry cannot use more than one partition';
     const isKnown = partitions.length > 0 && partitions.map(targetReplicas).every(isPlaced);
     return isKnown ? null : 'Topics whose replicas are unknown';

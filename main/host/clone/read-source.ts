@@ -6,7 +6,7 @@ import type { ClonePlan, CloneSummary } from '../../contract/clone-views.ts';
 import type { Bridge, OutputOf } from '../../contract/contract.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { assert } from '../../core/assert.ts';
-import { countsAsInternal, schemasTopic } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
 import { CloneNotes } from './clone-notes.ts';
 import { planClone, type ClonePlanOptions } from './plan-clone.ts';
 import { parseTopicPattern } from './topic-pattern.ts';
@@ -94,11 +94,13 @@ const isConnectConfigTopic = (name: string): boolean => /connect(?:[._-].*)?[._-
 
 /** Returns the topics whose records a clone may copy. */
 export function topicsWithRecords({ topics }: ClonePlan): string[] {
-  return topics.map(({ name }) => name).filter((name) => !countsAsInternal(name) && !isConnectConfigTopic(name));
+  return topics
+    .map(({ name }) => name)
+    .filter((name) => !isInternalOrSchemasTopic(name) && !isConnectConfigTopic(name));
 }
 
 export function summarizeClone({ plan, schemas }: Pick<PreparedClone, 'plan' | 'schemas'>): CloneSummary {
-  const topics = plan.topics.filter(({ name }) => !countsAsInternal(name));
+  const topics = plan.topics.filter(({ name }) => !isInternalOrSchemasTopic(name));
   return {
     brokers: plan.brokers,
     topics: topics.map(({ name }) => name),

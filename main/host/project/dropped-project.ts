@@ -5,7 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { projectUploadSchema, type ProjectSummary, type ProjectUpload } from '../../contract/project-source.ts';
 import type { LocalWorkspace } from '../../contract/workspace-views.ts';
-import { bytesOfBase64 } from '../../core/bytes.ts';
+import { decodeBase64 } from '../../core/bytes.ts';
 import { loadProject, referencedFiles } from './load-project.ts';
 import { parseProjectFile } from './project-file.ts';
 import { securedAccessOf, type ProjectStart } from './project-launch.ts';
@@ -92,7 +92,7 @@ function loadUpload({ fileName: where, text, files }: ProjectUpload): Project {
   const read = (path: string): Uint8Array => {
     const file = files.find((each) => each.path === path);
     if (file === undefined) throw new Error('it was not chosen');
-    return bytesOfBase64(file.base64);
+    return decodeBase64(file.base64);
   };
   return loadProject({ where, text, read });
 }

@@ -4,9 +4,9 @@
 import { configValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
 import type { AclView } from '../../contract/endpoints/access.ts';
-import { closestName } from '../../core/closest-name.ts';
+import { findClosestName } from '../../core/closest-name.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { countsAsInternal } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { stringifyConfigValues } from '../../rehearsal/drills/planning/planning.ts';
 import { textOfFile } from '../../serde/file-text.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
@@ -71,7 +71,7 @@ export function referencedFiles({ topics }: ProjectFile): readonly string[] {
 export function topicConfigProblem(name: string, value: string): string | null {
   const definition = topicConfigs.get(name);
   if (definition !== undefined) return configValueError(definition, value);
-  const near = closestName(name, [...topicConfigs.keys()]);
+  const near = findClosestName(name, [...topicConfigs.keys()]);
   return `Kafka has no such topic setting${near === null ? '' : `; did you mean ${near}?`}`;
 }
 
@@ -128,7 +128,7 @@ function checkReplicas(name: string, topic: ProjectFileTopic, cluster: Project['
 function loadTopic(name: string, topic: ProjectFileTopic, loading: Loading): ProjectTopic {
   const { partitions, replicationFactor, replicaAssignment } = topic;
   const path = ['topics', name];
-  if (countsAsInternal(name)) loading.problem(path, 'this topic is internal, and the cluster manages it');
+  if (isInternalOrSchemasTopic(name)) loading.problem(path, 'this topic is internal, and the cluster manages it');
   const configs = stringifyConfigValues(topic.configs ?? {});
   for (const [setting, value] of Object.entries(configs)) {
     const message = topicConfigProblem(setting, value);

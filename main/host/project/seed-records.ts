@@ -2,7 +2,7 @@
 // seed always yields the same records in the same order, which an interrupted seeding relies on.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { utf8Of } from '../../core/bytes.ts';
+import { decodeUtf8 } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createMessageGenerator, type KeyOrValuePlan } from '../../serde/generator/message-generator.ts';
 import { templateExample } from '../../serde/generator/text-template.ts';
@@ -126,7 +126,7 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
   return (bytes: Uint8Array | null, origin: string): Uint8Array | null => {
     if (bytes === null || schema === null || writer === null) return bytes;
     try {
-      return addConfluentFraming(schema.id, writer.places, writeText(writer, utf8Of(bytes), fieldNames));
+      return addConfluentFraming(schema.id, writer.places, writeText(writer, decodeUtf8(bytes), fieldNames));
     } catch (error) {
       if (!(error instanceof ValueProblem)) throw error;
       throw new UnreadableFile(`${origin} does not fit the schema ${schema.subject}: ${error.message}`);

@@ -7,7 +7,7 @@ import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { waitUntilAvailable } from '../../cluster/topics/first-topics.ts';
 import { messagesLimitMax, wholeRecordBytes, type RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import { base64Of } from '../../core/bytes.ts';
+import { encodeBase64 } from '../../core/bytes.ts';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 import { RecordPacker, type PackedRecord } from '../../serde/records/packed-records.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -45,7 +45,7 @@ export async function openSeedTarget(connection: SeedConnection, topic: string):
     async write(records) {
       const packer = new RecordPacker();
       for (const record of records) packer.add(record);
-      const { told } = await handlers['messages.import']({ topic, records: base64Of(packer.take()), firstTold: 0 });
+      const { told } = await handlers['messages.import']({ topic, records: encodeBase64(packer.take()), firstTold: 0 });
       const [failure] = told.flatMap(({ index, result }) =>
         'code' in result ? { index, reason: result.message } : [],
       );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { base64Of, bytesOfUtf8 } from '../../core/bytes.ts';
+import { encodeBase64, encodeUtf8 } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { SeedProgress } from './seed-progress.ts';
 import type { SeedRecord } from './seed-records.ts';
@@ -8,8 +8,8 @@ import { writeSeed } from './write-seed.ts';
 
 /** Every third record has no key, and contents repeat, so that identical records must be counted. */
 const seed = Array.from({ length: 40 }, (_, index): SeedRecord => {
-  const key = index % 3 === 0 ? null : bytesOfUtf8(String(index % 5));
-  return { key, value: bytesOfUtf8(String(index % 4)), partition: null, headers: [], timestamp: null, origin: '' };
+  const key = index % 3 === 0 ? null : encodeUtf8(String(index % 5));
+  return { key, value: encodeUtf8(String(index % 4)), partition: null, headers: [], timestamp: null, origin: '' };
 });
 const foreign = { key: null, value: 'foreign' };
 
@@ -39,7 +39,9 @@ function createWorld(step: () => void) {
           for (const [partition, log] of logs.entries()) {
             step();
             const own = batch.filter((record) => (record.partition ?? (record.key?.[0] ?? 0) % 3) === partition);
-            log.push(...own.map(({ key, value }) => ({ key: key && base64Of(key), value: value && base64Of(value) })));
+            log.push(
+              ...own.map(({ key, value }) => ({ key: key && encodeBase64(key), value: value && encodeBase64(value) })),
+            );
           }
           return Promise.resolve(null);
         },

@@ -5,7 +5,7 @@
 // the saved offsets and sends only the records that it does not find there. Comparing contents rather than counting
 // offsets keeps this correct when other clients write to the topic too.
 
-import { base64Of } from '../../core/bytes.ts';
+import { encodeBase64 } from '../../core/bytes.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
 import type { SeedRecord, SeedRecords } from './seed-records.ts';
@@ -102,7 +102,7 @@ class PresentRecords {
 
   /** Removes one record with the same key and value, and returns whether there was one. */
   take({ key, value }: SeedRecord): boolean {
-    const content = JSON.stringify([key && base64Of(key), value && base64Of(value)]);
+    const content = JSON.stringify([key && encodeBase64(key), value && encodeBase64(value)]);
     const count = this.#counts.get(content) ?? 0;
     if (count === 0) return false;
     this.#counts.set(content, count - 1);

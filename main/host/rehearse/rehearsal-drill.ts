@@ -1,6 +1,6 @@
 // Builds the drill of a rehearsal: producers and groups on the affected topics, and the steps of the outage. Pure.
 
-import { countsAsInternal } from '../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { present } from '../../core/assert.ts';
 import type { GroupPlan, ProducerPlan } from '../../rehearsal/clients/client-plans.ts';
 import { findProducerPreset } from '../../rehearsal/clients/producer-presets.ts';
@@ -27,7 +27,9 @@ const warmUpMs = 60_000;
 export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }: RehearsalPlan): RehearsalLoad {
   const stopped = new Set(prediction.groupsStopped);
   const ordered = groups.toSorted((a, b) => Number(stopped.has(b.groupId)) - Number(stopped.has(a.groupId)));
-  const ordinary = new Map(clone.topics.filter(({ name }) => !countsAsInternal(name)).map((each) => [each.name, each]));
+  const ordinary = new Map(
+    clone.topics.filter(({ name }) => !isInternalOrSchemasTopic(name)).map((each) => [each.name, each]),
+  );
   const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
   // One place is kept for a topic of the first group, which may be affected only through its coordinator.
   const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);

@@ -11,7 +11,7 @@ import { UnreadRecords } from '../../cluster/lag/unread-records.ts';
 import { offsetSpec, readOffsets } from '../../cluster/shape/read-offsets.ts';
 import { readCluster, resampleCluster } from '../../cluster/shape/read-shape.ts';
 import { refusalText, ShapeGaps } from '../../cluster/shape/shape-gaps.ts';
-import { chunksOf } from '../../core/chunks.ts';
+import { splitIntoChunks } from '../../core/chunks.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -214,7 +214,7 @@ async function countProducers(
   const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   await Promise.all(
     [...byLeader.values()].map(async (led) => {
-      for (const chunk of chunksOf(led, producerPartitionsPerRequest)) {
+      for (const chunk of splitIntoChunks(led, producerPartitionsPerRequest)) {
         const { producers, problems } = await describeProducers(client, chunk);
         noteProblems(gaps, 'producers', chunk, problems);
         for (const [name, own] of groupBy(producers, nameOf)) counts.set(name, own.length);

@@ -6,12 +6,12 @@ import type { WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ConnectClient } from '../../connect/connect-client.ts';
 import {
-  clusterTlsOf,
+  toHttpTlsSettings,
   readConnectAccess,
   resolveConnectAccess,
   writeConnectAccess,
 } from '../../connect/connect-file.ts';
-import { testConnect } from '../../connect/test-connect.ts';
+import { testConnectWorkers } from '../../connect/test-connect.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { StoredWorkspace, WorkspaceStore } from './workspace-store.ts';
 
@@ -46,8 +46,8 @@ export class ConnectSettingsStore {
     const workspace = this.#store.get(id);
     const access = resolveConnectAccess(settings, secrets, this.#read(workspace.path));
     const clusterTls =
-      workspace.settings.kind === 'local' ? null : clusterTlsOf(workspace.settings, this.#store.secretsOf(id));
-    return testConnect({ ...access, clusterTls, clock: this.#runtime.clock });
+      workspace.settings.kind === 'local' ? null : toHttpTlsSettings(workspace.settings, this.#store.secretsOf(id));
+    return testConnectWorkers({ ...access, clusterTls, clock: this.#runtime.clock });
   }
 
   /** Returns the settings for an export or a duplicate. Throws ClusterError if they are damaged. */

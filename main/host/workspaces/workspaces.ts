@@ -8,10 +8,10 @@ import type { AppApi, AppHandlers, EngineApi } from '../../contract/host.ts';
 import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { connectService } from '../../connect/connect-client.ts';
+import { connectServiceName } from '../../connect/connect-client.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
-import { hideSecretValues, restoreHiddenSecrets, withoutSecrets } from '../../core/secret-settings.ts';
+import { hideSecretValues, restoreHiddenSecrets, omitSecretSettings } from '../../core/secret-settings.ts';
 import { resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
 import { ConnectionTestRunner } from '../../cluster/external/connection-tests.ts';
 import { parseRegistryUrls } from '../../registry/client/registry-endpoint.ts';
@@ -262,14 +262,14 @@ export class Workspaces implements AppApi {
       'workspaces.export': ({ id, withSecrets = false }) => {
         const { name, settings: kept } = store.get(id);
         const settings =
-          withSecrets || kept.kind === 'external' ? kept : { ...kept, configs: withoutSecrets(kept.configs) };
+          withSecrets || kept.kind === 'external' ? kept : { ...kept, configs: omitSecretSettings(kept.configs) };
         const secrets = withSecrets && kept.kind === 'external' ? store.secretsOf(id) : undefined;
         const connect = this.#connect.export(id, withSecrets);
         return { fileName: `${id}.highwater.json`, text: serializeWorkspaceFile({ name, settings, secrets, connect }) };
       },
       'workspaces.import': async ({ text, name }) => {
         const file = parseWorkspaceFile(text, 'the file');
-        if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, connectService);
+        if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, connectServiceName);
         const id = await this.#import(file, name);
         if (file.connect !== undefined) this.#connect.write(id, file.connect);
         return told({ id });

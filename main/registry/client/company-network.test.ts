@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import { listenOnLoopback, serveJson } from '../../../tests/support/loopback-http.ts';
-import { openRegistry } from './open-registry.ts';
-import { createTestRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { createRemoteSchemaHandlers } from './open-registry.ts';
+import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 import { testRegistryConnection } from './test-registry.ts';
 
 beforeEach(() => {
@@ -19,10 +19,10 @@ beforeEach(() => {
 });
 afterEach(async () => {
   vi.unstubAllEnvs();
-  await stopRegistries();
+  await stopTestRegistries();
 });
 
-const list = async (url: string) => openRegistry(createTestRegistryAccess(url))['schemas.list']({});
+const list = async (url: string) => createRemoteSchemaHandlers(createTestRegistryAccess(url))['schemas.list']({});
 
 async function serverTls() {
   const { broker } = await getTestCertificates();
@@ -55,14 +55,14 @@ async function startProxy(target: string, server = createServer()) {
 }
 
 test('trusts the authorities in NODE_EXTRA_CA_CERTS', async () => {
-  const { url } = await startRegistry({ tls: await serverTls() });
+  const { url } = await startTestRegistry({ tls: await serverTls() });
   await expect(list(url)).rejects.toThrow(/certificate/);
   await trustTestAuthority();
   expect((await list(url)).subjects).toEqual([]);
 });
 
 test('tunnels HTTPS through HTTPS_PROXY, still verifies the server, and honors NO_PROXY', async () => {
-  const { url } = await startRegistry({ tls: await serverTls() });
+  const { url } = await startTestRegistry({ tls: await serverTls() });
   const { address, tunnels } = await startProxy(url);
   vi.stubEnv('HTTPS_PROXY', `http://ann:p%40ss@${address}`);
   await expect(list(url)).rejects.toThrow(/certificate/);
@@ -82,7 +82,7 @@ test('tunnels HTTPS through HTTPS_PROXY, still verifies the server, and honors N
 });
 
 test('connects to an https:// proxy over TLS', async () => {
-  const { url } = await startRegistry({ tls: await serverTls() });
+  const { url } = await startTestRegistry({ tls: await serverTls() });
   const { address, tunnels } = await startProxy(url, createTlsServer(await serverTls()));
   await trustTestAuthority();
   vi.stubEnv('HTTPS_PROXY', `https://ann:p%40ss@${address}`);
@@ -91,7 +91,7 @@ test('connects to an https:// proxy over TLS', async () => {
 });
 
 test('sends plain HTTP to HTTP_PROXY with the full URL', async () => {
-  const { url, asked } = await startRegistry();
+  const { url, asked } = await startTestRegistry();
   const forwarded: string[] = [];
   const proxy = await serveJson((request) => {
     forwarded.push(`${request.headers.host} ${request.url}`);

@@ -5,6 +5,6 @@ import { resolveRegistryEndpoint, type RegistryAccess } from './registry-endpoin
 import { RemoteRegistry } from './remote-registry.ts';
 
 /** Creates the `schemas.*` handlers without sending any request. Throws ClusterError if the settings are invalid. */
-export function openRegistry(access: RegistryAccess): SchemaHandlers {
+export function createRemoteSchemaHandlers(access: RegistryAccess): SchemaHandlers {
   return new RemoteRegistry(resolveRegistryEndpoint(access)).handlers();
 }

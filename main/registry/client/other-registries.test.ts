@@ -3,7 +3,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { openRegistry } from './open-registry.ts';
+import { createRemoteSchemaHandlers } from './open-registry.ts';
 import { createTestRegistryAccess } from './registry.test-kit.ts';
 
 const servers: Server[] = [];
@@ -22,7 +22,7 @@ async function answering(answers: Answers, otherwise: readonly [number, unknown]
   });
   servers.push(server);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  return openRegistry(
+  return createRemoteSchemaHandlers(
     createTestRegistryAccess(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, { login: 'none' }),
   );
 }

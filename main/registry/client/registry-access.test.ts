@@ -6,14 +6,14 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import type { ConnectionStep } from '../../contract/connection-views.ts';
-import { openRegistry } from './open-registry.ts';
+import { createRemoteSchemaHandlers } from './open-registry.ts';
 import type { RegistryAccess } from './registry-endpoint.ts';
-import { createTestRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 import { testRegistryConnection } from './test-registry.ts';
 
 const closing: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
-  await stopRegistries();
+  await stopTestRegistries();
   for (const close of closing.splice(0)) await close();
 });
 
@@ -46,15 +46,15 @@ async function faultOf(access: RegistryAccess): Promise<string> {
 }
 
 test('fails over to the next address when one is down or its proxy returns 503', async () => {
-  const { url } = await startRegistry();
-  const gone = await startRegistry();
+  const { url } = await startTestRegistry();
+  const gone = await startTestRegistry();
   await gone.stop();
   const proxy = await serve(() => ({ status: 503, body: '<html>no upstream</html>' }));
-  const handlers = openRegistry(createTestRegistryAccess(`${gone.url}, ${proxy}/,${url}`));
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(`${gone.url}, ${proxy}/,${url}`));
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
-  const silent = openRegistry(createTestRegistryAccess(gone.url));
+  const silent = createRemoteSchemaHandlers(createTestRegistryAccess(gone.url));
   await expect(silent['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_UNREACHABLE' });
-  const guessed = openRegistry(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }));
+  const guessed = createRemoteSchemaHandlers(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }));
   await expect(guessed['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_401' });
 });
 
@@ -89,12 +89,12 @@ test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity 
 test('connects with mutual TLS to a registry that has a private CA', async () => {
   const { authority, broker, client } = await getTestCertificates();
   const own = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
-  const { url } = await startRegistry({ tls: own });
+  const { url } = await startTestRegistry({ tls: own });
   const tls = { authority: authority.certificate, certificate: client.certificate };
   const mutual = createTestRegistryAccess(url, { tls }, { registryKey: client.privateKey });
   expect(await faultOf(mutual)).toBe('');
   // Consecutive requests reuse the connection.
-  const handlers = openRegistry(mutual);
+  const handlers = createRemoteSchemaHandlers(mutual);
   for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 
   expect(await faultOf(createTestRegistryAccess(url))).toMatch(
@@ -108,7 +108,7 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
 });
 
 test('the connection test names the setting to fix for each failure', async () => {
-  const { url, stop } = await startRegistry();
+  const { url, stop } = await startTestRegistry();
   expect(await faultOf(createTestRegistryAccess(url.replace('http', 'https')))).toContain(
     `does not speak TLS. write ${url}`,
   );

@@ -3,7 +3,7 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { HttpTls } from '../../runtime/node/node-http.ts';
-import { proxyFor } from '../../runtime/node/proxy-settings.ts';
+import { selectProxy } from '../../runtime/node/proxy-settings.ts';
 import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { explainCertificateFailure, type FailureExplanation } from '../../cluster/external/causes.ts';
@@ -36,7 +36,7 @@ export async function explainUnreachable(
   }
   switch (error instanceof NetworkError ? error.code : null) {
     case 'handshake':
-      if (proxyFor(url) === null) return explainCertificate(url, tls, message, server);
+      if (selectProxy(url) === null) return explainCertificate(url, tls, message, server);
       return {
         message,
         advice: `add the authority of the ${server}, or of a proxy that inspects TLS, to its certificates`,
@@ -63,12 +63,12 @@ async function explainCertificate(
   const host = hostname.replaceAll(/^\[|\]$/g, '');
   const trusted = [...readTrustedCaCertificates(), tls.trusted ?? ''].join('\n');
   try {
-    const met = await tlsHandshake({ host, port: Number(port || 443), timeoutMs }, { ...tls, trusted });
-    met.socket.on('error', () => undefined);
-    met.socket.destroy();
-    if (met.problem === null) return { message, advice: 'try again' };
-    const cause = explainCertificateFailure(host, met.problem, met.certificate);
-    const isUnknown = !/^(CERT_|ERR_TLS)/.test(met.problem);
+    const handshake = await tlsHandshake({ host, port: Number(port || 443), timeoutMs }, { ...tls, trusted });
+    handshake.socket.on('error', () => undefined);
+    handshake.socket.destroy();
+    if (handshake.problem === null) return { message, advice: 'try again' };
+    const cause = explainCertificateFailure(host, handshake.problem, handshake.certificate);
+    const isUnknown = !/^(CERT_|ERR_TLS)/.test(handshake.problem);
     return isUnknown ? { ...cause, advice: `add that authority to the ${server}’s certificates` } : cause;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
@@ -78,8 +78,8 @@ async function explainCertificate(
 
 export function explainAccessDenied(status: number, { login, user, cloud }: RegistrySettings): FailureExplanation {
   if (status === 403) {
-    const who = user === '' ? 'this login' : user;
-    return { message: `${who} may not list subjects`, advice: 'give it access to subjects, or use another login' };
+    const account = user === '' ? 'this login' : user;
+    return { message: `${account} may not list subjects`, advice: 'give it access to subjects, or use another login' };
   }
   if (login === 'none') return { message: 'the registry requires a login', advice: 'choose its login' };
   const advice = {

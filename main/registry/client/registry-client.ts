@@ -7,7 +7,7 @@ import type { RateLimit } from '../../runtime/rate-limiter.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { Authorization, RegistryEndpoint } from './registry-endpoint.ts';
+import type { HttpAuthorization, RegistryEndpoint } from './registry-endpoint.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
@@ -32,22 +32,22 @@ const timeoutMs = 10_000;
  */
 const changeTimeoutMs = 20_000;
 /** The response size limit. A page of a thousand schemas can be several megabytes. */
-const answerBytesMax = 64 * 1024 * 1024;
+const responseBytesMax = 64 * 1024 * 1024;
 /**
  * HTTP statuses that a proxy returns while its registry is down or starting. The client tries the next address after
  * one of these.
  */
-const notServed = [502, 503, 504];
+const proxyUnavailableStatuses = [502, 503, 504];
 
 export class RegistryClient {
-  readonly #place: RegistryEndpoint;
+  readonly #endpoint: RegistryEndpoint;
   readonly #http: PacedHttpClient;
   /** The index of the address that responded last, which is tried first. */
-  #first = 0;
+  #preferredIndex = 0;
 
-  constructor(place: RegistryEndpoint, rateLimit?: RateLimit) {
-    this.#place = place;
-    this.#http = new PacedHttpClient(place.clock, place.tls, rateLimit);
+  constructor(endpoint: RegistryEndpoint, rateLimit?: RateLimit) {
+    this.#endpoint = endpoint;
+    this.#http = new PacedHttpClient(endpoint.clock, endpoint.tls, rateLimit);
   }
 
   /**
@@ -55,18 +55,18 @@ export class RegistryClient {
    * responds.
    */
   async request(method: Method, path: string, body?: Json): Promise<Json> {
-    const { urls, clock } = this.#place;
+    const { urls, clock } = this.#endpoint;
     let last: Error | null = null;
     for (let count = 0; count < urls.length; count++) {
-      const index = (this.#first + count) % urls.length;
+      const index = (this.#preferredIndex + count) % urls.length;
       const url = urls[index];
       if (url === undefined) break;
       try {
-        const answer = await this.#send(new URL(url.href.replace(/\/$/, '') + path), method, body);
-        if (method === 'GET' && notServed.includes(answer.status) && count < urls.length - 1) continue;
-        this.#first = index;
-        if (answer.status === 429) throw throttled(url, parseRetryAfterMs(answer.retryAfter, clock.wallMs()));
-        return valueOf(answer, url);
+        const response = await this.#send(new URL(url.href.replace(/\/$/, '') + path), method, body);
+        if (method === 'GET' && proxyUnavailableStatuses.includes(response.status) && count < urls.length - 1) continue;
+        this.#preferredIndex = index;
+        if (response.status === 429) throw throttledError(url, parseRetryAfterMs(response.retryAfter, clock.wallMs()));
+        return parseResponseBody(response, url);
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
         last = error;
@@ -79,9 +79,9 @@ export class RegistryClient {
     throw new ClusterError('REGISTRY_UNREACHABLE', message, advice, last);
   }
 
-  async #authorization(): Promise<Authorization | null> {
+  async #authorization(): Promise<HttpAuthorization | null> {
     try {
-      return (await this.#place.authorization?.()) ?? null;
+      return (await this.#endpoint.authorization?.()) ?? null;
     } catch (error) {
       if (!(error instanceof LoginError)) throw error;
       const advice =
@@ -105,11 +105,11 @@ export class RegistryClient {
     return this.#http.send({
       url,
       method,
-      bytesMax: answerBytesMax,
+      bytesMax: responseBytesMax,
       timeoutMs: method === 'GET' ? timeoutMs : changeTimeoutMs,
       headers: {
         accept: `${mediaType}, application/json`,
-        ...this.#place.headers,
+        ...this.#endpoint.headers,
         ...(authorization === null ? {} : { authorization }),
         ...(body === undefined ? {} : { 'content-type': mediaType }),
       },
@@ -118,14 +118,14 @@ export class RegistryClient {
   }
 }
 
-function throttled({ host }: URL, waitMs: number | null): RemoteRegistryError {
+function throttledError({ host }: URL, waitMs: number | null): RemoteRegistryError {
   const when = waitMs === null || waitMs === 0 ? 'later' : `in ${Math.ceil(waitMs / 1000)} s`;
   return new RemoteRegistryError(429, `the registry at ${host} is limiting the request rate`, `try again ${when}`);
 }
 
 const loginAdvice = 'check the registry’s login in the connection’s settings';
 
-function valueOf({ status, body }: HttpResponse, url: URL): Json {
+function parseResponseBody({ status, body }: HttpResponse, url: URL): Json {
   let value: Json;
   try {
     value = JSON.parse(body === '' ? 'null' : body) as Json;
@@ -137,16 +137,16 @@ function valueOf({ status, body }: HttpResponse, url: URL): Json {
     throw new RemoteRegistryError(status, `${url.host} answers ${what}`, advice, true);
   }
   if (status >= 200 && status < 300) return value;
-  const said = isObject(value) ? value : {};
+  const errorBody = isJsonObject(value) ? value : {};
   // Use the body's `error_code` only if it is consistent with the HTTP status. Apicurio sends code 0 for unknown paths.
-  const given = typeof said['error_code'] === 'number' ? said['error_code'] : status;
+  const given = typeof errorBody['error_code'] === 'number' ? errorBody['error_code'] : status;
   const code = String(given).startsWith(String(status)) ? given : status;
-  const own = typeof said['message'] === 'string' ? said['message'] : `${url.host} answers ${status}`;
+  const own = typeof errorBody['message'] === 'string' ? errorBody['message'] : `${url.host} answers ${status}`;
   const message = status === 405 || status === 501 ? `the registry at ${url.host} can't do this` : own;
   const advice = status === 401 || status === 403 ? loginAdvice : null;
   throw new RemoteRegistryError(code, message, advice);
 }
 
-export function isObject(value: Json | undefined): value is { readonly [name: string]: Json } {
+export function isJsonObject(value: Json | undefined): value is { readonly [name: string]: Json } {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -8,8 +8,8 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { normalizeClientTls } from '../../cluster/external/connection-settings.ts';
 import { OAuthTokenProvider } from '../../cluster/external/login/token-endpoint.ts';
 
-export type Authorization = {
-  /** The value of the `Authorization` header. */
+export type HttpAuthorization = {
+  /** The value of the `HttpAuthorization` header. */
   readonly header: string;
   /** Call this after a 401 response. Returns true if a new authorization may succeed. */
   readonly discard: () => boolean;
@@ -19,7 +19,7 @@ export type RegistryEndpoint = {
   readonly clock: Clock;
   readonly urls: readonly URL[];
   /** Throws LoginError if no token can be obtained. Null without authentication. */
-  readonly authorization: (() => Promise<Authorization>) | null;
+  readonly authorization: (() => Promise<HttpAuthorization>) | null;
   readonly headers: Readonly<Record<string, string>>;
   readonly tls: HttpTls;
 };
@@ -31,12 +31,12 @@ export type RegistryAccess = {
   readonly clusterTls: HttpTls | null;
   readonly clock: Clock;
   /** Defaults to the schema registry. */
-  readonly service?: ServiceName;
+  readonly service?: HttpServiceName;
 };
 
 /** How errors refer to an HTTP service. Kafka Connect has the same addresses, logins and TLS settings as a registry. */
-export type ServiceName = { readonly noun: string; readonly code: string };
-const schemaRegistry: ServiceName = { noun: 'schema registry', code: 'REGISTRY' };
+export type HttpServiceName = { readonly noun: string; readonly code: string };
+const schemaRegistry: HttpServiceName = { noun: 'schema registry', code: 'REGISTRY' };
 
 /** Throws ClusterError if the settings are invalid. */
 export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoint {
@@ -103,11 +103,15 @@ export function parseRegistryUrls(text: string, service = schemaRegistry): reado
   );
 }
 
-function addressOf(text: string, { noun, code }: ServiceName): URL {
+function addressOf(text: string, { noun, code }: HttpServiceName): URL {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol)) {
     const advice = 'write http://host:port or https://host:port';
-    throw new ClusterError(`BAD_${code}_ADDRESS`, `"${withoutLogin(text)}" is not the address of a ${noun}`, advice);
+    throw new ClusterError(
+      `BAD_${code}_ADDRESS`,
+      `"${redactUrlCredentials(text)}" is not the address of a ${noun}`,
+      advice,
+    );
   }
   // Reject credentials in URLs, because URLs are displayed and exported.
   if (url.username !== '' || url.password !== '') {
@@ -118,6 +122,6 @@ function addressOf(text: string, { noun, code }: ServiceName): URL {
 }
 
 /** Hides the login in an invalid address. A password with a slash makes a URL invalid, and must not be displayed. */
-export function withoutLogin(text: string): string {
+export function redactUrlCredentials(text: string): string {
   return text.replace(/^(\w+:\/\/)?.*@/s, '$1…@');
 }

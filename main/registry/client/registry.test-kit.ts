@@ -15,7 +15,7 @@ import type { RegistryAccess } from './registry-endpoint.ts';
 
 const servers: HttpServer[] = [];
 
-export async function stopRegistries(): Promise<void> {
+export async function stopTestRegistries(): Promise<void> {
   for (const server of servers.splice(0)) await server.close();
 }
 
@@ -29,7 +29,7 @@ type Options = {
 };
 const basic = `Basic ${Buffer.from('eve:se:cret').toString('base64')}`;
 
-export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Bearer my-token'] }: Options = {}) {
+export async function startTestRegistry({ unknown, secret, tls, logins = [basic, 'Bearer my-token'] }: Options = {}) {
   const asked: string[] = [];
   const state = new RegistryState();
   const routes = createRegistryRoutes(
@@ -48,8 +48,8 @@ export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Be
     logins.includes(header ?? '')
       ? Promise.resolve()
       : Promise.reject(new RegistryError('unauthorized', 'who are you?'));
-  const place = { host: '127.0.0.1', port: 0, requireLogin, ...(tls === undefined ? {} : { tls }) };
-  const server = await startHttpServer(place, (request) => {
+  const serverOptions = { host: '127.0.0.1', port: 0, requireLogin, ...(tls === undefined ? {} : { tls }) };
+  const server = await startHttpServer(serverOptions, (request) => {
     asked.push(`${request.method} ${request.url}`);
     if (unknown?.test(request.url) === true) throw new RegistryError('notFound', 'HTTP 404 Not Found');
     if (secret?.test(request.url) === true) throw new RegistryError('forbidden', 'not for you');

@@ -1,14 +1,14 @@
 import { afterEach, expect, test } from 'vitest';
-import { openRegistry } from './open-registry.ts';
-import { createTestRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { createRemoteSchemaHandlers } from './open-registry.ts';
+import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 
-afterEach(stopRegistries);
+afterEach(stopTestRegistries);
 
 const record = (name: string, type: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'a', type }] });
 
 test('an export follows references, keeps soft-deleted subjects, reports denied ones and sends only GET', async () => {
-  const { url, asked } = await startRegistry({ secret: /^\/subjects\/denied\/versions\?deleted/ });
-  const registry = openRegistry(createTestRegistryAccess(url));
+  const { url, asked } = await startTestRegistry({ secret: /^\/subjects\/denied\/versions\?deleted/ });
+  const registry = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   for (const subject of ['part', 'skipped', 'deleted', 'denied']) {
     await registry['schemas.register']({ subject, kind: 'AVRO', text: record(subject, 'int'), references: [] });
   }
@@ -31,7 +31,7 @@ test('an export follows references, keeps soft-deleted subjects, reports denied 
 });
 
 test('an export fails if the subjects cannot be listed', async () => {
-  const { url } = await startRegistry({ secret: /^\/subjects\?/ });
-  const registry = openRegistry(createTestRegistryAccess(url));
+  const { url } = await startTestRegistry({ secret: /^\/subjects\?/ });
+  const registry = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await expect(registry['schemas.export']({ except: [] })).rejects.toMatchObject({ errorCode: expect.any(Number) });
 });

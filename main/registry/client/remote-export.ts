@@ -3,7 +3,7 @@
 import type { ExportedSchema, SchemaOutputs } from '../../contract/endpoints/schemas.ts';
 import { exportSubjects, type SubjectReader } from '../export-subjects.ts';
 import { allContextsPrefix } from '../subjects.ts';
-import { isObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
+import { isJsonObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
 import { arrayOrEmpty, parseRemoteSchema } from './remote-schema.ts';
 
 export type RemoteExportSource = {
@@ -17,8 +17,8 @@ export async function exportRemoteSubjects(
   source: RemoteExportSource,
   except: readonly string[],
 ): Promise<Omit<SchemaOutputs['schemas.export'], 'level'>> {
-  const everywhere = source.hasContexts ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}` : '';
-  const listed = await source.client.request('GET', `/subjects?deleted=true${everywhere}`);
+  const allContextsQuery = source.hasContexts ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}` : '';
+  const listed = await source.client.request('GET', `/subjects?deleted=true${allContextsQuery}`);
   const excluded = new Set(except);
   const names = arrayOrEmpty(listed).filter((name) => typeof name === 'string');
   return exportSubjects(
@@ -52,7 +52,7 @@ async function readSubject({ client, ownLevelOf }: RemoteExportSource, subject: 
 }
 
 function fieldText(response: Json, name: string): string | null {
-  const value = (isObject(response) ? response[name] : null) ?? null;
+  const value = (isJsonObject(response) ? response[name] : null) ?? null;
   return value === null ? null : JSON.stringify(value);
 }
 

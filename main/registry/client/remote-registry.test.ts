@@ -2,10 +2,10 @@
 // endpoints.
 
 import { afterEach, expect, test } from 'vitest';
-import { openRegistry } from './open-registry.ts';
-import { createTestRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { createRemoteSchemaHandlers } from './open-registry.ts';
+import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 
-afterEach(stopRegistries);
+afterEach(stopTestRegistries);
 
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });
 const id = { name: 'id', type: 'long' };
@@ -13,8 +13,8 @@ const note = { name: 'note', type: 'string' };
 const sent = (subject: string, text: string) => ({ subject, kind: 'AVRO' as const, text, references: [] });
 
 test('registers, checks, lists, reads and deletes schemas, and describes their changes', async () => {
-  const { url, asked } = await startRegistry();
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const { url, asked } = await startTestRegistry();
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   expect(await handlers['schemas.list']({})).toEqual({ level: 'BACKWARD', subjects: [] });
   expect(await handlers['schemas.check'](sent('orders-value', avro(id)))).toMatchObject({
     known: null,
@@ -50,8 +50,8 @@ test('registers, checks, lists, reads and deletes schemas, and describes their c
 });
 
 test('resolves an id in the context of the subject, and in the default context for other subjects', async () => {
-  const { url } = await startRegistry();
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const { url } = await startTestRegistry();
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('refunds-value', avro(id)));
   await handlers['schemas.register'](sent(':.staging:payments-value', avro(id, note)));
   const subjectOf = async (subject: string, reference: number | string) =>
@@ -64,8 +64,10 @@ test('resolves an id in the context of the subject, and in the default context f
 });
 
 test('returns a schema with its references inlined', async () => {
-  const { url } = await startRegistry();
-  const handlers = openRegistry(createTestRegistryAccess(url, { login: 'bearer' }, { registryPassword: 'my-token' }));
+  const { url } = await startTestRegistry();
+  const handlers = createRemoteSchemaHandlers(
+    createTestRegistryAccess(url, { login: 'bearer' }, { registryPassword: 'my-token' }),
+  );
   const money = JSON.stringify({ type: 'record', name: 'Money', fields: [{ name: 'cents', type: 'long' }] });
   await handlers['schemas.register'](sent('money', money));
   const references = [{ name: 'Money', subject: 'money', version: 1 }];
@@ -78,10 +80,10 @@ test('returns a schema with its references inlined', async () => {
 });
 
 test('falls back to older endpoints when a registry lacks the newer ones', async () => {
-  const { url } = await startRegistry({
+  const { url } = await startTestRegistry({
     unknown: /^\/schemas\?|\/ids\/\d+\/versions|referencedby|\/versions\?verbose/,
   });
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).subjects).toEqual([{ subject: 'orders-value', latest: null }]);
   expect(await handlers['schemas.rows']({ subjects: ['orders-value', 'gone'] })).toMatchObject([
@@ -93,8 +95,8 @@ test('falls back to older endpoints when a registry lacks the newer ones', async
 });
 
 test('lists the subjects of all contexts', async () => {
-  const { url } = await startRegistry();
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const { url } = await startTestRegistry();
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   for (const subject of ['orders-value', ':.other:orders-value'])
     await handlers['schemas.register'](sent(subject, avro(id)));
   const { subjects } = await handlers['schemas.list']({});
@@ -102,15 +104,15 @@ test('lists the subjects of all contexts', async () => {
 });
 
 test('removing a compatibility level that is not set succeeds', async () => {
-  const { url } = await startRegistry();
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const { url } = await startTestRegistry();
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect(await handlers['schemas.setLevel']({ subject: 'orders-value', level: null })).toBeNull();
 });
 
 test('removing a compatibility level keeps the subject’s other settings', async () => {
-  const { url } = await startRegistry();
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const { url } = await startTestRegistry();
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   const ask = async (method: string, body?: object): Promise<unknown> => {
     const headers = { authorization: 'Bearer my-token', 'content-type': 'application/json' };
@@ -129,8 +131,8 @@ test('removing a compatibility level keeps the subject’s other settings', asyn
 });
 
 test('reports a compatibility level that the credentials cannot read as unknown, not as the default', async () => {
-  const { url } = await startRegistry({ secret: /^\/config/ });
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const { url } = await startTestRegistry({ secret: /^\/config/ });
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect((await handlers['schemas.list']({})).level).toBeNull();
   expect((await handlers['schemas.rows']({ subjects: ['orders-value'] }))[0]).not.toHaveProperty('level');
@@ -138,8 +140,8 @@ test('reports a compatibility level that the credentials cannot read as unknown,
 });
 
 test('returns the latest version of a subject with its GUID and fields for producing', async () => {
-  const { url } = await startRegistry();
-  const handlers = openRegistry(createTestRegistryAccess(url));
+  const { url } = await startTestRegistry();
+  const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   await handlers['schemas.register'](sent('orders-value', avro(id, { ...note, default: '' })));
   expect(await handlers['schemas.forWriting']({ subject: 'orders-value' })).toMatchObject({

@@ -13,12 +13,12 @@ import { errorMessage } from '../../core/error-message.ts';
 import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
 import { InvalidSchema, type ParsedSchema, type ResolvedReference } from '../formats/parsed-schema.ts';
 import { parseSchema } from '../formats/parse-schema.ts';
-import { errorCodes } from '../registry-error.ts';
+import { registryErrorCodes } from '../registry-error.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { findIncompatibilities, formatIncompatibility } from '../formats/incompatibilities.ts';
-import { defaultContext, allContextsPrefix, joinSubject, resolveSubject, splitSubject } from '../subjects.ts';
+import { defaultContext, allContextsPrefix, joinSubject, resolveReferencedSubject, splitSubject } from '../subjects.ts';
 import { ExpiringCache } from './expiring-cache.ts';
-import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
+import { isJsonObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
 import { exportRemoteSubjects } from './remote-export.ts';
 import { schemaRequestBody, findRemoteCompatibilityConflict, type SubmittedSchema } from './remote-verdict.ts';
@@ -32,8 +32,8 @@ const eagerVersions = 3;
 /** A transitive compatibility check that needs one request per version covers this many of the newest. */
 const checkedVersionsMax = 100;
 /** Each schema that references a version costs a request to name. Any beyond this many are listed by id. */
-const namedUsersMax = 20;
-const requestsAtOnce = 8;
+const namedReferrersMax = 20;
+const concurrentRequestsMax = 8;
 /**
  * Cached schemas expire quickly, because after a permanent deletion a version number, and on some registries an id, is
  * reused for a different schema.
@@ -77,12 +77,12 @@ export class RemoteRegistry {
         return null;
       },
       'schemas.byIds': async ({ ids }) => {
-        const found = await mapInBatches(ids, (id) => this.#forReading(id, '').catch(unlessUnusable));
+        const found = await mapInBatches(ids, (id) => this.#fetchForDecoding(id, '').catch(nullIfUnusable));
         return found.filter((each) => each !== null);
       },
       'schemas.byGuids': async ({ guids }) => {
         const found = await mapInBatches(guids, async (guid) => {
-          const schema = await this.#byGuid(guid).catch(unlessUnusable);
+          const schema = await this.#byGuid(guid).catch(nullIfUnusable);
           return schema && { ...schema, guid };
         });
         return found.filter((each) => each !== null);
@@ -91,9 +91,9 @@ export class RemoteRegistry {
         if (typeof reference === 'string') return this.#byGuid(reference);
         // If the id is not found under the subject, look it up without one. Some registries reject an id that belongs
         // to another subject, which is common in a dead-letter topic.
-        return (await this.#forReading(reference, subject)) ?? this.#forReading(reference, '');
+        return (await this.#fetchForDecoding(reference, subject)) ?? this.#fetchForDecoding(reference, '');
       },
-      'schemas.forWriting': ({ subject }) => this.#forWriting(subject),
+      'schemas.forWriting': ({ subject }) => this.#fetchForEncoding(subject),
       'schemas.export': async ({ except }) => {
         const [level, hasContexts] = await Promise.all([this.#defaultLevel(), this.#hasContexts()]);
         const ownLevelOf = async (subject: string) => {
@@ -115,27 +115,29 @@ export class RemoteRegistry {
    * subject has other settings, only its level is cleared.
    */
   async #deleteLevel(path: string): Promise<void> {
-    const config = await this.#client.request('GET', path).catch(unlessGone);
-    if (hasOthersThanLevel(config)) await this.#client.request('PUT', path, { compatibility: null });
-    else await this.#client.request('DELETE', path).catch(unlessWithoutLevel);
+    const config = await this.#client.request('GET', path).catch(nullIfNotFound);
+    if (hasSettingsBesidesLevel(config)) await this.#client.request('PUT', path, { compatibility: null });
+    else await this.#client.request('DELETE', path).catch(ignoreMissingLevel);
   }
 
   /** Lists subjects with their latest versions, a thousand per request, if the registry supports `/schemas`. */
   async #subjects(): Promise<readonly SubjectView[]> {
     const found = new Map<string, RemoteSchema>();
-    const everywhere = (await this.#hasContexts()) ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}` : '';
+    const allContextsQuery = (await this.#hasContexts())
+      ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}`
+      : '';
     try {
       for (let page = 0; page < pagesMax; page++) {
-        const query = `latestOnly=true&offset=${page * pageSize}&limit=${pageSize}${everywhere}`;
-        const answer = arrayOrEmpty(await this.#client.request('GET', `/schemas?${query}`));
+        const query = `latestOnly=true&offset=${page * pageSize}&limit=${pageSize}${allContextsQuery}`;
+        const response = arrayOrEmpty(await this.#client.request('GET', `/schemas?${query}`));
         const before = found.size;
-        for (const each of answer) {
+        for (const each of response) {
           const schema = parseRemoteSchema(each);
           const known = found.get(schema?.subject ?? '');
           // Some registries ignore `latestOnly`, and some ignore paging and repeat the same page.
           if (schema?.subject && (known?.version ?? 0) < (schema.version ?? 0)) found.set(schema.subject, schema);
         }
-        if (answer.length < pageSize || found.size === before) break;
+        if (response.length < pageSize || found.size === before) break;
       }
       return [...found.values()].map(({ subject, ...latest }) => ({
         subject: subject ?? '',
@@ -167,7 +169,7 @@ export class RemoteRegistry {
   /** Returns null if the subject no longer exists. */
   async #row(subject: string): Promise<SubjectView | null> {
     const [latest, levels] = await Promise.all([
-      this.#version(subject, 'latest').catch(unlessGone),
+      this.#version(subject, 'latest').catch(nullIfNotFound),
       this.#ownLevel(subject),
     ]);
     return latest && { subject, latest: latestOf(latest), ...levels };
@@ -192,7 +194,7 @@ export class RemoteRegistry {
     // The text can be shown even if the credentials may not read the subjects that it references.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
       this.#parsed(subject, await this.#version(subject, number)).catch((error: unknown) =>
-        isDenied(error) ? null : unlessInvalid(error),
+        isDenied(error) ? null : nullIfInvalid(error),
       );
     const [schema, usedBy, parsed] = await Promise.all([
       this.#version(subject, version),
@@ -205,7 +207,7 @@ export class RemoteRegistry {
       version,
       id: schema.id ?? 0,
       kind: schema.kind,
-      text: readable(schema, parsed),
+      text: displayText(schema, parsed),
       usedBy,
       references: schema.references,
       registeredMs: schema.registeredMs,
@@ -222,12 +224,14 @@ export class RemoteRegistry {
       const problem = `this is not a valid ${sent.kind} schema: ${error.message}`;
       return { problem, known: null, conflict: null, changes: [] };
     }
-    const latest = await this.#version(sent.subject, 'latest').catch(unlessGone);
+    const latest = await this.#version(sent.subject, 'latest').catch(nullIfNotFound);
     if (latest === null) return { problem: null, known: null, conflict: null, changes: [] };
     const [known, conflict, old] = await Promise.all([
-      this.#client.request('POST', pathOf(sent.subject), schemaRequestBody(sent)).then(parseRemoteSchema, unlessGone),
+      this.#client
+        .request('POST', pathOf(sent.subject), schemaRequestBody(sent))
+        .then(parseRemoteSchema, nullIfNotFound),
       this.#conflict(sent, parsed),
-      this.#parsed(sent.subject, latest).catch(unlessInvalid),
+      this.#parsed(sent.subject, latest).catch(nullIfInvalid),
     ]);
     const isSameKind = old !== null && old.type === parsed.type;
     const changes = isSameKind ? diffOutlines(old.outline(), parsed.outline()) : [];
@@ -248,7 +252,7 @@ export class RemoteRegistry {
     );
     if (conflict === null) return null;
     const version = await this.#version(sent.subject, conflict.version);
-    const old = await this.#parsed(sent.subject, version).catch(unlessInvalid);
+    const old = await this.#parsed(sent.subject, version).catch(nullIfInvalid);
     const reasons = old === null ? [] : findIncompatibilities(parsed, old, level, false).map(formatIncompatibility);
     return { version: version.version ?? 0, reasons: reasons.length > 0 ? reasons : conflict.reasons };
   }
@@ -261,9 +265,9 @@ export class RemoteRegistry {
   }
 
   async #register(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.register']> {
-    const answer = await this.#client.request('POST', `${pathOf(sent.subject)}/versions`, schemaRequestBody(sent));
+    const response = await this.#client.request('POST', `${pathOf(sent.subject)}/versions`, schemaRequestBody(sent));
     this.#clearCaches();
-    const { id, version } = isObject(answer) ? answer : {};
+    const { id, version } = isJsonObject(response) ? response : {};
     if (typeof id === 'number' && typeof version === 'number') return { id, version };
     const found = parseRemoteSchema(await this.#client.request('POST', pathOf(sent.subject), schemaRequestBody(sent)));
     return { id: typeof id === 'number' ? id : (found?.id ?? 0), version: found?.version ?? 0 };
@@ -286,14 +290,16 @@ export class RemoteRegistry {
       const level = levelOf(config);
       // Apicurio also reports NONE for subjects that inherit the default, so NONE is ambiguous there.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
-      if (!hasOthersThanLevel(config)) return { level };
+      if (!hasSettingsBesidesLevel(config)) return { level };
       // Fetch the effective level too. For a subject that has other settings but no compatibility level, Confluent's
       // registry reports the global level but enforces its built-in default.
-      const inForce = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
-      return inForce === null || inForce === level ? { level } : { level: null, builtInLevel: inForce };
+      const effectiveLevel = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
+      return effectiveLevel === null || effectiveLevel === level
+        ? { level }
+        : { level: null, builtInLevel: effectiveLevel };
     } catch (error) {
       if (!(error instanceof RemoteRegistryError)) throw error;
-      return isGone(error) ? { level: null } : {};
+      return isNotFound(error) ? { level: null } : {};
     }
   }
 
@@ -304,7 +310,7 @@ export class RemoteRegistry {
   #hasModes(): Promise<boolean> {
     this.#modes ??= this.#client.request('GET', '/mode').then(
       () => true,
-      (error: unknown) => !isGone(error),
+      (error: unknown) => !isNotFound(error),
     );
     return this.#modes;
   }
@@ -331,28 +337,33 @@ export class RemoteRegistry {
   /** Returns null if the registry does not reveal which schemas reference the version. */
   async #usedBy(subject: string, version: number): Promise<readonly string[] | null> {
     const path = `${pathOf(subject)}/versions/${version}/referencedby`;
-    const ids = await this.#client.request('GET', path).catch(unlessRejected);
+    const ids = await this.#client.request('GET', path).catch(nullIfRejected);
     if (ids === null) return null;
     const users = await mapInBatches(
       arrayOrEmpty(ids).filter((each) => typeof each === 'number'),
       async (id, index) => {
-        const places = index < namedUsersMax ? await this.#placesOf(id) : [];
-        return places.length === 0 ? [`id ${id}`] : places.map((each) => `${each.subject} v${each.version}`);
+        const subjectVersions = index < namedReferrersMax ? await this.#subjectVersionsOf(id) : [];
+        return subjectVersions.length === 0
+          ? [`id ${id}`]
+          : subjectVersions.map((each) => `${each.subject} v${each.version}`);
       },
     );
     return users.flat();
   }
 
   /** Returns the subjects and versions that hold a schema, or none if the registry does not reveal them. */
-  async #placesOf(id: number, query = ''): Promise<readonly { readonly subject: string; readonly version: number }[]> {
-    const answer = await this.#client.request('GET', `/schemas/ids/${id}/versions${query}`).catch(unlessRejected);
-    return arrayOrEmpty(answer ?? []).flatMap((each) => {
-      const { subject, version } = isObject(each) ? each : {};
+  async #subjectVersionsOf(
+    id: number,
+    query = '',
+  ): Promise<readonly { readonly subject: string; readonly version: number }[]> {
+    const response = await this.#client.request('GET', `/schemas/ids/${id}/versions${query}`).catch(nullIfRejected);
+    return arrayOrEmpty(response ?? []).flatMap((each) => {
+      const { subject, version } = isJsonObject(each) ? each : {};
       return typeof subject === 'string' && typeof version === 'number' ? [{ subject, version }] : [];
     });
   }
 
-  async #forWriting(subject: string): Promise<SchemaOutputs['schemas.forWriting']> {
+  async #fetchForEncoding(subject: string): Promise<SchemaOutputs['schemas.forWriting']> {
     const schema = await this.#version(subject, 'latest');
     const parsed = await this.#parsed(subject, schema).catch((error: unknown) => {
       if (!(error instanceof InvalidSchema)) throw error;
@@ -364,31 +375,35 @@ export class RemoteRegistry {
 
   /** Returns null if the GUID is unknown or GUIDs are not supported. */
   async #byGuid(guid: string): Promise<SchemaForReading | null> {
-    const answer = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
-    const places = arrayOrEmpty(answer ?? []).filter(isObject);
-    const { id, context } = places.find((place) => place['context'] === defaultContext) ?? places[0] ?? {};
+    const response = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(nullIfNotFound);
+    const subjectVersions = arrayOrEmpty(response ?? []).filter(isJsonObject);
+    const { id, context } =
+      subjectVersions.find((place) => place['context'] === defaultContext) ?? subjectVersions[0] ?? {};
     if (typeof id !== 'number' || typeof context !== 'string') return null;
-    return this.#forReading(id, joinSubject(context, ''));
+    return this.#fetchForDecoding(id, joinSubject(context, ''));
   }
 
   /**
    * Fetches a schema by id for decoding. `subject` selects the registry context, and is empty for the default context.
    * Returns null if the id is unknown. Throws ClusterError if the schema's references cannot be resolved.
    */
-  async #forReading(id: number, subject: string): Promise<SchemaForReading | null> {
+  async #fetchForDecoding(id: number, subject: string): Promise<SchemaForReading | null> {
     const query = subject === '' ? '' : `?subject=${encodeURIComponent(subject)}`;
     const known = this.#byId.get(`${id}${query}`);
     if (known !== undefined) return known;
-    const schema = await this.#client.request('GET', `/schemas/ids/${id}${query}`).then(parseRemoteSchema, unlessGone);
+    const schema = await this.#client
+      .request('GET', `/schemas/ids/${id}${query}`)
+      .then(parseRemoteSchema, nullIfNotFound);
     if (schema === null) return null;
-    let places = await this.#placesOf(id, query);
-    if (places.length === 0 && schema.subject === null && query !== '') places = await this.#placesOf(id);
-    const own = places.find((each) => splitSubject(each.subject).subject === subject);
-    const place = own ?? places[0] ?? { subject: schema.subject ?? '', version: schema.version ?? 0 };
+    let subjectVersions = await this.#subjectVersionsOf(id, query);
+    if (subjectVersions.length === 0 && schema.subject === null && query !== '')
+      subjectVersions = await this.#subjectVersionsOf(id);
+    const own = subjectVersions.find((each) => splitSubject(each.subject).subject === subject);
+    const place = own ?? subjectVersions[0] ?? { subject: schema.subject ?? '', version: schema.version ?? 0 };
     const text = await this.#parsed(place.subject, schema).then(
       (parsed) => parsed.standalone(),
       (error: unknown) => {
-        if (!(error instanceof InvalidSchema) && !isGone(error)) throw error;
+        if (!(error instanceof InvalidSchema) && !isNotFound(error)) throw error;
         // If a schema without references fails to parse, return its raw text, because the message decoders are more
         // lenient than this parser.
         if (schema.references.length === 0) return schema.text;
@@ -415,7 +430,7 @@ export class RemoteRegistry {
   ): Promise<void> {
     for (const { name, subject, version } of references) {
       if (found.has(name)) continue;
-      const full = resolveSubject(parent, subject);
+      const full = resolveReferencedSubject(parent, subject);
       const schema = await this.#version(full, version);
       await this.#collect(full, schema.references, found);
       found.set(name, { name, schema: schema.text });
@@ -429,7 +444,7 @@ const pathOf = (subject: string): string => `/subjects/${encodeURIComponent(subj
  * Returns a schema's text for display. Python's serializer registers Protobuf schemas as Base64 descriptors, which
  * Apicurio returns unchanged, so these are converted to .proto text.
  */
-function readable({ kind, text }: RemoteSchema, parsed: ParsedSchema | null): string {
+function displayText({ kind, text }: RemoteSchema, parsed: ParsedSchema | null): string {
   return kind === 'PROTOBUF' && !text.includes('{') ? (parsed?.canonical ?? text) : text;
 }
 
@@ -437,31 +452,31 @@ function latestOf({ kind, id, version, registeredMs }: Omit<RemoteSchema, 'subje
   return id === null || version === null ? null : { kind, id, version, registeredMs };
 }
 
-function hasOthersThanLevel(config: Json): boolean {
-  const settings = Object.entries(isObject(config) ? config : {});
+function hasSettingsBesidesLevel(config: Json): boolean {
+  const settings = Object.entries(isJsonObject(config) ? config : {});
   return settings.some(([name, value]) => name !== 'compatibilityLevel' && value !== null);
 }
 
-function levelOf(answer: Json): string | null {
-  const { compatibilityLevel: level } = isObject(answer) ? answer : {};
+function levelOf(response: Json): string | null {
+  const { compatibilityLevel: level } = isJsonObject(response) ? response : {};
   return typeof level === 'string' ? level : null;
 }
 
-const isGone = (error: unknown): boolean =>
+const isNotFound = (error: unknown): boolean =>
   error instanceof RemoteRegistryError && /^40[45]/.test(String(error.errorCode));
 
 const isDenied = (error: unknown): boolean =>
   error instanceof RemoteRegistryError && /^40[13]/.test(String(error.errorCode));
 
 /** Turns any error response to an optional lookup into null. */
-function unlessRejected(error: unknown): null {
+function nullIfRejected(error: unknown): null {
   if (error instanceof RemoteRegistryError) return null;
   throw error;
 }
 
 /** Turns a "not found" or "not supported" error into null, and rethrows any other. */
-function unlessGone(error: unknown): null {
-  if (isGone(error)) return null;
+function nullIfNotFound(error: unknown): null {
+  if (isNotFound(error)) return null;
   throw error;
 }
 
@@ -469,31 +484,31 @@ function unlessGone(error: unknown): null {
  * When a compatibility level is deleted, these error codes mean that the subject had none. Any other error, such as an
  * unsupported DELETE, is a real failure.
  */
-const withoutLevel: readonly number[] = [errorCodes.subjectNotFound, errorCodes.configNotFound];
+const missingLevelCodes: readonly number[] = [registryErrorCodes.subjectNotFound, registryErrorCodes.configNotFound];
 
-function unlessWithoutLevel(error: unknown): void {
-  if (!(error instanceof RemoteRegistryError) || !withoutLevel.includes(error.errorCode)) throw error;
+function ignoreMissingLevel(error: unknown): void {
+  if (!(error instanceof RemoteRegistryError) || !missingLevelCodes.includes(error.errorCode)) throw error;
 }
 
-function unlessUnusable(error: unknown): null {
+function nullIfUnusable(error: unknown): null {
   if (error instanceof ClusterError && error.code === 'INVALID_SCHEMA') return null;
   throw error;
 }
 
-function unlessInvalid(error: unknown): null {
+function nullIfInvalid(error: unknown): null {
   if (error instanceof InvalidSchema) return null;
-  return unlessGone(error);
+  return nullIfNotFound(error);
 }
 
 /** Maps items with limited concurrency, so that the registry is not flooded. Results keep the input order. */
-async function mapInBatches<Item, Answer>(
+async function mapInBatches<Item, Result>(
   items: readonly Item[],
-  ask: (item: Item, index: number) => Promise<Answer>,
-): Promise<Answer[]> {
-  const answers: Answer[] = [];
-  for (let from = 0; from < items.length; from += requestsAtOnce) {
-    const batch = items.slice(from, from + requestsAtOnce);
-    answers.push(...(await Promise.all(batch.map((item, index) => ask(item, from + index)))));
+  fetchItem: (item: Item, index: number) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (let from = 0; from < items.length; from += concurrentRequestsMax) {
+    const batch = items.slice(from, from + concurrentRequestsMax);
+    results.push(...(await Promise.all(batch.map((item, index) => fetchItem(item, from + index)))));
   }
-  return answers;
+  return results;
 }

@@ -2,7 +2,7 @@
 // Avro and the registration time. Pure.
 
 import type { SchemaKind, SchemaReferenceView } from '../../contract/endpoints/schemas.ts';
-import { isObject, type Json } from './registry-client.ts';
+import { isJsonObject, type Json } from './registry-client.ts';
 
 export type RemoteSchema = {
   /** Null if the response omits it, as in a lookup by id. */
@@ -19,7 +19,7 @@ export type RemoteSchema = {
 
 /** Returns null if the value is not a schema response. */
 export function parseRemoteSchema(value: Json): RemoteSchema | null {
-  if (!isObject(value) || typeof value['schema'] !== 'string') return null;
+  if (!isJsonObject(value) || typeof value['schema'] !== 'string') return null;
   const { subject, version, id, guid, schema: text, schemaType, references, ts } = value;
   const kind = schemaType === 'PROTOBUF' || schemaType === 'JSON' ? schemaType : 'AVRO';
   return {
@@ -30,7 +30,7 @@ export function parseRemoteSchema(value: Json): RemoteSchema | null {
     id: numberOf(id),
     guid: typeof guid === 'string' ? guid : null,
     references: arrayOrEmpty(references).flatMap((each) => {
-      if (!isObject(each)) return [];
+      if (!isJsonObject(each)) return [];
       const { name, subject: referred, version: number } = each;
       if (typeof name !== 'string' || typeof referred !== 'string' || typeof number !== 'number') return [];
       return [{ name, subject: referred, version: number }];

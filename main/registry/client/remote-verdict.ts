@@ -1,7 +1,7 @@
 // Asks a remote registry whether a new schema is compatible with all versions that the compatibility level covers.
 
 import type { InputOf } from '../../contract/contract.ts';
-import { isObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
+import { isJsonObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
 import { arrayOrEmpty } from './remote-schema.ts';
 
 export type SubmittedSchema = Pick<InputOf<'schemas.check'>, 'subject' | 'kind' | 'text' | 'references'>;
@@ -12,7 +12,7 @@ export type RemoteCompatibilityConflict = { readonly version: number | 'latest';
 export async function findRemoteCompatibilityConflict(
   client: RegistryClient,
   sent: SubmittedSchema,
-  concerned: () => Promise<readonly (number | 'latest')[]>,
+  versionsToCheck: () => Promise<readonly (number | 'latest')[]>,
 ): Promise<RemoteCompatibilityConflict | null> {
   const path = `/compatibility/subjects/${encodeURIComponent(sent.subject)}/versions`;
   try {
@@ -21,9 +21,9 @@ export async function findRemoteCompatibilityConflict(
     if (!(error instanceof RemoteRegistryError) || ![404, 405].includes(error.errorCode)) throw error;
   }
   // Karapace, Redpanda and Apicurio check against only one version per request.
-  for (const version of await concerned()) {
-    const answer = await client.request('POST', `${path}/${version}?verbose=true`, schemaRequestBody(sent));
-    const conflict = readConflict(answer, version);
+  for (const version of await versionsToCheck()) {
+    const response = await client.request('POST', `${path}/${version}?verbose=true`, schemaRequestBody(sent));
+    const conflict = readConflict(response, version);
     if (conflict !== null) return conflict;
   }
   return null;
@@ -41,8 +41,8 @@ export function schemaRequestBody({ kind, text, references }: SubmittedSchema): 
   };
 }
 
-function readConflict(answer: Json, asked: number | 'latest'): RemoteCompatibilityConflict | null {
-  const { is_compatible: isCompatible, messages } = isObject(answer) ? answer : {};
+function readConflict(response: Json, requestedVersion: number | 'latest'): RemoteCompatibilityConflict | null {
+  const { is_compatible: isCompatible, messages } = isJsonObject(response) ? response : {};
   if (isCompatible === true) return null;
   const texts = arrayOrEmpty(messages).filter((each) => typeof each === 'string');
   const version = texts.map((each) => /^\{oldSchemaVersion: (\d+)\}$/.exec(each)?.[1]).find((each) => each);
@@ -51,5 +51,5 @@ function readConflict(answer: Json, asked: number | 'latest'): RemoteCompatibili
   const reasons = texts
     .filter((each) => !/^\{(?:oldSchema|validateFields|compatibility)/.test(each))
     .map((each) => /description:'([\s\S]*?)'(?:, additionalInfo:[\s\S]*)?\}$/.exec(each)?.[1] ?? each);
-  return { version: version === undefined ? asked : Number(version), reasons };
+  return { version: version === undefined ? requestedVersion : Number(version), reasons };
 }

@@ -3,14 +3,14 @@
 import { afterEach, expect, test } from 'vitest';
 import { serveJson } from '../../../tests/support/loopback-http.ts';
 import { createSkippingClock } from '../../../tests/support/skipping-clock.ts';
-import { openRegistry } from './open-registry.ts';
-import { createTestRegistryAccess, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { createRemoteSchemaHandlers } from './open-registry.ts';
+import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 
-afterEach(stopRegistries);
+afterEach(stopTestRegistries);
 
 function open(...given: Parameters<typeof createTestRegistryAccess>) {
   const clock = createSkippingClock(Infinity);
-  return { clock, handlers: openRegistry({ ...createTestRegistryAccess(...given), clock }) };
+  return { clock, handlers: createRemoteSchemaHandlers({ ...createTestRegistryAccess(...given), clock }) };
 }
 
 function record(subject: string, fieldCount: number, name = 'Order') {
@@ -19,7 +19,7 @@ function record(subject: string, fieldCount: number, name = 'Order') {
 }
 
 test('lists, opens and decodes schemas with rights on subjects only', async () => {
-  const { url } = await startRegistry({
+  const { url } = await startTestRegistry({
     secret: /^\/(config|mode|contexts|schemas\?)|referencedby|\/ids\/\d+\/versions/,
   });
   const { handlers } = open(url);
@@ -33,7 +33,7 @@ test('lists, opens and decodes schemas with rights on subjects only', async () =
 });
 
 test('opens a subject with 45 versions in ten requests, and loads an old version on demand', async () => {
-  const { url, asked } = await startRegistry();
+  const { url, asked } = await startTestRegistry();
   const { handlers } = open(url);
   for (let count = 1; count <= 45; count++) await handlers['schemas.register'](record('orders-value', count));
   asked.length = 0;
@@ -46,7 +46,7 @@ test('opens a subject with 45 versions in ten requests, and loads an old version
 });
 
 test('shows the new version 1 after another client deleted the subject permanently', async () => {
-  const { url } = await startRegistry();
+  const { url } = await startTestRegistry();
   const { handlers } = open(url);
   await handlers['schemas.register'](record('orders-value', 1, 'Old'));
   await handlers['schemas.subject']({ subject: 'orders-value' });
@@ -72,7 +72,7 @@ test('looks an id up again once its cached schema has expired', async () => {
 });
 
 test('sends at most 25 requests per second after a burst of 25', async () => {
-  const { url, asked } = await startRegistry();
+  const { url, asked } = await startTestRegistry();
   const { handlers, clock } = open(url);
   await handlers['schemas.byIds']({ ids: Array.from({ length: 100 }, (_, index) => index + 1) });
   expect(asked).toHaveLength(100);
@@ -114,7 +114,7 @@ test('replaces a cached token that the registry rejects', async () => {
   let issued = 0;
   const tokenUrl = await serveJson(() => ({ status: 200, body: { access_token: `t${++issued}`, expires_in: 3600 } }));
   const logins = ['Bearer t1'];
-  const { url } = await startRegistry({ logins });
+  const { url } = await startTestRegistry({ logins });
   const { handlers } = open(url, { login: 'oauth', token: { url: tokenUrl, scope: '' } });
   await handlers['schemas.register'](record('orders-value', 1));
   logins[0] = 'Bearer t2';

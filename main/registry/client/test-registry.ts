@@ -6,7 +6,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { RegistryClient, RemoteRegistryError } from './registry-client.ts';
 import {
   resolveRegistryEndpoint,
-  withoutLogin,
+  redactUrlCredentials,
   type RegistryAccess,
   type RegistryEndpoint,
 } from './registry-endpoint.ts';
@@ -28,20 +28,20 @@ export async function testRegistryConnection(access: RegistryAccess, onStep: Ste
     startedMs += tookMs;
     onStep({ stage, target, outcome: advice === null ? 'ok' : 'failed', tookMs, message, advice, fixes: [] });
   };
-  const place = attempt(() => resolveRegistryEndpoint(access));
-  if (place instanceof ClusterError) {
-    return report('registry', withoutLogin(settings.url), place.message, place.advice ?? '');
+  const endpoint = attempt(() => resolveRegistryEndpoint(access));
+  if (endpoint instanceof ClusterError) {
+    return report('registry', redactUrlCredentials(settings.url), endpoint.message, endpoint.advice ?? '');
   }
-  if (settings.login === 'oauth' && place.authorization !== null) {
+  if (settings.login === 'oauth' && endpoint.authorization !== null) {
     const target = settings.token?.url ?? '';
-    const refused = await place.authorization().then(() => null, clusterError);
+    const refused = await endpoint.authorization().then(() => null, clusterError);
     const advice = 'check the token URL, the client id, its secret and the scope of the registry';
     if (refused !== null) return report('registry-token', target, refused, advice);
     report('registry-token', target, `${target} gives a token`);
   }
-  for (const url of place.urls) {
+  for (const url of endpoint.urls) {
     const text = url.href.replace(/\/$/, '');
-    const problem = await problemAt({ ...place, urls: [url] }, settings);
+    const problem = await findRegistryProblem({ ...endpoint, urls: [url] }, settings);
     if (problem === null) report('registry', text, `the registry answers at ${text}`);
     else if (problem.stage === 'registry') report('registry', text, problem.message, problem.advice);
     else {
@@ -53,25 +53,31 @@ export async function testRegistryConnection(access: RegistryAccess, onStep: Ste
 
 type Problem = FailureExplanation & { readonly stage: 'registry' | 'registry-login' };
 
-async function problemAt(place: RegistryEndpoint, settings: RegistryAccess['settings']): Promise<Problem | null> {
-  const [url] = place.urls;
+async function findRegistryProblem(
+  endpoint: RegistryEndpoint,
+  settings: RegistryAccess['settings'],
+): Promise<Problem | null> {
+  const [url] = endpoint.urls;
   if (url === undefined) return null;
   try {
-    const subjects = await new RegistryClient(place).request('GET', '/subjects?offset=0&limit=1');
+    const subjects = await new RegistryClient(endpoint).request('GET', '/subjects?offset=0&limit=1');
     return Array.isArray(subjects) ? null : { stage: 'registry', ...explainNotARegistry(url) };
   } catch (error) {
     if (error instanceof RemoteRegistryError) {
       const status = Math.trunc(error.errorCode / 10 ** (String(error.errorCode).length - 3));
       return status === 401 || status === 403
         ? { stage: 'registry-login', ...explainAccessDenied(status, settings) }
-        : { stage: 'registry', ...(status === 404 || error.isNotJson ? explainNotARegistry(url) : refusalOf(error)) };
+        : {
+            stage: 'registry',
+            ...(status === 404 || error.isNotJson ? explainNotARegistry(url) : explainErrorResponse(error)),
+          };
     }
     if (!(error instanceof ClusterError)) throw error;
-    return { stage: 'registry', ...(await explainUnreachable(url, place.tls, error.cause)) };
+    return { stage: 'registry', ...(await explainUnreachable(url, endpoint.tls, error.cause)) };
   }
 }
 
-const refusalOf = ({ message }: RemoteRegistryError): FailureExplanation => ({
+const explainErrorResponse = ({ message }: RemoteRegistryError): FailureExplanation => ({
   message,
   advice: 'look at the log of the registry',
 });

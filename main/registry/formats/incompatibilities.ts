@@ -14,11 +14,11 @@ export function findIncompatibilities(
   }
   const isBackward = level.startsWith('BACKWARD') || level.startsWith('FULL');
   const isForward = level.startsWith('FORWARD') || level.startsWith('FULL');
-  const said = (who: string, found: readonly Incompatibility[]) =>
-    found.map((each) => ({ ...each, message: `${who}: ${each.message}` }));
+  const withPrefix = (prefix: string, found: readonly Incompatibility[]) =>
+    found.map((each) => ({ ...each, message: `${prefix}: ${each.message}` }));
   return [
-    ...(isBackward ? said("the new schema can't read old data", next.incompatibilities(old, isLenient)) : []),
-    ...(isForward ? said("the old schema can't read new data", old.incompatibilities(next, isLenient)) : []),
+    ...(isBackward ? withPrefix("the new schema can't read old data", next.incompatibilities(old, isLenient)) : []),
+    ...(isForward ? withPrefix("the old schema can't read new data", old.incompatibilities(next, isLenient)) : []),
   ];
 }
 

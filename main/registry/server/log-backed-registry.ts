@@ -11,7 +11,7 @@ import { parseRegistryRecord, serializeRegistryRecord } from './state/records.ts
 import { RegistryState } from './state/registry-state.ts';
 
 /** The time limit for responding to a write request. A write that has timed out may still be applied later. */
-const answerWithinMs = 15_000;
+const writeTimeoutMs = 15_000;
 
 export class LogBackedRegistry {
   readonly registry: Registry;
@@ -35,18 +35,18 @@ export class LogBackedRegistry {
   }
 
   /** Throws RegistryError if the request is rejected or the cluster does not confirm the write in time. */
-  write<Answer>(decide: () => WriteDecision<Answer>): Promise<Answer> {
+  write<Result>(decide: () => WriteDecision<Result>): Promise<Result> {
     let isLate = false;
     const written = this.#last.then(async () => {
       // Skip a queued write whose caller has already received a timeout.
       if (isLate) return null;
-      const { records, answer } = decide();
+      const { records, answer: result } = decide();
       if (records.length > 0) await this.#log.append(records.map(serializeRegistryRecord));
-      return { answer };
+      return { answer: result };
     });
     this.#last = written.catch(() => undefined);
     return new Promise((resolve, reject) => {
-      const timer = this.#clock.at(this.#clock.monotonicMs() + answerWithinMs, () => {
+      const timer = this.#clock.at(this.#clock.monotonicMs() + writeTimeoutMs, () => {
         isLate = true;
         const message = 'the cluster did not confirm the change in time. It may still be written: retry the request';
         reject(new RegistryError('storeTimedOut', message));

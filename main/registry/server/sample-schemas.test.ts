@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createValueGenerator } from '../../serde/generator/value-generator.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
@@ -51,7 +51,7 @@ function latest(subject: string) {
   return {
     schema,
     fields: () => listSchemaFields(parsed),
-    write: (json: string) => hexOf(writeJson(createMessageWriter(schema).writing(null), json)),
+    write: (json: string) => encodeHex(writeJson(createMessageWriter(schema).writing(null), json)),
     example: () => printJson(createValueGenerator(schema, null)(seededRandom(subject))),
   };
 }

@@ -57,12 +57,14 @@ export class SchemaRegistry {
       () => this.#client.clusterId ?? '',
     );
     const { runtime, host, port, secured = null } = this.#options;
-    const answer = (request: RegistryRequest): Promise<RouteResponse> => dispatchRequest(routes, request);
-    if (port !== null) this.#servers.push(await startHttpServer({ host, port }, answer));
+    const handleRequest = (request: RegistryRequest): Promise<RouteResponse> => dispatchRequest(routes, request);
+    if (port !== null) this.#servers.push(await startHttpServer({ host, port }, handleRequest));
     if (secured === null) return;
     const logins = secured.logins && new BrokerBackedAuthenticator({ runtime, ...secured.logins });
     const requireLogin = logins && ((header: string | undefined) => logins.require(header));
-    this.#servers.push(await startHttpServer({ host, port: secured.port, tls: secured.tls, requireLogin }, answer));
+    this.#servers.push(
+      await startHttpServer({ host, port: secured.port, tls: secured.tls, requireLogin }, handleRequest),
+    );
   }
 
   /** Can be called during `start`, which then rejects. */

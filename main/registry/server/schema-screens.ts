@@ -18,7 +18,7 @@ import { toRegistryError } from '../registry-error.ts';
 import { formatIncompatibility } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';
 import type { SubmittedSchema } from './operations/registration.ts';
-import { effectiveConfig, deleteCompatibilityLevel, updateConfig } from './operations/settings.ts';
+import { resolveEffectiveConfig, deleteCompatibilityLevel, updateConfig } from './operations/settings.ts';
 import type { SchemaVersion } from './state/registry-state.ts';
 
 const plain = { normalize: false, force: false };
@@ -26,7 +26,7 @@ const plain = { normalize: false, force: false };
 export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHandlers {
   const { registry } = logged;
   const { state, registration } = registry;
-  const levelOf = (subject: string | null): string => effectiveConfig(state, subject).compatibilityLevel;
+  const levelOf = (subject: string | null): string => resolveEffectiveConfig(state, subject).compatibilityLevel;
   return withClusterErrors({
     'schemas.list': () => ({ level: levelOf(null), subjects: state.subjects('live').flatMap(rowOf) }),
     'schemas.rows': ({ subjects }) => subjects.flatMap(rowOf),
@@ -48,14 +48,14 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
     'schemas.check': (input) => {
       const live = state.versions(input.subject, 'live');
       try {
-        const known = registration.find(input.subject, sentOf(input), { normalize: false, deleted: false });
-        const conflict = registration.conflictWith(input.subject, sentOf(input), live, false);
+        const known = registration.find(input.subject, toSubmittedSchema(input), { normalize: false, deleted: false });
+        const conflict = registration.conflictWith(input.subject, toSubmittedSchema(input), live, false);
         const reasons = conflict?.reasons.map(formatIncompatibility);
         return {
           problem: null,
           known: known?.version ?? null,
           conflict: conflict && { version: conflict.with.version, reasons: reasons ?? [] },
-          changes: changesTo(live.at(-1), sentOf(input), input.subject),
+          changes: changesTo(live.at(-1), toSubmittedSchema(input), input.subject),
         };
       } catch (error) {
         const refused = toRegistryError(error);
@@ -64,7 +64,9 @@ export function createLocalSchemaHandlers(logged: LogBackedRegistry): SchemaHand
       }
     },
     'schemas.register': async (input) => {
-      const { id, version } = await logged.write(() => registration.register(input.subject, sentOf(input), plain));
+      const { id, version } = await logged.write(() =>
+        registration.register(input.subject, toSubmittedSchema(input), plain),
+      );
       return { id, version };
     },
     'schemas.setLevel': async ({ subject, level }) => {
@@ -149,7 +151,7 @@ function toExportedSchema(stored: SchemaVersion): ExportedSchema {
   return { version, id, kind, text, references, metadata, ruleSet, isDeleted };
 }
 
-function sentOf({ kind, text, references }: InputOf<'schemas.check'>): SubmittedSchema {
+function toSubmittedSchema({ kind, text, references }: InputOf<'schemas.check'>): SubmittedSchema {
   return { schema: text, schemaType: kind, references, metadata: null, id: null, version: 0 };
 }
 

@@ -14,7 +14,7 @@ import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Random, Runtime } from '../../runtime/runtime.ts';
@@ -238,7 +238,7 @@ export class Copier {
     const code = part?.errorCode ?? answer.errorCode;
     if (code !== ErrorCode.NONE) throw new Error(`${errorName(code)} from ${from}-${partition}`);
     const offsets: number[] = [];
-    for (const batch of batchesIn(part?.records ?? Buffer.alloc(0))) {
+    for (const batch of iterateBatches(part?.records ?? Buffer.alloc(0))) {
       const cursor = new RecordCursor(batch);
       while (cursor.next() && offsets.length < plan.batch)
         if (cursor.offset >= fetchOffset) offsets.push(cursor.offset);

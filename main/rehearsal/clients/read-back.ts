@@ -7,7 +7,7 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { findCodecToLoad } from '../../wire/records/validation.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import { batchesIn } from '../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -32,7 +32,7 @@ export async function readRecordNames(
   if (codec !== null) await prepareCompression(codec);
   const names: StoredRecord[] = [];
   let nextOffset = fromOffset;
-  for (const batch of batchesIn(records)) {
+  for (const batch of iterateBatches(records)) {
     nextOffset = Math.max(nextOffset, batch.lastOffset + 1);
     if (batch.isControl) continue;
     const cursor = new RecordCursor(batch);

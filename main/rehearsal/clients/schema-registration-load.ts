@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
-import { RegistryClient, isObject } from '../../registry/client/registry-client.ts';
+import { RegistryClient, isJsonObject } from '../../registry/client/registry-client.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { SchemaRegistrationPlan } from './client-plans.ts';
 
@@ -90,7 +90,7 @@ export class SchemaRegistrationLoad {
       try {
         const path = `/subjects/${encodeURIComponent(subject)}/versions`;
         const answer = await this.#client.request('POST', path, { schema: text });
-        const id = isObject(answer) ? answer['id'] : null;
+        const id = isJsonObject(answer) ? answer['id'] : null;
         if (typeof id !== 'number') throw new Error('the registry returned no id');
         const endMs = clock.monotonicMs();
         this.acknowledged.push({ text, sentMs, endMs, id });

@@ -10,7 +10,7 @@ import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
+import { readBatchRecords } from '../../wire/records/record.ts';
 import type { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 
 export type ArrivedBatch = { partition: number; sequence: number; epoch: number; values: string[]; atMs: number };
@@ -90,6 +90,6 @@ export async function startScriptedBroker(world: SimulatedWorld, options: Script
 function read(partition: number, records: Buffer, atMs: number): ArrivedBatch {
   const batch = new RecordBatch(Buffer.from(records));
   expect(batch.isValid).toBe(true);
-  const values = [...recordsOf(batch)].map((record) => String(record.value));
+  const values = [...readBatchRecords(batch)].map((record) => String(record.value));
   return { partition, sequence: batch.baseSequence, epoch: batch.producerEpoch, values, atMs };
 }

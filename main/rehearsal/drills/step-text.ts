@@ -1,6 +1,6 @@
 // Describes steps and conditions in sentences. Pure.
 
-import { faultKindDefinition, faultDurationText } from '../../core/fault-kinds.ts';
+import { faultKindDefinition, formatFaultDuration } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
 import type { DrillAction, LinkPeer, TimedWait, WaitCondition } from './drill-plan.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';
@@ -14,7 +14,7 @@ export function stepText(action: DrillAction): string {
     case 'wait':
       return `Wait until ${waitText(action)}`;
     case 'pause':
-      return `Wait ${faultDurationText(action.forMs)}`;
+      return `Wait ${formatFaultDuration(action.forMs)}`;
     case 'measure':
       return action.text;
     case 'broker':
@@ -77,7 +77,7 @@ function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broke
     case 'sendDeadLetters':
       return `Let group ${action.group} send such records to its dead letter topic`;
     case 'work':
-      return `Let the members of group ${action.group} take ${faultDurationText(action.perRecordMs)} per record`;
+      return `Let the members of group ${action.group} take ${formatFaultDuration(action.perRecordMs)} per record`;
     case 'restartClient':
       return `Restart the processes of ${action.client}`;
     case 'rollBackClient':
@@ -122,7 +122,7 @@ const brokerVerbs = {
 } as const;
 
 export function waitText({ wait, withinMs }: TimedWait): string {
-  return `${conditionText(wait)}${withinMs === defaultWaitTimeoutMs ? '' : ` (within ${faultDurationText(withinMs)})`}`;
+  return `${conditionText(wait)}${withinMs === defaultWaitTimeoutMs ? '' : ` (within ${formatFaultDuration(withinMs)})`}`;
 }
 
 function conditionText(wait: WaitCondition): string {
@@ -142,7 +142,7 @@ function conditionText(wait: WaitCondition): string {
     case 'refused':
       return `${wait.by} is refused${wait.error === null ? '' : ` with ${wait.error}`}`;
     case 'answered':
-      return `${wait.by} is acknowledged within ${faultDurationText(wait.withinMs)}`;
+      return `${wait.by} is acknowledged within ${formatFaultDuration(wait.withinMs)}`;
     case 'well':
       return 'the clients have recovered';
     case 'unwell':
@@ -150,7 +150,7 @@ function conditionText(wait: WaitCondition): string {
     case 'writesResume':
       return `${wait.by} can write again`;
     case 'writesStall':
-      return `${wait.by} has had no acknowledgement for ${faultDurationText(wait.forMs)}`;
+      return `${wait.by} has had no acknowledgement for ${formatFaultDuration(wait.forMs)}`;
     case 'newLeader':
       return `${wait.of.topic}-${wait.of.partition} has a new leader`;
     case 'offline':

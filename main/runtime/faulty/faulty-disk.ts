@@ -9,7 +9,7 @@ import { noFaults, type DiskFaults } from './broker-faults.ts';
 import { FaultyFile, type FaultyFileDependencies } from './faulty-file.ts';
 import { NewDirectoryCache } from './new-directory.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
-import { UnsyncedFiles } from './unsynced-files.ts';
+import { UnsyncedFileTracker } from './unsynced-files.ts';
 import { UnsyncedDirectoryChanges } from './unsynced-names.ts';
 
 /**
@@ -29,7 +29,7 @@ export class FaultyDisk implements Disk {
   readonly #base: Disk;
   readonly #clock: Clock;
   readonly #block: (ms: number) => void;
-  readonly #files = new UnsyncedFiles();
+  readonly #files = new UnsyncedFileTracker();
   readonly #names = new UnsyncedDirectoryChanges();
   readonly #newDirectory = new NewDirectoryCache();
   readonly #host: FaultyFileDependencies;
@@ -46,7 +46,7 @@ export class FaultyDisk implements Disk {
     this.#block = options.block;
     this.#host = {
       check: (operation, path) => this.#check(operation, path),
-      room: (path, bytes) => this.#room(path, bytes),
+      room: (path, bytes) => this.#reserveSpace(path, bytes),
       syncDelay: () => this.#syncDelay(),
       beginNames: () => this.#names.mark,
       finishNames: (mark) => this.#names.settle(mark),
@@ -93,7 +93,7 @@ export class FaultyDisk implements Disk {
       return new FaultyFile(file, this.#files.get(path, () => file.size()) ?? null, this.#host);
     }
     const isNew = mode === 'create' && !this.exists(path);
-    if (isNew) this.#room(path, 0);
+    if (isNew) this.#reserveSpace(path, 0);
     const file = this.#base.open(path, mode);
     const unsynced = new UnsyncedFile(isNew ? 0 : file.size());
     this.#files.add(path, unsynced);
@@ -119,7 +119,7 @@ export class FaultyDisk implements Disk {
 
   makeDirectory(path: string): string | null {
     this.#check('write', path);
-    if (this.#faults.freeBytes !== null && !this.#base.isDirectory(path)) this.#room(path, 0);
+    if (this.#faults.freeBytes !== null && !this.#base.isDirectory(path)) this.#reserveSpace(path, 0);
     const first = this.#base.makeDirectory(path);
     if (first === null) return null;
     for (let end = first.length; end !== -1; end = path.indexOf('/', end + 1)) {
@@ -134,7 +134,7 @@ export class FaultyDisk implements Disk {
     this.#newDirectory.forget();
     this.#check('write', path);
     if (!this.#base.exists(path)) return;
-    const contents = this.#base.isDirectory(path) ? null : this.#safeContents(path);
+    const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
     // A simulated power loss cannot restore a removed directory or large file, so treat this removal as durable.
@@ -155,7 +155,7 @@ export class FaultyDisk implements Disk {
     this.#newDirectory.forget();
     this.#check('write', path);
     if (!this.#base.exists(path)) return;
-    const contents = this.#base.isDirectory(path) ? null : this.#safeContents(path);
+    const contents = this.#base.isDirectory(path) ? null : this.#durableContents(path);
     this.#files.delete(path);
     // Track the removal before awaiting it, so that a simulated power loss orders the removal before any later rename.
     if (contents === null) this.#names.settle(this.#names.mark);
@@ -167,7 +167,7 @@ export class FaultyDisk implements Disk {
     this.#newDirectory.forget();
     this.#check('write', from);
     const isReplacing = this.#base.exists(to) && !this.#base.isDirectory(to);
-    const replaced = isReplacing ? this.#safeContents(to) : null;
+    const replaced = isReplacing ? this.#durableContents(to) : null;
     this.#base.rename(from, to);
     if (isReplacing && replaced === null) this.#names.settle(this.#names.mark);
     this.#names.add({ kind: 'renamed', from, to, replaced });
@@ -199,7 +199,7 @@ export class FaultyDisk implements Disk {
     this.#newDirectory.forget();
     this.#check('write', path);
     this.#check('sync', path);
-    if (this.#room(path, bytes.length) < bytes.length) throw diskFullError(path);
+    if (this.#reserveSpace(path, bytes.length) < bytes.length) throw diskFullError(path);
     this.#block(this.#faults.syncDelayMs);
     this.#base.writeFileAtomic(path, bytes);
     this.#files.delete(path);
@@ -249,14 +249,14 @@ export class FaultyDisk implements Disk {
   }
 
   /** Reserves space for up to `bytes` and returns how many fit. Throws if the disk is already full. */
-  #room(path: string, bytes: number): number {
+  #reserveSpace(path: string, bytes: number): number {
     const { freeBytes } = this.#faults;
     if (freeBytes === null) return bytes;
     const left = freeBytes - this.#usedBytes;
     if (left <= 0) throw diskFullError(path);
-    const taken = Math.min(bytes, left);
-    this.#usedBytes += taken;
-    return taken;
+    const reserved = Math.min(bytes, left);
+    this.#usedBytes += reserved;
+    return reserved;
   }
 
   #syncDelay(): { block(): void; wait(): Promise<void> | null } {
@@ -268,7 +268,7 @@ export class FaultyDisk implements Disk {
   }
 
   /** Returns the contents that would survive a power loss, or null if the file is too large to keep in memory. */
-  #safeContents(path: string): Uint8Array | null {
+  #durableContents(path: string): Uint8Array | null {
     const file = this.#base.open(path, 'read');
     let contents: Buffer;
     try {

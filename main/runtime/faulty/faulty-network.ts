@@ -33,7 +33,7 @@ export class FaultyNetwork implements Network {
 
   constructor(options: FaultyNetworkOptions) {
     this.#options = options;
-    this.#clients = this.#newLines();
+    this.#clients = this.#newLink();
     this.setNeighbours(options.neighbours);
   }
 
@@ -43,7 +43,7 @@ export class FaultyNetwork implements Network {
   setNeighbours(neighbours: PeerBrokerPorts): void {
     this.#byPort.clear();
     for (const { brokerId, ports } of neighbours) {
-      const lines = this.#peers.get(brokerId) ?? this.#newLines();
+      const lines = this.#peers.get(brokerId) ?? this.#newLink();
       this.#peers.set(brokerId, lines);
       for (const port of ports) this.#byPort.set(port, lines);
     }
@@ -59,9 +59,9 @@ export class FaultyNetwork implements Network {
 
   listen(where: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener> {
     const { base, clock, isFromBroker, gate } = this.#options;
-    const linesOf = (firstBytes: Buffer): DuplexLink | null => (isFromBroker(firstBytes) ? null : this.#clients);
+    const selectLink = (firstBytes: Buffer): DuplexLink | null => (isFromBroker(firstBytes) ? null : this.#clients);
     return base.listen(where, (connection) =>
-      onConnection(new GatedConnection(new FaultyConnection(clock, connection, linesOf), gate)),
+      onConnection(new GatedConnection(new FaultyConnection(clock, connection, selectLink), gate)),
     );
   }
 
@@ -88,7 +88,7 @@ export class FaultyNetwork implements Network {
     const { clock } = this.#options;
     while (!out.isClear || !incoming.isClear) {
       const arrivalMs = clock.monotonicMs() + LinkDirection.roundTripMs(out, incoming);
-      const isThere = await new Promise<boolean>((resolve) => {
+      const isConnected = await new Promise<boolean>((resolve) => {
         const timer = clock.at(Math.min(arrivalMs, deadlineMs), () => end(arrivalMs <= deadlineMs));
         const end = (isDone: boolean): void => {
           timer.cancel();
@@ -100,14 +100,14 @@ export class FaultyNetwork implements Network {
         const endOut = out.watch(() => end(false));
         const endIn = incoming.watch(() => end(false));
       });
-      if (isThere) return;
+      if (isConnected) return;
       if (clock.monotonicMs() >= deadlineMs) {
         throw new NetworkError('timeout', `${host}:${port} did not answer within ${timeoutMs} ms`);
       }
     }
   }
 
-  #newLines(): DuplexLink {
+  #newLink(): DuplexLink {
     const { clock, random } = this.#options;
     return { out: new LinkDirection(clock, random), in: new LinkDirection(clock, random) };
   }

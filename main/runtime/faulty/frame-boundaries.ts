@@ -54,15 +54,15 @@ export class FrameBoundaryTracker {
  * a request.
  */
 export function parseRequestHeader(bytes: Buffer, from: number): RequestHeaderFields | 'more' | null {
-  const there = bytes.length - from;
-  if (there < prefixBytes) return 'more';
+  const availableBytes = bytes.length - from;
+  if (availableBytes < prefixBytes) return 'more';
   const frameBytes = prefixBytes + uint32At(bytes, from);
   if (frameBytes < bytesBeforeClientId) return null;
-  if (there < bytesBeforeClientId) return 'more';
+  if (availableBytes < bytesBeforeClientId) return 'more';
   const length = int16At(bytes, from + bytesBeforeClientId - 2);
   const start = from + bytesBeforeClientId;
   if (frameBytes < bytesBeforeClientId + length) return null;
-  if (there < bytesBeforeClientId + length) return 'more';
+  if (availableBytes < bytesBeforeClientId + length) return 'more';
   return {
     apiKey: int16At(bytes, from + 4),
     apiVersion: int16At(bytes, from + 6),

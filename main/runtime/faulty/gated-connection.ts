@@ -25,7 +25,7 @@ export class GatedConnection implements Connection {
   readonly remotePort: number;
   readonly #base: Connection;
   readonly #gate: MessageGate;
-  readonly #borders = new FrameBoundaryTracker();
+  readonly #frameBoundaries = new FrameBoundaryTracker();
   #receivers: Receivers | null = null;
   /**
    * The id of the `hold` fault that has intercepted a request on this connection, or null. That request and all later
@@ -111,7 +111,7 @@ export class GatedConnection implements Connection {
 
   #onData(chunk: Buffer, receivers: Receivers): void {
     if (!this.#gate.isWaiting && this.#unread.length === 0) {
-      this.#borders.pass(chunk, null);
+      this.#frameBoundaries.pass(chunk, null);
       receivers.onData(chunk);
       return;
     }
@@ -126,7 +126,7 @@ export class GatedConnection implements Connection {
    */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);
-    const end = this.#borders.pass(bytes, (from) => (from > 0 || !passesFirst) && this.#stopsAt(bytes, from));
+    const end = this.#frameBoundaries.pass(bytes, (from) => (from > 0 || !passesFirst) && this.#stopsAt(bytes, from));
     this.#unread = end < bytes.length ? [bytes.subarray(end)] : [];
     if (end > 0) this.#receivers?.onData(bytes.subarray(0, end));
   }
@@ -200,7 +200,8 @@ export class GatedConnection implements Connection {
   }
 
   #onClose(reason: Error | null, receivers: Receivers): void {
-    for (const holdId of [this.#heldRequest, this.#heldResponse]) if (holdId !== null) this.#gate.givenUp(holdId);
+    for (const holdId of [this.#heldRequest, this.#heldResponse])
+      if (holdId !== null) this.#gate.notifySenderClosed(holdId);
     // If a request is held, defer the close event. The data that the peer sent before closing must still be delivered
     // when the request is released.
     if (this.#heldRequest !== null) this.#closed = { reason };

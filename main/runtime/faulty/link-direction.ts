@@ -18,7 +18,7 @@ export class LinkDirection {
   #isClear = true;
   #isCut = false;
   /** While the link is flapping, the timer that next cuts or restores it. */
-  #turn: Timer | null = null;
+  #flapTimer: Timer | null = null;
   /** The time until which earlier data occupies the bandwidth. */
   #busyUntilMs = 0;
 
@@ -49,15 +49,15 @@ export class LinkDirection {
   #settle(): void {
     const { isCut, delayMs, jitterMs, loss, bytesPerSecond, flapping } = this.#condition;
     const nowMs = this.#clock.monotonicMs();
-    const turns = flapping.map(({ everyMs, sinceMonotonicMs }) => {
+    const phases = flapping.map(({ everyMs, sinceMonotonicMs }) => {
       const number = Math.floor((nowMs - sinceMonotonicMs) / everyMs);
       return { isCut: number % 2 === 0, endMs: sinceMonotonicMs + (number + 1) * everyMs };
     });
-    this.#isCut = isCut || turns.some((turn) => turn.isCut);
+    this.#isCut = isCut || phases.some((phase) => phase.isCut);
     this.#isClear = !this.#isCut && delayMs === 0 && jitterMs === 0 && loss === 0 && bytesPerSecond === null;
-    this.#turn?.cancel();
-    const endMs = Math.min(...turns.map((turn) => turn.endMs));
-    this.#turn = endMs === Infinity ? null : this.#clock.at(endMs, () => this.#settle());
+    this.#flapTimer?.cancel();
+    const endMs = Math.min(...phases.map((phase) => phase.endMs));
+    this.#flapTimer = endMs === Infinity ? null : this.#clock.at(endMs, () => this.#settle());
     for (const notify of [...this.#watchers]) notify();
   }
 

@@ -2,7 +2,7 @@
 // released when the fault is removed.
 
 import type { MessagePart } from '../../core/faults.ts';
-import { peerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
+import { faultPeerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
 import type { BrokerMessageHold } from './broker-faults.ts';
 import type { RequestHeaderFields } from './frame-boundaries.ts';
 
@@ -93,7 +93,7 @@ export class MessageGate {
     return holdId;
   }
 
-  givenUp(holdId: string): void {
+  notifySenderClosed(holdId: string): void {
     this.#options.onGivenUp(holdId);
   }
 
@@ -106,7 +106,7 @@ export class MessageGate {
         each.apiKey === apiKey &&
         each.message === message &&
         (each.clientId === null ? from !== null : each.clientId === clientId) &&
-        (from === null || peerIncludes(each.peer, from)) &&
+        (from === null || faultPeerIncludes(each.peer, from)) &&
         !this.#holders.has(each.holdId),
     );
     return found ?? null;

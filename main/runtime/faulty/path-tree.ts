@@ -14,20 +14,20 @@ export class PathTree<T extends number | object> {
   #last: { readonly path: string; readonly branch: Branch<T> } | null = null;
 
   get(path: string): T | undefined {
-    const { parent, name } = placeOf(path);
+    const { parent, name } = splitParentAndName(path);
     const branch = this.#last?.path === parent ? this.#last.branch : this.#find(parent);
     const found = branch instanceof Map ? branch.get(name) : undefined;
     return found instanceof Map ? undefined : found;
   }
 
   set(path: string, value: T): void {
-    const { parent, name } = placeOf(path);
-    this.#made(parent).set(this.#shared(name), value);
+    const { parent, name } = splitParentAndName(path);
+    this.#ensureDirectory(parent).set(this.#intern(name), value);
   }
 
   /** Deletes a file, or a directory with everything below it. */
   delete(path: string): void {
-    const { parent, name } = placeOf(path);
+    const { parent, name } = splitParentAndName(path);
     const branch = this.#find(parent);
     this.#last = null;
     if (branch instanceof Map) branch.delete(name);
@@ -38,8 +38,8 @@ export class PathTree<T extends number | object> {
     const moved = this.#find(from);
     this.delete(from);
     this.delete(to);
-    const { parent, name } = placeOf(to);
-    if (moved !== undefined) this.#made(parent).set(ownText(name), moved);
+    const { parent, name } = splitParentAndName(to);
+    if (moved !== undefined) this.#ensureDirectory(parent).set(copyString(name), moved);
   }
 
   /**
@@ -66,7 +66,7 @@ export class PathTree<T extends number | object> {
   }
 
   /** Returns the directory's node, creating it and its parents if necessary. */
-  #made(path: string): Branch<T> {
+  #ensureDirectory(path: string): Branch<T> {
     if (this.#last?.path === path) return this.#last.branch;
     let branch = this.#root;
     for (const each of path === '' ? [] : path.split('/')) {
@@ -76,29 +76,29 @@ export class PathTree<T extends number | object> {
         continue;
       }
       const made: Branch<T> = new Map();
-      branch.set(ownText(each), made);
+      branch.set(copyString(each), made);
       branch = made;
     }
     this.#last = { path, branch };
     return branch;
   }
 
-  #shared(name: string): string {
+  #intern(name: string): string {
     const known = this.#sharedNames.get(name);
     if (known !== undefined) return known;
     if (this.#sharedNames.size >= sharedNamesMax) this.#sharedNames.clear();
-    const own = ownText(name);
+    const own = copyString(name);
     this.#sharedNames.set(own, own);
     return own;
   }
 }
 
 /** Copies a substring. In V8, a slice would otherwise keep the whole path string alive. */
-function ownText(part: string): string {
+function copyString(part: string): string {
   return Buffer.from(part).toString();
 }
 
-function placeOf(path: string): { readonly parent: string; readonly name: string } {
+function splitParentAndName(path: string): { readonly parent: string; readonly name: string } {
   const end = path.lastIndexOf('/');
   return { parent: path.slice(0, Math.max(0, end)), name: path.slice(end + 1) };
 }
@@ -122,9 +122,9 @@ function replaceIn<T extends number | object>(branch: Branch<T>, replacement: (v
   return count;
 }
 
-function* entriesOf<T extends number | object>(branch: Branch<T>, above: string): Generator<readonly [string, T]> {
+function* entriesOf<T extends number | object>(branch: Branch<T>, prefix: string): Generator<readonly [string, T]> {
   for (const [name, each] of branch) {
-    if (each instanceof Map) yield* entriesOf(each, `${above}${name}/`);
-    else yield [`${above}${name}`, each];
+    if (each instanceof Map) yield* entriesOf(each, `${prefix}${name}/`);
+    else yield [`${prefix}${name}`, each];
   }
 }

@@ -11,22 +11,22 @@ import { UnsyncedFile } from './unsynced-file.ts';
  */
 const keptBytesMax = 64 * 1024 * 1024;
 /**
- * The number of tracked files at which `#tidy` first runs. It drops closed files that are fully synced, and reduces
+ * The number of tracked files at which `#prune` first runs. It drops closed files that are fully synced, and reduces
  * closed files that were never synced to a byte count.
  */
-const tidyFilesMin = 1024;
+const pruneFilesMin = 1024;
 /**
- * `#tidy`, which shrinks or drops the entries of closed files, runs again whenever the number of tracked files has
+ * `#prune`, which shrinks or drops the entries of closed files, runs again whenever the number of tracked files has
  * grown by this factor.
  */
-const tidyGrowth = 1.25;
+const pruneGrowth = 1.25;
 
-export class UnsyncedFiles {
+export class UnsyncedFileTracker {
   /** The tracked files. A file that was never synced may be stored as just its number of written bytes. */
   readonly #files = new PathTree<UnsyncedFile | number>();
-  /** An upper bound on the number of tracked files. Removed files stay in the count until `#tidy` next runs. */
+  /** An upper bound on the number of tracked files. Removed files stay in the count until `#prune` next runs. */
   #count = 0;
-  #tidyAt = tidyFilesMin;
+  #pruneAtCount = pruneFilesMin;
   /** An upper bound on the saved bytes of all files. */
   #keptBytes = 0;
 
@@ -44,8 +44,8 @@ export class UnsyncedFiles {
   }
 
   add(path: string, file: UnsyncedFile): void {
-    // Run `#tidy` before adding the file. The new file has no unsynced writes yet, so `#tidy` would drop it again.
-    if (++this.#count >= this.#tidyAt) this.#tidy();
+    // Run `#prune` before adding the file. The new file has no unsynced writes yet, so `#prune` would drop it again.
+    if (++this.#count >= this.#pruneAtCount) this.#prune();
     this.#files.set(path, file);
   }
 
@@ -80,12 +80,12 @@ export class UnsyncedFiles {
     this.#keptBytes = 0;
   }
 
-  #tidy(): void {
+  #prune(): void {
     this.#count = this.#files.replaceAll((file) => {
       if (typeof file === 'number' || file.openCount > 0) return file;
       if (file.isSafe) return null;
       return file.isNeverSynced ? file.writtenBytes : file;
     });
-    this.#tidyAt = Math.max(tidyFilesMin, Math.ceil(this.#count * tidyGrowth));
+    this.#pruneAtCount = Math.max(pruneFilesMin, Math.ceil(this.#count * pruneGrowth));
   }
 }

@@ -10,7 +10,7 @@ export function systemErrorCode(error: unknown): string | null {
   return typeof error.code === 'string' ? error.code : null;
 }
 
-const meanings: Readonly<Record<string, readonly [DiskErrorCode, string]>> = {
+const knownErrors: Readonly<Record<string, readonly [DiskErrorCode, string]>> = {
   ENOENT: ['not-found', 'does not exist'],
   EEXIST: ['exists', 'exists already'],
   ENOTEMPTY: ['exists', 'is a directory that is not empty'],
@@ -25,11 +25,11 @@ const meanings: Readonly<Record<string, readonly [DiskErrorCode, string]>> = {
   ENFILE: ['exhausted', 'too many open files on this machine'],
 };
 
-export function toDiskError(error: unknown, path: string, doing: string): DiskError {
+export function toDiskError(error: unknown, path: string, operation: string): DiskError {
   if (error instanceof DiskError) return error;
   const code = systemErrorCode(error);
-  const known = code === null ? undefined : meanings[code];
-  if (known !== undefined) return new DiskError(known[0], path, `${path}: ${known[1]} (${doing})`, error);
+  const known = code === null ? undefined : knownErrors[code];
+  if (known !== undefined) return new DiskError(known[0], path, `${path}: ${known[1]} (${operation})`, error);
   const detail = errorMessage(error);
-  return new DiskError('io', path, `${path}: ${doing} failed: ${detail}`, error);
+  return new DiskError('io', path, `${path}: ${operation} failed: ${detail}`, error);
 }

@@ -13,7 +13,7 @@ export class EventLoopMonitor {
   #beganMs = 0;
   #periodBeganMs = 0;
   #longestMs = 0;
-  #formerLongestMs = 0;
+  #previousLongestMs = 0;
 
   /** Call at the start of every socket or timer callback. */
   begin(): void {
@@ -44,8 +44,8 @@ export class EventLoopMonitor {
   }
 
   get longestMs(): number {
-    this.#turnPeriod(performance.now());
-    return Math.max(this.#longestMs, this.#formerLongestMs);
+    this.#rotatePeriod(performance.now());
+    return Math.max(this.#longestMs, this.#previousLongestMs);
   }
 
   readonly #end = (): void => {
@@ -55,14 +55,14 @@ export class EventLoopMonitor {
 
   #note(tookMs: number): void {
     if (tookMs <= this.#longestMs) return;
-    this.#turnPeriod(performance.now());
+    this.#rotatePeriod(performance.now());
     this.#longestMs = Math.max(this.#longestMs, tookMs);
   }
 
-  #turnPeriod(nowMs: number): void {
+  #rotatePeriod(nowMs: number): void {
     const periods = Math.floor((nowMs - this.#periodBeganMs) / periodMs);
     if (periods < 1) return;
-    this.#formerLongestMs = periods === 1 ? this.#longestMs : 0;
+    this.#previousLongestMs = periods === 1 ? this.#longestMs : 0;
     this.#longestMs = 0;
     this.#periodBeganMs = nowMs;
   }

@@ -7,13 +7,13 @@ import { readFileSync } from 'node:fs';
 const deferredVariable = 'HIGHWATER_EXTRA_CA_CERTS';
 
 /** Returns a child process's environment, in which `NODE_EXTRA_CA_CERTS` has the name that Node ignores. */
-export function deferExtraAuthorities(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+export function deferExtraCaCertificates(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const { NODE_EXTRA_CA_CERTS: file, ...others } = environment;
   return file === undefined ? others : { ...others, [deferredVariable]: file };
 }
 
 /** Returns the extra authorities as PEM. As in Node, a file that cannot be read is skipped. */
-export function readExtraAuthorities(): string[] {
+export function readExtraCaCertificates(): string[] {
   const file = process.env['NODE_EXTRA_CA_CERTS'] ?? process.env[deferredVariable] ?? '';
   try {
     return file === '' ? [] : [readFileSync(file, 'utf8')];
@@ -23,6 +23,6 @@ export function readExtraAuthorities(): string[] {
 }
 
 /** True if there are extra authorities that are missing from Node's default trust store in this process. */
-export function hasDeferredAuthorities(): boolean {
+export function hasDeferredCaCertificates(): boolean {
   return process.env[deferredVariable] !== undefined;
 }

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { readLockHolderPid, takeLock } from './lock-file.ts';
+import { readLockHolderPid, acquireLockFile } from './lock-file.ts';
 
 const noLinks = {
   link: () => {
@@ -24,9 +24,9 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true }));
 
 test('the lock is exclusive and leaves no files after release', () => {
-  const lock = takeLock(path, noLinks);
+  const lock = acquireLockFile(path, noLinks);
   expect(readLockHolderPid(path)).toBe(process.pid);
-  expect(() => takeLock(path, noLinks)).toThrow(`locked by process ${process.pid}`);
+  expect(() => acquireLockFile(path, noLinks)).toThrow(`locked by process ${process.pid}`);
   lock.release();
   expect(readdirSync(directory)).toEqual([]);
 });
@@ -34,12 +34,12 @@ test('the lock is exclusive and leaves no files after release', () => {
 test('does not take over an empty lock file that another process is about to write', () => {
   writeFileSync(path, '');
   const wait = () => writeFileSync(path, `${process.ppid} -\n`);
-  expect(() => takeLock(path, { ...noLinks, wait })).toThrow(`locked by process ${process.ppid}`);
+  expect(() => acquireLockFile(path, { ...noLinks, wait })).toThrow(`locked by process ${process.ppid}`);
 });
 
 test('takes over a lock file that stays empty', () => {
   writeFileSync(path, '');
-  const lock = takeLock(path, noLinks);
+  const lock = acquireLockFile(path, noLinks);
   expect(readLockHolderPid(path)).toBe(process.pid);
   lock.release();
 });

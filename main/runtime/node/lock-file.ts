@@ -22,7 +22,7 @@ const takeOverTriesMax = 5;
  * How long to wait for an empty lock file to get its content. On a file system without hard links, a lock file is
  * created empty and then written. A lock file that stays empty for this long was left by a process that crashed.
  */
-const fillingMs = 300;
+const emptyLockWaitMs = 300;
 
 function readIfPresent(path: string): string | null {
   try {
@@ -47,22 +47,22 @@ export type LockOperations = LockHolderChecks & {
   readonly wait: (ms: number) => void;
 };
 
-const systemMeans: LockOperations = {
+const systemOperations: LockOperations = {
   link: linkSync,
   wait: blockProcess,
   guards: systemGuardFileLocks,
   startedMs: processStartMs,
 };
 
-export function takeLock(path: string, replaced: Partial<LockOperations> = {}): { release(): void } {
-  const means = { ...systemMeans, ...replaced };
+export function acquireLockFile(path: string, replaced: Partial<LockOperations> = {}): { release(): void } {
+  const operations = { ...systemOperations, ...replaced };
   const own = `${path}.${process.pid}`;
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
   try {
     // Lock the guard file, whose OS-level lock proves that this process is alive (see lock-guard.ts), before writing
     // the lock file that refers to it. The guard file stays locked until the lock file is removed.
-    guard = means.guards.hold(guardFilePath(path, guardId));
+    guard = operations.guards.hold(guardFilePath(path, guardId));
     const content = lockContentForThisProcess(guard === null ? null : guardId);
     // Remove any temporary file left by a killed process with the same pid. That file may be a hard link to the killed
     // process's stale lock file, so writing to it would make the stale lock appear to belong to this process.
@@ -70,8 +70,8 @@ export function takeLock(path: string, replaced: Partial<LockOperations> = {}): 
     // Write the content to a temporary file and hard-link that into place, so that the lock file never appears empty.
     writeFileSync(own, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
-      if (linkIfFree(own, path, means)) return heldLock(path, content, guard);
-      removeIfStale(path, means);
+      if (linkIfFree(own, path, operations)) return heldLock(path, content, guard);
+      removeIfStale(path, operations);
     }
     throw new DiskError('busy', path, `${path}: several processes try to take this lock at once; try again`);
   } catch (error) {
@@ -86,9 +86,9 @@ function remove(path: string): void {
   retryWhileInUse(() => rmSync(path, { force: true }));
 }
 
-function linkIfFree(own: string, path: string, means: LockOperations): boolean {
+function linkIfFree(own: string, path: string, operations: LockOperations): boolean {
   try {
-    linkOrCopy(own, path, means);
+    linkOrCopy(own, path, operations);
     return true;
   } catch (error) {
     if (systemErrorCode(error) === 'EEXIST') return false;
@@ -100,27 +100,27 @@ function linkIfFree(own: string, path: string, means: LockOperations): boolean {
  * Hard-links the lock file into place, or falls back to creating it exclusively. exFAT and many shared folders have no
  * hard links, and each platform reports that with a different error.
  */
-function linkOrCopy(own: string, path: string, means: LockOperations): void {
+function linkOrCopy(own: string, path: string, operations: LockOperations): void {
   try {
-    means.link(own, path);
+    operations.link(own, path);
   } catch (error) {
     if (systemErrorCode(error) === 'EEXIST') throw error;
     writeFileSync(path, readFileSync(own), { flag: 'wx', mode: 0o600 });
   }
 }
 
-function readOnceFilled(path: string, means: LockOperations): string | null {
+function readOnceFilled(path: string, operations: LockOperations): string | null {
   const content = readIfPresent(path);
   if (content !== '') return content;
-  means.wait(fillingMs);
+  operations.wait(emptyLockWaitMs);
   return readIfPresent(path);
 }
 
 /** Removes the lock if its holder is dead. Throws a 'busy' DiskError if the holder is alive. */
-function removeIfStale(path: string, means: LockOperations): void {
-  const content = readOnceFilled(path, means);
+function removeIfStale(path: string, operations: LockOperations): void {
+  const content = readOnceFilled(path, operations);
   if (content === null) return;
-  const pid = liveLockHolderPid(content, path, means);
+  const pid = liveLockHolderPid(content, path, operations);
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
   // Another process may be taking over the same stale lock concurrently. Move the lock file aside instead of deleting
   // it, and put it back if its content shows that it is the other process's new lock.
@@ -131,7 +131,7 @@ function removeIfStale(path: string, means: LockOperations): void {
     if (systemErrorCode(error) === 'ENOENT') return;
     throw error;
   }
-  if (readIfPresent(aside) !== content) linkIfFree(aside, path, means);
+  if (readIfPresent(aside) !== content) linkIfFree(aside, path, operations);
   remove(aside);
   const guard = guardPathFromLockContent(content, path);
   if (guard !== null) remove(guard);

@@ -7,7 +7,7 @@ import { utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { takeLock } from './lock-file.ts';
+import { acquireLockFile } from './lock-file.ts';
 import type { GuardFileLocks } from './lock-guard.ts';
 
 let directory = '';
@@ -41,10 +41,10 @@ function windows() {
 
 test('a lock becomes stale once its guard file is unlocked, even if its pid is still running', () => {
   const { means, killHolder } = windows();
-  const killed = takeLock(path, means);
-  expect(() => takeLock(path, means)).toThrow(`locked by process ${process.pid}`);
+  const killed = acquireLockFile(path, means);
+  expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.pid}`);
   killHolder();
-  takeLock(path, means).release();
+  acquireLockFile(path, means).release();
   expect(readdirSync(directory)).toEqual([]);
   killed.release();
 });
@@ -56,14 +56,14 @@ test.each([
 ])('a lock with %s is respected while its pid is running, unless it was written before the last boot', (_, fields) => {
   const { means } = windows();
   writeFileSync(path, `${process.ppid} ${fields}\n`);
-  expect(() => takeLock(path, means)).toThrow(`locked by process ${process.ppid}`);
+  expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
   utimesSync(path, 1000, 1000);
-  takeLock(path, means).release();
+  acquireLockFile(path, means).release();
   expect(readdirSync(directory)).toEqual([]);
 });
 
 test('the pid and start time in a lock file stay readable by earlier Highwater versions', () => {
-  const lock = takeLock(path, windows().means);
+  const lock = acquireLockFile(path, windows().means);
   expect(readFileSync(path, 'utf8')).toMatch(new RegExp(`^${process.pid} @?\\d+ `));
   lock.release();
 });
@@ -71,20 +71,20 @@ test('the pid and start time in a lock file stay readable by earlier Highwater v
 test('a leftover temporary hard link from a process with the same pid does not revive a stale lock', () => {
   writeFileSync(path, `${process.pid} @1\n`);
   linkSync(path, `${path}.${process.pid}`);
-  takeLock(path).release();
+  acquireLockFile(path).release();
   expect(readdirSync(directory)).toEqual([]);
 });
 
 test.runIf(process.platform === 'linux')(
   'a lock from another boot is stale even if its pid and start time match a running process',
   () => {
-    const before = takeLock(path);
+    const before = acquireLockFile(path);
     const [pid, ticks] = readFileSync(path, 'utf8').trim().split(' ');
     before.release();
     writeFileSync(path, `${pid} ${ticks}\n`);
-    expect(() => takeLock(path)).toThrow(`locked by process ${pid}`);
+    expect(() => acquireLockFile(path)).toThrow(`locked by process ${pid}`);
     writeFileSync(path, `${pid} ${ticks} boot=0123-abcd\n`);
-    takeLock(path).release();
+    acquireLockFile(path).release();
   },
 );
 
@@ -92,5 +92,5 @@ test.skipIf(process.platform === 'win32')('a frozen process of an earlier Highwa
   child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
   writeFileSync(path, `${child.pid} @${Date.now()}\n`);
   child.kill('SIGSTOP');
-  expect(() => takeLock(path)).toThrow(`locked by process ${child.pid}`);
+  expect(() => acquireLockFile(path)).toThrow(`locked by process ${child.pid}`);
 });

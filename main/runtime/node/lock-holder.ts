@@ -8,7 +8,7 @@
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
 import type { GuardFileLocks } from './lock-guard.ts';
-import { bootId, isRunning, lookUpProcess, processStartTicks } from './process-table.ts';
+import { bootId, isProcessRunning, lookUpProcess, processStartTicks } from './process-table.ts';
 
 /**
  * A process that started more than this long after the start time stored in the lock file is not the lock's holder. The
@@ -46,7 +46,7 @@ export function guardPathFromLockContent(content: string, lockPath: string): str
 export function liveLockHolderPid(content: string, path: string, checks: LockHolderChecks): number | null {
   const [pidText, start = '-'] = content.trim().split(' ');
   const pid = Number(pidText);
-  if (!Number.isSafeInteger(pid) || pid <= 0 || !isRunning(pid)) return null;
+  if (!Number.isSafeInteger(pid) || pid <= 0 || !isProcessRunning(pid)) return null;
 
   const guard = guardPathFromLockContent(content, path);
   const state = guard === null ? 'unknown' : checks.guards.stateOf(guard);

@@ -3,7 +3,7 @@
 /**
  * The number of immediates queued per event-loop iteration. An iteration costs more than a step, so steps are batched.
  */
-const stepsPerTurn = 64;
+const stepsPerIteration = 64;
 
 /**
  * Calls `step` until it returns false, each time in its own macrotask. Node drains promises and ticks between
@@ -23,11 +23,11 @@ export function repeatInMacrotasks(step: () => boolean): Promise<void> {
         reject(error instanceof Error ? error : new Error(String(error)));
       }
     };
-    const turn = (): void => {
+    const queueBatch = (): void => {
       if (done) return;
-      for (let index = 0; index < stepsPerTurn; index++) setImmediate(runOne);
-      setImmediate(turn);
+      for (let index = 0; index < stepsPerIteration; index++) setImmediate(runOne);
+      setImmediate(queueBatch);
     };
-    turn();
+    queueBatch();
   });
 }

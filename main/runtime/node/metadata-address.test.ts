@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { isMetadataAddress } from './metadata-address.ts';
+import { isCloudMetadataAddress } from './metadata-address.ts';
 
 test('distinguishes link-local and metadata addresses from ordinary hosts', () => {
   for (const host of ['169.254.0.1', '[::ffff:169.254.0.1]', 'fe80::1', 'metadata']) {
-    expect(isMetadataAddress(host)).toBe(true);
+    expect(isCloudMetadataAddress(host)).toBe(true);
   }
   for (const host of ['127.0.0.1', '::1', '10.169.254.1', 'metadata.example.com', 'login.example.com', 'fec0::1']) {
-    expect(isMetadataAddress(host)).toBe(false);
+    expect(isCloudMetadataAddress(host)).toBe(false);
   }
 });

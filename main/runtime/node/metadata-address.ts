@@ -2,7 +2,7 @@
 // HTTP client refuses to contact them.
 
 /** Matches link-local addresses, other known metadata service addresses, and their host names. */
-export function isMetadataAddress(host: string): boolean {
+export function isCloudMetadataAddress(host: string): boolean {
   const address = host
     .toLowerCase()
     .replaceAll(/^\[|\]$|\.$/g, '')

@@ -25,8 +25,8 @@ export class NodeConnection implements Connection {
   #isClosed = false;
   #isDrainAwaited = false;
 
-  /** `lossOf` converts a socket error into a NetworkError. */
-  constructor(socket: Socket, lossOf: (error: Error) => NetworkError = connectionLostError) {
+  /** `toNetworkError` converts a socket error into a NetworkError. */
+  constructor(socket: Socket, toNetworkError: (error: Error) => NetworkError = connectionLostError) {
     this.#socket = socket;
     // Private (Unix domain) sockets have no remote address, and their peer is always local.
     this.remoteAddress = socket.remoteAddress ?? '127.0.0.1';
@@ -39,7 +39,7 @@ export class NodeConnection implements Connection {
       this.#receivers?.onDrain();
     });
     socket.on('error', (error) => {
-      this.#error = lossOf(error);
+      this.#error = toNetworkError(error);
     });
     socket.on('end', () => socket.destroySoon());
     socket.on('close', () => {

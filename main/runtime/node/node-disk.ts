@@ -27,7 +27,7 @@ import { systemErrorCode, toDiskError } from './disk-errors.ts';
 import { systemSyncBatcher } from './sync-batcher.ts';
 import { noteCompletedSync } from './sync-progress.ts';
 import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
-import { takeLock } from './lock-file.ts';
+import { acquireLockFile } from './lock-file.ts';
 import { makeDirectories } from './make-directories.ts';
 import { PendingSyncTracker, NodeFile, writeFully } from './node-file.ts';
 import { isPowerMarkValid, writePowerMark } from './power-mark.ts';
@@ -39,50 +39,51 @@ const openFlags: Readonly<Record<OpenMode, number>> = {
 };
 
 /** Node's built-in retry options for files that are in use on Windows. */
-const heldRetries = { maxRetries: process.platform === 'win32' ? 8 : 0, retryDelay: 20 };
+const fileInUseRetries = { maxRetries: process.platform === 'win32' ? 8 : 0, retryDelay: 20 };
 
 /** Records, tokens and configs are accessible only to their owner. */
 const privateFile = 0o600;
 const privateDirectory = 0o700;
 
-function run<T>(path: string, doing: string, action: () => T): T {
+function run<T>(path: string, operation: string, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    throw toDiskError(error, path, doing);
+    throw toDiskError(error, path, operation);
   }
 }
 
-async function runAside(path: string, doing: string, action: () => Promise<void>): Promise<void> {
+async function runAsync(path: string, operation: string, action: () => Promise<void>): Promise<void> {
   try {
     await action();
   } catch (error) {
-    throw toDiskError(error, path, doing);
+    throw toDiskError(error, path, operation);
   }
 }
 
 export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
-  const inSync = new PendingSyncTracker();
+  const pendingSyncs = new PendingSyncTracker();
   return {
     open: (path, mode) =>
       new NodeFile(
         path,
         run(path, 'open', () => retryWhileInUse(() => openSync(path, openFlags[mode], privateFile))),
-        inSync,
+        pendingSyncs,
       ),
     exists: (path) => existsSync(path),
     isDirectory: (path) => statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false,
     list: (path) => run(path, 'list', () => readdirSync(path).sort()),
     makeDirectory: (path) => run(path, 'make directory', () => makeDirectories(path, privateDirectory)),
     remove: (path) => run(path, 'remove', () => retryWhileInUse(() => remove(path))),
-    removeTree: (path) => run(path, 'remove', () => rmSync(path, { recursive: true, force: true, ...heldRetries })),
-    discard: (path) => runAside(path, 'remove', () => discard(path, isWindows)),
+    removeTree: (path) =>
+      run(path, 'remove', () => rmSync(path, { recursive: true, force: true, ...fileInUseRetries })),
+    discard: (path) => runAsync(path, 'remove', () => discard(path, isWindows)),
     rename: (from, to) => {
-      if (isWindows) inSync.giveUpBelow(from);
+      if (isWindows) pendingSyncs.abandonUnder(from);
       run(from, `rename to ${to}`, () => retryWhileInUse(() => renameSync(from, to)));
     },
     syncDirectory: (path) => run(path, 'sync directory', () => syncDirectory(path)),
-    settleDirectory: (path) => runAside(path, 'sync directory', () => settleDirectory(path)),
+    settleDirectory: (path) => runAsync(path, 'sync directory', () => settleDirectory(path)),
     readFile: (path) => run(path, 'read', () => retryWhileInUse(() => readFileSync(path))),
     writeFileAtomic: (path, bytes) => run(path, 'write', () => writeFileAtomic(path, bytes)),
     modifiedMs: (path) => run(path, 'read time', () => statSync(path).mtimeMs),
@@ -94,7 +95,7 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
         const { bsize, blocks, bavail } = statfsSync(path);
         return { totalBytes: bsize * blocks, usableBytes: bsize * bavail };
       }),
-    lock: takeLock,
+    lock: acquireLockFile,
   };
 }
 
@@ -108,7 +109,7 @@ function remove(path: string): void {
 /** Removes a tree asynchronously. On Windows, a file that stays in use fails with 'busy', and can be removed later. */
 async function discard(path: string, isWindows: boolean): Promise<void> {
   try {
-    await rm(path, { recursive: true, force: true, ...heldRetries });
+    await rm(path, { recursive: true, force: true, ...fileInUseRetries });
   } catch (error) {
     if (!isWindows || !isFileInUse(error)) throw error;
     throw new DiskError('busy', path, `${path}: in use by another program (remove)`, error);

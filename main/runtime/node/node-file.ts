@@ -36,21 +36,21 @@ export class PendingSyncTracker {
   }
 
   /** Closes the tracked files under a directory that is about to be renamed. */
-  giveUpBelow(directory: string): void {
-    for (const file of this.#files) if (file.path.startsWith(`${directory}/`)) file.giveUp();
+  abandonUnder(directory: string): void {
+    for (const file of this.#files) if (file.path.startsWith(`${directory}/`)) file.abandon();
   }
 }
 
 export class NodeFile implements File {
   readonly path: string;
-  readonly #inSync: PendingSyncTracker;
+  readonly #pendingSyncs: PendingSyncTracker;
   #descriptor: number | null;
-  #isGivenUp = false;
+  #isAbandoned = false;
 
-  constructor(path: string, descriptor: number, inSync: PendingSyncTracker) {
+  constructor(path: string, descriptor: number, pendingSyncs: PendingSyncTracker) {
     this.path = path;
     this.#descriptor = descriptor;
-    this.#inSync = inSync;
+    this.#pendingSyncs = pendingSyncs;
   }
 
   size(): number {
@@ -95,16 +95,16 @@ export class NodeFile implements File {
   async sync(): Promise<void> {
     const descriptor = this.#open('sync');
     try {
-      await this.#inSync.during(this, () => systemSyncBatcher.sync(descriptor, fdatasync));
+      await this.#pendingSyncs.during(this, () => systemSyncBatcher.sync(descriptor, fdatasync));
       noteCompletedSync();
     } catch (error) {
-      if (!this.#isGivenUp) throw toDiskError(error, this.path, 'sync');
+      if (!this.#isAbandoned) throw toDiskError(error, this.path, 'sync');
     }
   }
 
   /** Closes the file and abandons its pending sync, whose result is no longer needed. */
-  giveUp(): void {
-    this.#isGivenUp = true;
+  abandon(): void {
+    this.#isAbandoned = true;
     this.close();
   }
 
@@ -119,17 +119,17 @@ export class NodeFile implements File {
     }
   }
 
-  #open(doing: string): number {
-    if (this.#descriptor === null) throw new DiskError('io', this.path, `${this.path} is closed (${doing})`);
+  #open(operation: string): number {
+    if (this.#descriptor === null) throw new DiskError('io', this.path, `${this.path} is closed (${operation})`);
     return this.#descriptor;
   }
 
-  #run<T>(doing: string, action: (descriptor: number) => T): T {
-    const descriptor = this.#open(doing);
+  #run<T>(operation: string, action: (descriptor: number) => T): T {
+    const descriptor = this.#open(operation);
     try {
       return action(descriptor);
     } catch (error) {
-      throw toDiskError(error, this.path, doing);
+      throw toDiskError(error, this.path, operation);
     }
   }
 }

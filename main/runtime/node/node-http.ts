@@ -5,12 +5,12 @@
 import { lookup as resolve } from 'node:dns';
 import type { Agent as HttpAgent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { isIP, type LookupFunction } from 'node:net';
-import { isMetadataAddress } from './metadata-address.ts';
+import { isCloudMetadataAddress } from './metadata-address.ts';
 import { NetworkError } from '../runtime.ts';
 import { systemErrorCode } from './disk-errors.ts';
-import { loadTls, tlsErrorMessage } from './node-tls-context.ts';
-import { bareHost, proxyFor } from './proxy-settings.ts';
-import { createTunnelAgent, proxyRefused, proxyUnreachable, requestToProxy } from './proxy-tunnel.ts';
+import { loadTlsModule, tlsErrorMessage } from './node-tls-context.ts';
+import { normalizeHostName, selectProxy } from './proxy-settings.ts';
+import { createTunnelAgent, proxyRefusedError, proxyUnreachableError, startProxyRequest } from './proxy-tunnel.ts';
 import { readTrustedCaCertificates } from './system-authorities.ts';
 
 /** TLS material as PEM text. `trusted` is used in addition to the platform's certificate authorities. */
@@ -76,7 +76,7 @@ export class HttpConnectionPool {
 
 function contextOf({ trusted, certificateChain, privateKey }: HttpTls) {
   try {
-    return loadTls().createSecureContext({
+    return loadTlsModule().createSecureContext({
       ca: [...readTrustedCaCertificates(), ...(trusted === null ? [] : [trusted])],
       ...(certificateChain === null ? {} : { cert: certificateChain }),
       ...(privateKey === null ? {} : { key: privateKey }),
@@ -95,11 +95,11 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   if (protocol !== 'https:' && protocol !== 'http:') {
     throw new NetworkError('unreachable', `${protocol}// is neither http:// nor https://`);
   }
-  if (isMetadataAddress(hostname)) throw metadataRefused(hostname);
-  const proxy = proxyFor(request.url);
+  if (isCloudMetadataAddress(hostname)) throw metadataRefused(hostname);
+  const proxy = selectProxy(request.url);
   if (proxy !== null) {
-    if (isMetadataAddress(proxy.hostname)) throw metadataRefused(proxy.hostname);
-    await rejectMetadataAlias(bareHost(request.url));
+    if (isCloudMetadataAddress(proxy.hostname)) throw metadataRefused(proxy.hostname);
+    await rejectMetadataAlias(normalizeHostName(request.url));
   }
   for (;;) {
     const response = await sendOnce(request, proxy);
@@ -128,7 +128,7 @@ function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse
     const outgoing: ClientRequest =
       forwarder === null
         ? transport.request(url, options)
-        : requestToProxy(forwarder, {
+        : startProxyRequest(forwarder, {
             ...options,
             path: `${url.origin}${url.pathname}${url.search}`,
             headers: { ...headers, host: url.host },
@@ -138,7 +138,7 @@ function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse
     outgoing.on('response', (response) => {
       const { statusCode: status = 0, headers: received } = response;
       textOf(response, bytesMax).then((text) => {
-        if (forwarder !== null && status === 407) reject(proxyRefused(forwarder, url.host, status));
+        if (forwarder !== null && status === 407) reject(proxyRefusedError(forwarder, url.host, status));
         else resolveResponse({ status, body: text, retryAfter: received['retry-after'] ?? null });
       }, fail);
     });
@@ -146,7 +146,7 @@ function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse
       const code = systemErrorCode(error);
       if (outgoing.reusedSocket && code === 'ECONNRESET') resolveResponse(null);
       else if (forwarder !== null && (code === 'ECONNREFUSED' || code === 'ENOTFOUND'))
-        reject(proxyUnreachable(forwarder, error));
+        reject(proxyUnreachableError(forwarder, error));
       else fail(error);
     });
     outgoing.end(body);
@@ -168,7 +168,8 @@ async function textOf(response: IncomingMessage, bytesMax: number): Promise<stri
 const checkedLookup: LookupFunction = (host, options, callback) => {
   resolve(host, options, (error, found, family) => {
     const addresses = typeof found === 'string' ? [found] : (found ?? []).map(({ address }) => address);
-    const metadata = error === null ? addresses.find((each) => isIP(each) !== 0 && isMetadataAddress(each)) : undefined;
+    const metadata =
+      error === null ? addresses.find((each) => isIP(each) !== 0 && isCloudMetadataAddress(each)) : undefined;
     callback(metadata === undefined ? error : metadataRefused(host), found, family);
   });
 };

@@ -12,7 +12,7 @@ import { TlsAcceptor } from './node-tls.ts';
 import { connectOverTls } from './node-tls-client.ts';
 import { NodeClientTlsContext, NodeTlsContext } from './node-tls-context.ts';
 import { connectSocketPath, listenSocketPath, type PrivateSockets } from './private-sockets.ts';
-import { requireUnsharedPort } from './shared-ports.ts';
+import { requirePortFreeOnOtherAddresses } from './shared-ports.ts';
 
 /**
  * The size of the default read buffer. Larger frames are read into the receiver's own buffer (`roomForNext`), which
@@ -111,7 +111,7 @@ async function listen(
   onSocket: (socket: Socket) => void,
   path: string | null = null,
 ): Promise<Listener> {
-  if (path === null) await requireUnsharedPort(options.host, options.port);
+  if (path === null) await requirePortFreeOnOtherAddresses(options.host, options.port);
   return new Promise((resolve, reject) => {
     const server = createServer({ pauseOnConnect: true, noDelay: true }, onSocket);
     server.once('error', (error) => reject(listenError(error, options)));

@@ -3,9 +3,9 @@
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { deferExtraAuthorities } from './extra-authorities.ts';
+import { deferExtraCaCertificates } from './extra-authorities.ts';
 import { readLockHolderPid } from './lock-file.ts';
-import { isRunning, lookUpProcess } from './process-table.ts';
+import { isProcessRunning, lookUpProcess } from './process-table.ts';
 import { hasStopSignal, freezeCommand } from './cooperative-freeze.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
 
@@ -67,7 +67,7 @@ export function nodeProcesses({ stopsBySignal = hasStopSignal } = {}): Processes
   return {
     pid: process.pid,
     spawn: (options) => spawnChild(options, stopsBySignal),
-    isAlive: isRunning,
+    isAlive: isProcessRunning,
     lockHolder: readLockHolderPid,
     commandLine: (pid) => lookUpProcess(pid)?.commandLine ?? null,
     signal: signalProcess,
@@ -79,7 +79,7 @@ function spawnChild(options: SpawnOptions, stopsBySignal: boolean): ChildProcess
   const output = options.outputFile === null ? 'ignore' : openSync(options.outputFile, 'a', 0o600);
   const child = spawn(process.execPath, [...engineFlags, options.script, ...options.args], {
     stdio: [stopsBySignal ? 'ignore' : 'pipe', output, output, 'ipc'],
-    env: { ...engineEnvironment, ...deferExtraAuthorities(process.env), ELECTRON_RUN_AS_NODE: '1' },
+    env: { ...engineEnvironment, ...deferExtraCaCertificates(process.env), ELECTRON_RUN_AS_NODE: '1' },
     // Use a separate process group, so that Ctrl-C reaches only the supervisor, which then shuts the brokers down
     // cleanly.
     detached: true,

@@ -23,13 +23,13 @@ export type NodeRuntimeOptions = {
 };
 
 export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
-  const turns = new EventLoopMonitor();
+  const eventLoopMonitor = new EventLoopMonitor();
   return {
-    clock: turns.watched(nodeClock()),
+    clock: eventLoopMonitor.watched(nodeClock()),
     random: nodeRandom(),
     disk: nodeDisk(),
     network: nodeNetwork({
-      onReceive: () => turns.begin(),
+      onReceive: () => eventLoopMonitor.begin(),
       ...(options.privateSockets === undefined ? {} : { privateSockets: options.privateSockets }),
     }),
     fatal: (error) => {
@@ -45,7 +45,7 @@ export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
       return {
         residentBytes: process.memoryUsage.rss(),
         cpuMs: (user + system) / 1000,
-        longestTurnMs: turns.longestMs,
+        longestTurnMs: eventLoopMonitor.longestMs,
       };
     },
   };

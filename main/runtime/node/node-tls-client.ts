@@ -7,7 +7,7 @@ import { NetworkError } from '../runtime.ts';
 import { addressAttemptOptions } from './address-attempts.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { connectionLostError, NodeConnection } from './node-connection.ts';
-import { loadTls, tlsErrorMessage, type NodeClientTlsContext } from './node-tls-context.ts';
+import { loadTlsModule, tlsErrorMessage, type NodeClientTlsContext } from './node-tls-context.ts';
 
 type Destination = Pick<ConnectOptions, 'host' | 'port' | 'timeoutMs'>;
 
@@ -19,7 +19,7 @@ export async function connectOverTls(where: ConnectOptions, { options }: NodeCli
   socket.destroy();
   throw new NetworkError(
     'handshake',
-    `${where.host}:${where.port} presented a certificate that was rejected: ${refusalOf(socket)}`,
+    `${where.host}:${where.port} presented a certificate that was rejected: ${certificateRejectionReason(socket)}`,
   );
 }
 
@@ -45,7 +45,7 @@ export function performTlsHandshake(
     try {
       const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...addressAttemptOptions(timeoutMs) };
       // The caller checks the certificate afterwards, so that it can report exactly why one was rejected.
-      socket = loadTls().connect({ host, port, ...name, ...options, rejectUnauthorized: false });
+      socket = loadTlsModule().connect({ host, port, ...name, ...options, rejectUnauthorized: false });
     } catch (error) {
       fail('handshake', `the certificate or key given here can't be used: ${tlsErrorMessage(error)}`, error);
       return;
@@ -68,7 +68,7 @@ export function performTlsHandshake(
  * error could crash the process.
  */
 export function wrapTlsSocket(socket: TLSSocket): Connection {
-  const connection = new EncryptedConnection(socket, lossOf);
+  const connection = new EncryptedConnection(socket, toNetworkError);
   // Start reading only in the next event-loop iteration, by which time the caller has attached its receivers to the
   // connection.
   setImmediate(() => socket.on('data', (chunk: Buffer) => connection.receive(chunk)));
@@ -116,7 +116,7 @@ function silentCloseError(): NetworkError {
  * Converts a socket error into a NetworkError. A TLS error counts as a handshake error, because in TLS 1.3 the server
  * rejects a client certificate only after the client's side of the handshake has completed.
  */
-function lossOf(error: Error): NetworkError {
+function toNetworkError(error: Error): NetworkError {
   const { code } = error as { code?: unknown };
   if (typeof code !== 'string' || !code.startsWith('ERR_SSL_')) return connectionLostError(error);
   return new NetworkError('handshake', `rejected by the server: ${tlsErrorMessage(error)}`, error);
@@ -129,7 +129,7 @@ const refusals: Readonly<Record<string, string>> = {
   INVALID_PURPOSE: 'it is a client certificate',
 };
 
-function refusalOf({ authorizationError }: TLSSocket): string {
+function certificateRejectionReason({ authorizationError }: TLSSocket): string {
   const code = String((authorizationError as { code?: unknown } | null)?.code ?? authorizationError);
   return refusals[code] ?? `it is not signed by a trusted authority (${code})`;
 }

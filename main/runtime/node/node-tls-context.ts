@@ -14,9 +14,9 @@ import {
   type TlsIdentity,
   type TlsSettings,
 } from '../tls.ts';
-import { hasDeferredAuthorities, readExtraAuthorities } from './extra-authorities.ts';
+import { hasDeferredCaCertificates, readExtraCaCertificates } from './extra-authorities.ts';
 
-export function loadTls(): typeof Tls {
+export function loadTlsModule(): typeof Tls {
   return process.getBuiltinModule('node:tls');
 }
 
@@ -82,7 +82,7 @@ export class NodeTlsContext implements TlsContext {
 /** Trusts the given authorities. Without any, trusts Node's bundled authorities and `NODE_EXTRA_CA_CERTS`. */
 function authorityOptions(trusted: string | null): Pick<SecureContextOptions, 'ca'> {
   if (trusted !== null) return { ca: trusted };
-  return hasDeferredAuthorities() ? { ca: [...loadTls().rootCertificates, ...readExtraAuthorities()] } : {};
+  return hasDeferredCaCertificates() ? { ca: [...loadTlsModule().rootCertificates, ...readExtraCaCertificates()] } : {};
 }
 
 function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
@@ -122,8 +122,8 @@ function checkParts({ identity, trusted }: Tls): void {
 
 /** Creates the secure context. Throws a TlsError that identifies the unusable key, certificate or cipher list. */
 function secureContext(options: SecureContextOptions, { identity, ciphers }: Tls): SecureContext {
-  const { createSecureContext } = loadTls();
-  const made = (tried: SecureContextOptions, part: TlsError['part']): SecureContext => {
+  const { createSecureContext } = loadTlsModule();
+  const createContext = (tried: SecureContextOptions, part: TlsError['part']): SecureContext => {
     try {
       return createSecureContext(tried);
     } catch (error) {
@@ -131,9 +131,9 @@ function secureContext(options: SecureContextOptions, { identity, ciphers }: Tls
     }
   };
   if (identity !== null) {
-    made({ ...identityOptions(identity), ca: [] }, 'certificate');
+    createContext({ ...identityOptions(identity), ca: [] }, 'certificate');
   }
-  return made(options, ciphers === null ? 'trusted' : 'ciphers');
+  return createContext(options, ciphers === null ? 'trusted' : 'ciphers');
 }
 
 function identityOptions(identity: TlsIdentity | null): SecureContextOptions {

@@ -8,7 +8,7 @@ import type { Connection } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { NodeConnection } from './node-connection.ts';
-import { loadTls, tlsErrorMessage, type NodeTlsContext } from './node-tls-context.ts';
+import { loadTlsModule, tlsErrorMessage, type NodeTlsContext } from './node-tls-context.ts';
 
 /** A client that does not complete its handshake in this time is disconnected. */
 const handshakeMsMax = 15_000;
@@ -37,9 +37,11 @@ export class TlsAcceptor {
   }
 
   #serverWith({ options }: NodeTlsContext): Server {
-    const server = loadTls().createServer({ ...options, handshakeTimeout: this.#timeoutMs });
+    const server = loadTlsModule().createServer({ ...options, handshakeTimeout: this.#timeoutMs });
     server.on('secureConnection', (socket) => this.#secured(socket));
-    server.on('tlsClientError', (error, socket) => this.#of(socket)?.failed(refusalOf(error, socket)));
+    server.on('tlsClientError', (error, socket) =>
+      this.#connectionOf(socket)?.failed(handshakeFailureReason(error, socket)),
+    );
     return server;
   }
 
@@ -63,19 +65,19 @@ export class TlsAcceptor {
   }
 
   #secured(socket: TLSSocket): void {
-    const connection = this.#of(socket);
+    const connection = this.#connectionOf(socket);
     if (connection === null) return void socket.destroy();
-    const shown = this.#clientAuth === 'none' ? undefined : socket.getPeerX509Certificate();
+    const presented = this.#clientAuth === 'none' ? undefined : socket.getPeerX509Certificate();
     // Like Java, reject an untrusted certificate even if certificates are optional.
-    if (shown !== undefined && !socket.authorized) return connection.failed(untrusted(socket));
-    connection.secured(socket, { certificate: shown?.raw ?? null });
+    if (presented !== undefined && !socket.authorized) return connection.failed(untrusted(socket));
+    connection.secured(socket, { certificate: presented?.raw ?? null });
   }
 
   /**
    * Returns the handshaking connection that a TLS socket belongs to. Prefers Node's private `_parent` link to the TCP
    * socket, because there is no public equivalent and the remote port may be unavailable after a failure.
    */
-  #of(socket: TLSSocket): NodeTlsConnection | null {
+  #connectionOf(socket: TLSSocket): NodeTlsConnection | null {
     const { _parent: raw } = socket as unknown as { _parent?: Socket | null };
     if (raw !== undefined && raw !== null) return this.#handshakes.get(raw) ?? null;
     const { remoteAddress, remotePort } = socket;
@@ -87,7 +89,7 @@ export class TlsAcceptor {
 }
 
 /** Returns the reason for a failed handshake, or null if the client simply disconnected. */
-function refusalOf(error: Error, socket: TLSSocket): string | null {
+function handshakeFailureReason(error: Error, socket: TLSSocket): string | null {
   const { code } = error as { code?: unknown };
   if (code !== 'ECONNRESET') return tlsErrorMessage(error);
   // `authorizationError` is set if the socket was destroyed because of its certificate.

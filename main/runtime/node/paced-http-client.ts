@@ -38,13 +38,16 @@ export class PacedHttpClient {
     const deadlineMs = this.#clock.monotonicMs() + throttleWaitMsMax;
     for (let attempt = 1; await limiter.acquire(deadlineMs); attempt++) {
       const response = await sendHttp({ ...request, connections: this.#connections });
-      const askedMs = parseRetryAfterMs(response.retryAfter, this.#clock.wallMs());
+      const retryAfterMs = parseRetryAfterMs(response.retryAfter, this.#clock.wallMs());
       // A 429 means that the request was not processed, so even a write can be repeated. A 503 gives no such guarantee.
       const isBrieflyDown =
-        response.status === 503 && request.method === 'GET' && askedMs !== null && askedMs <= throttleWaitMsMax;
+        response.status === 503 &&
+        request.method === 'GET' &&
+        retryAfterMs !== null &&
+        retryAfterMs <= throttleWaitMsMax;
       if (response.status !== 429 && !isBrieflyDown) return response;
-      limiter.block(askedMs ?? backoffMs * 2 ** (attempt - 1));
-      if (attempt === attemptsMax || (isBrieflyDown && this.#clock.monotonicMs() + askedMs > deadlineMs))
+      limiter.block(retryAfterMs ?? backoffMs * 2 ** (attempt - 1));
+      if (attempt === attemptsMax || (isBrieflyDown && this.#clock.monotonicMs() + retryAfterMs > deadlineMs))
         return response;
     }
     return { status: 429, body: '', retryAfter: String(Math.ceil(limiter.blockedForMs / 1000)) };

@@ -10,7 +10,7 @@ export function writePowerMark(path: string): void {
   const descriptor = openSync(path, 'a', 0o600);
   try {
     ftruncateSync(descriptor, 0);
-    writeSync(descriptor, markOf(descriptor) ?? '');
+    writeSync(descriptor, markContents(descriptor) ?? '');
   } finally {
     closeSync(descriptor);
   }
@@ -25,7 +25,7 @@ export function isPowerMarkValid(path: string): boolean {
     return false;
   }
   try {
-    const mark = markOf(descriptor);
+    const mark = markContents(descriptor);
     return mark !== null && readFileSync(descriptor, 'utf8') === mark;
   } finally {
     closeSync(descriptor);
@@ -36,18 +36,18 @@ export function isPowerMarkValid(path: string): boolean {
  * Returns the contents of the power mark file. They identify the current boot, the device and the file's inode, so that
  * a copy of the file is invalid.
  */
-function markOf(descriptor: number): string | null {
-  const run = runOfMachine();
+function markContents(descriptor: number): string | null {
+  const run = currentBootId();
   if (run === null) return null;
   const { dev, ino } = fstatSync(descriptor);
-  const connection = connectionOf(dev);
+  const connection = diskSequenceOf(dev);
   if (connection === null && process.platform === 'linux' && !isOnLocalFileSystem(descriptor)) return null;
   return `${run} ${dev}:${ino} ${connection ?? '-'}\n`;
 }
 
 let knownRun: string | null | undefined;
 
-function runOfMachine(): string | null {
+function currentBootId(): string | null {
   return (knownRun ??= readRun());
 }
 
@@ -65,12 +65,12 @@ function readRun(): string | null {
  * Returns Linux's disk sequence number for a device, which changes whenever the device is reattached. For a disk
  * partition, it returns the number of the whole disk. Returns null if the file system is not on a single block device.
  */
-function connectionOf(device: number): string | null {
+function diskSequenceOf(device: number): string | null {
   const major = (device >>> 8) & 0xfff;
   const minor = (device & 0xff) | ((device >>> 12) & 0xfff00);
-  for (const place of ['', '../']) {
+  for (const parent of ['', '../']) {
     try {
-      return readFileSync(`/sys/dev/block/${major}:${minor}/${place}diskseq`, 'latin1').trim();
+      return readFileSync(`/sys/dev/block/${major}:${minor}/${parent}diskseq`, 'latin1').trim();
     } catch {
       // The sysfs file does not exist, for example because this system is not Linux or the device is not a block
       // device.

@@ -10,10 +10,10 @@ export type ProcessEntry = {
 };
 
 /** Whether /proc is available. Never used on Windows, because under Wine /proc could belong to the Linux host. */
-const hasFiles = process.platform !== 'win32' && existsSync('/proc/self/stat');
+const hasProcFileSystem = process.platform !== 'win32' && existsSync('/proc/self/stat');
 
 /** Whether a process with this pid exists. A killed process that its parent has not reaped does not count. */
-export function isRunning(pid: number): boolean {
+export function isProcessRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
   } catch (error) {
@@ -40,7 +40,7 @@ function statFields(pid: number): string[] | null {
 
 /** Null if there is no /proc, the process has ended, or /proc hides it. */
 function readProcFile(name: string): string | null {
-  if (!hasFiles) return null;
+  if (!hasProcFileSystem) return null;
   try {
     return readFileSync(`/proc/${name}`, 'utf8');
   } catch {
@@ -50,7 +50,7 @@ function readProcFile(name: string): string | null {
 
 /** Returns null if there is no such process or the platform cannot look it up. */
 export function lookUpProcess(pid: number): ProcessEntry | null {
-  return hasFiles ? entryInFiles(pid) : lookUpProcessWithPs(pid);
+  return hasProcFileSystem ? entryInFiles(pid) : lookUpProcessWithPs(pid);
 }
 
 function entryInFiles(pid: number): ProcessEntry | null {
@@ -92,15 +92,15 @@ export function cachedProcessStartMs(pid: number): number | null {
 }
 
 function startedMsByPowerShell(pid: number): number | null {
-  const question = `(Get-Process -Id ${pid}).StartTime.ToUniversalTime().ToString('o')`;
+  const script = `(Get-Process -Id ${pid}).StartTime.ToUniversalTime().ToString('o')`;
   try {
-    const answer = execFileSync('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', question], {
+    const output = execFileSync('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], {
       encoding: 'utf8',
       windowsHide: true,
       timeout: 10_000,
       stdio: ['ignore', 'pipe', 'ignore'],
     });
-    const beganMs = Date.parse(answer.trim());
+    const beganMs = Date.parse(output.trim());
     return Number.isNaN(beganMs) ? null : beganMs;
   } catch {
     return null;

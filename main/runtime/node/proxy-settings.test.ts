@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { proxyFor } from './proxy-settings.ts';
+import { selectProxy } from './proxy-settings.ts';
 
-const proxyOf = (url: string, environment: NodeJS.ProcessEnv) => proxyFor(new URL(url), environment)?.host ?? null;
+const proxyOf = (url: string, environment: NodeJS.ProcessEnv) => selectProxy(new URL(url), environment)?.host ?? null;
 
 test('chooses the variable by protocol and prefers lower case', () => {
   const environment = { HTTPS_PROXY: 'a.example:1', https_proxy: 'http://b.example:2', HTTP_PROXY: 'c.example:3' };

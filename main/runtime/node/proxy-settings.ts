@@ -8,7 +8,7 @@ import { NetworkError } from '../runtime.ts';
 const proxyLoopback = '<-loopback>';
 
 /** Returns the proxy's URL, or null for a direct connection. Throws NetworkError if the variable is unusable. */
-export function proxyFor(url: URL, environment: NodeJS.ProcessEnv = process.env): URL | null {
+export function selectProxy(url: URL, environment: NodeJS.ProcessEnv = process.env): URL | null {
   const variable = (name: string): string => (environment[name.toLowerCase()] || environment[name] || '').trim();
   const name = url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
   const given = variable(name);
@@ -16,7 +16,7 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv = process.env)
   const exceptions = variable('NO_PROXY')
     .toLowerCase()
     .split(/[\s,;]+/);
-  const host = bareHost(url);
+  const host = normalizeHostName(url);
   const port = url.port || (url.protocol === 'https:' ? '443' : '80');
   if (isLoopback(host) && !exceptions.includes(proxyLoopback)) return null;
   if (exceptions.some((entry) => matchesException(entry, host, port))) return null;
@@ -27,7 +27,7 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv = process.env)
 }
 
 /** Returns the host name without the brackets of an IPv6 address or the trailing dot of an absolute name. */
-export function bareHost({ hostname }: URL): string {
+export function normalizeHostName({ hostname }: URL): string {
   return hostname.replaceAll(/^\[|\]$|\.$/g, '');
 }
 

@@ -7,17 +7,17 @@ import { unescape } from 'node:querystring';
 import type { Duplex } from 'node:stream';
 import type { ConnectionOptions } from 'node:tls';
 import { NetworkError } from '../runtime.ts';
-import { loadTls, tlsErrorMessage } from './node-tls-context.ts';
-import { bareHost } from './proxy-settings.ts';
+import { loadTlsModule, tlsErrorMessage } from './node-tls-context.ts';
+import { normalizeHostName } from './proxy-settings.ts';
 import { readTrustedCaCertificates } from './system-authorities.ts';
 
 const tunnelTimeoutMs = 10_000;
 
 /** Starts a request to the proxy itself, with the login from the proxy's URL. */
-export function requestToProxy(proxy: URL, options: RequestOptions): ClientRequest {
+export function startProxyRequest(proxy: URL, options: RequestOptions): ClientRequest {
   const login = Buffer.from(`${unescape(proxy.username)}:${unescape(proxy.password)}`).toString('base64');
   const headers = { ...options.headers, ...(proxy.username === '' ? {} : { 'proxy-authorization': `Basic ${login}` }) };
-  const host = bareHost(proxy);
+  const host = normalizeHostName(proxy);
   const complete = { ...options, host, port: proxy.port, headers };
   if (proxy.protocol === 'http:') return process.getBuiltinModule('node:http').request(complete);
   // Without a server name, Node would check the proxy's certificate against the Host header, which names the target.
@@ -31,7 +31,7 @@ export function createTunnelAgent(proxy: URL, options: AgentOptions, lookup: Loo
   const createConnection = (target: ConnectionOptions, done: (error: unknown, socket?: Duplex) => void): void => {
     const { host = '', port = 443 } = target;
     openTunnel(proxy, `${host.includes(':') ? `[${host}]` : host}:${port}`, lookup)
-      .then((socket) => loadTls().connect({ ...target, socket }))
+      .then((socket) => loadTlsModule().connect({ ...target, socket }))
       .then((socket) => done(null, socket), done);
   };
   return Object.assign(agent, { createConnection });
@@ -40,27 +40,27 @@ export function createTunnelAgent(proxy: URL, options: AgentOptions, lookup: Loo
 function openTunnel(proxy: URL, authority: string, lookup: LookupFunction): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const options = { method: 'CONNECT', path: authority, headers: { host: authority }, agent: false, lookup };
-    const request = requestToProxy(proxy, options);
+    const request = startProxyRequest(proxy, options);
     const timer = setTimeout(() => request.destroy(new Error(`no response in ${tunnelTimeoutMs} ms`)), tunnelTimeoutMs);
     request.on('error', (error) => {
       clearTimeout(timer);
-      reject(proxyUnreachable(proxy, error));
+      reject(proxyUnreachableError(proxy, error));
     });
     request.on('connect', ({ statusCode = 0 }, socket) => {
       clearTimeout(timer);
       if (statusCode >= 200 && statusCode < 300) return resolve(socket);
       socket.destroy();
-      reject(proxyRefused(proxy, authority, statusCode));
+      reject(proxyRefusedError(proxy, authority, statusCode));
     });
     request.end();
   });
 }
 
-export function proxyUnreachable({ host }: URL, cause: Error): NetworkError {
+export function proxyUnreachableError({ host }: URL, cause: Error): NetworkError {
   return new NetworkError('unreachable', `the proxy ${host} can't be reached: ${tlsErrorMessage(cause)}`, cause);
 }
 
-export function proxyRefused({ host }: URL, target: string, status: number): NetworkError {
+export function proxyRefusedError({ host }: URL, target: string, status: number): NetworkError {
   const reason =
     status === 407 ? `requires a valid login (http://user:password@${host})` : `returns ${status} for ${target}`;
   return new NetworkError('refused', `the proxy ${host} ${reason}`);

@@ -17,7 +17,11 @@ export type PortChecks = {
 const systemChecks: PortChecks = { platform: process.platform, isBound: isAddressBound };
 
 /** Call before listening on `host`. Throws 'address-in-use' if the port is held on a wildcard or loopback address. */
-export async function requireUnsharedPort(host: string, port: number, checks = systemChecks): Promise<void> {
+export async function requirePortFreeOnOtherAddresses(
+  host: string,
+  port: number,
+  checks = systemChecks,
+): Promise<void> {
   if (port === 0) return;
   // On Linux, check only ::1, which detects an IPv6-only listener on :: or ::1. Linux itself rejects all other
   // overlapping addresses. Checking a wildcard address would also report a conflict with a harmless listener on one

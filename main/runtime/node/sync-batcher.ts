@@ -8,9 +8,14 @@ import { release } from 'node:os';
 import { isDeviceBacked } from './file-systems.ts';
 
 /** The system call that syncs a single file. */
-type SyncAlone = (descriptor: number, done: (error: Error | null) => void) => void;
+type SyncOneFile = (descriptor: number, done: (error: Error | null) => void) => void;
 
-type Waiting = { readonly descriptor: number; readonly alone: SyncAlone; resolve(): void; reject(error: Error): void };
+type Waiting = {
+  readonly descriptor: number;
+  readonly alone: SyncOneFile;
+  resolve(): void;
+  reject(error: Error): void;
+};
 
 export type FileSystemSyncOperations = {
   /** Syncs the whole file system that contains the file. Resolves to false if that is unsupported or a write failed. */
@@ -20,12 +25,12 @@ export type FileSystemSyncOperations = {
 };
 
 /** The maximum number of concurrent individual file syncs, which equals the size of Node's thread pool. */
-const atOnceMax = 4;
+const concurrentSyncsMax = 4;
 /**
  * When at least this many file syncs are queued, the whole file system is synced instead. A file system sync spawns the
  * `sync` program, which blocks this process for a few milliseconds.
  */
-const manyMin = 200;
+const fileSystemSyncThreshold = 200;
 
 export class SyncBatcher {
   readonly #fileSystems: FileSystemSyncOperations;
@@ -39,22 +44,22 @@ export class SyncBatcher {
   }
 
   /** Syncs a file. The descriptor must stay open until the promise settles. */
-  sync(descriptor: number, alone: SyncAlone): Promise<void> {
+  sync(descriptor: number, alone: SyncOneFile): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ descriptor, alone, resolve, reject });
-      if (this.#runningCount < atOnceMax) this.#startNext();
+      if (this.#runningCount < concurrentSyncsMax) this.#startNext();
       // Defer, so that the batch includes every sync requested in this event-loop iteration.
-      else if (this.#waiting.length === manyMin) setImmediate(() => this.#startNext());
+      else if (this.#waiting.length === fileSystemSyncThreshold) setImmediate(() => this.#startNext());
     });
   }
 
   #startNext(): void {
     if (this.#isGathering) return;
-    if (this.#waiting.length >= manyMin && this.#mayGather) {
+    if (this.#waiting.length >= fileSystemSyncThreshold && this.#mayGather) {
       void this.#syncAll(this.#waiting.splice(0));
       return;
     }
-    while (this.#runningCount < atOnceMax) {
+    while (this.#runningCount < concurrentSyncsMax) {
       const next = this.#waiting.shift();
       if (next === undefined) return;
       this.#syncOne(next);

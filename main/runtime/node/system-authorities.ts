@@ -2,8 +2,8 @@
 // `NODE_EXTRA_CA_CERTS`, where companies add their own.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { readExtraAuthorities } from './extra-authorities.ts';
-import { loadTls } from './node-tls-context.ts';
+import { readExtraCaCertificates } from './extra-authorities.ts';
+import { loadTlsModule } from './node-tls-context.ts';
 
 /** The CA bundle locations that OpenSSL and Go search, used if Node cannot read the system store. */
 const files = [
@@ -16,10 +16,10 @@ const files = [
 
 /** Returns the authorities as PEM. They are read on every call, because the user may have just added one. */
 export function readTrustedCaCertificates(): string[] {
-  const tls = loadTls();
+  const tls = loadTlsModule();
   // Available since Node.js 22.15. It also reads the macOS keychain and the Windows certificate store.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };
-  return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? fromFile()), ...readExtraAuthorities()];
+  return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? fromFile()), ...readExtraCaCertificates()];
 }
 
 function fromFile(): string[] {

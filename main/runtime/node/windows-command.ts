@@ -22,13 +22,13 @@ const shellOptions = ['/d', '/s', '/c'];
 
 export function buildWindowsCommand(
   [file = '', ...args]: readonly string[],
-  surroundings: SearchEnvironment,
+  searchEnvironment: SearchEnvironment,
 ): WindowsCommand {
   // An explicit cmd.exe command line is passed through. The shell strips only the outer quotes.
   const [line, options] = [args.at(-1), args.slice(0, -1)];
   const isCommandLine = options.filter((option) => option !== '/v:on').join() === shellOptions.join();
   if (file === shell && line !== undefined && isCommandLine) return inShell(line, options);
-  const found = findProgram(file, surroundings);
+  const found = findProgram(file, searchEnvironment);
   if (!/\.(cmd|bat)$/i.test(found ?? file)) return { file, args, isVerbatim: false };
   return inShell(
     [escapeForShell(found ?? file), ...args.map((each) => escapeForShell(escapeForShell(quoted(each))))].join(' '),
@@ -50,8 +50,8 @@ function findProgram(file: string, { path, extensions, directory, exists }: Sear
   for (const folder of folders) {
     for (const ending of endings) {
       const name = `${file}${ending.toLowerCase()}`;
-      const place = folder !== '' ? `${folder}\\${name}` : isWhole ? name : `${directory}\\${name}`;
-      if (exists(place)) return place;
+      const candidate = folder !== '' ? `${folder}\\${name}` : isWhole ? name : `${directory}\\${name}`;
+      if (exists(candidate)) return candidate;
     }
   }
   return null;

@@ -55,17 +55,17 @@ export class SimulatedDiskView implements Disk {
   makeDirectory(path: string): string | null {
     this.#check(path, 'write');
     let directory = this.#disk.root;
-    let above = '';
+    let prefix = '';
     let first: string | null = null;
     for (const part of path.split('/').filter((each) => each !== '')) {
-      above += `/${part}`;
+      prefix += `/${part}`;
       let entry = directory.names.get(this.#disk.nameIn(directory, part));
       if (entry === undefined) {
         entry = new SimulatedDirectory();
         entry.modifiedMs = this.#user.clock.wallMs();
         directory.keepDurable();
         directory.names.set(part, entry);
-        first ??= above;
+        first ??= prefix;
       }
       if (entry.kind === 'file') throw new DiskError('exists', path, `${path}: ${part} is a file, not a directory`);
       directory = entry;
@@ -98,7 +98,7 @@ export class SimulatedDiskView implements Disk {
     const entry = this.#disk.find(from);
     if (entry === null) throw new DiskError('not-found', from, `${from} does not exist, so it can't become ${to}`);
     const target = this.#disk.find(to);
-    if (target === entry) return this.#spell(to);
+    if (target === entry) return this.#changeNameCase(to);
     if (target?.kind === 'directory' && (entry.kind === 'file' || target.names.size > 0)) {
       throw new DiskError('exists', to, `${to} is a directory that ${from} can't replace`);
     }
@@ -112,7 +112,7 @@ export class SimulatedDiskView implements Disk {
   }
 
   /** Handles a rename that changes only the case of a name. */
-  #spell(path: string): void {
+  #changeNameCase(path: string): void {
     const { directory, name } = this.#disk.parentOf(path);
     const entry = directory.names.get(name);
     const spelling = path.slice(path.lastIndexOf('/') + 1);

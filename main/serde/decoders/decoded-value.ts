@@ -1,6 +1,6 @@
 // Converts a value read from a binary format to the `Decoded` form that the message list and filters use. Pure.
 
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { SchemaProblem } from '../schemas/byte-reader.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { jsonOfValue } from '../schemas/value-json.ts';
@@ -24,7 +24,7 @@ export function decodeOrFallBackToHex(
   } catch (error) {
     if (!(error instanceof SchemaProblem || error instanceof InvalidSchema)) throw error;
     const problem = isCut ? `only its first ${bytes.length} bytes are loaded` : error.message;
-    return { text: hexOf(bytes), kind: 'hex', problem };
+    return { text: encodeHex(bytes), kind: 'hex', problem };
   }
 }
 

@@ -1,7 +1,7 @@
 // Built-in decoders that turn bytes into readable text. A decoder that fails reports the reason instead of guessing.
 // Pure.
 
-import { base64Of, bytesOfBase64, hexOf, readableText, utf8Of } from '../../core/bytes.ts';
+import { encodeBase64, decodeBase64, encodeHex, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
 import { indentJson, isJson, unescapeUnicode } from '../json/exact-json.ts';
 
 /** Length of Confluent's framing: a zero byte and the 4-byte schema id. */
@@ -65,7 +65,7 @@ export function decode(bytes: Uint8Array, decoder: DecoderName, isCut = false): 
     case 'auto':
       return automatic(bytes, isCut);
     case 'text': {
-      const text = utf8Of(bytes, isCut);
+      const text = decodeUtf8(bytes, isCut);
       return text === null ? failed(bytes, 'not UTF-8 text') : { text, kind: 'text', problem: null };
     }
     case 'windows-1252':
@@ -81,18 +81,18 @@ export function decode(bytes: Uint8Array, decoder: DecoderName, isCut = false): 
       return fixed(bytes, 8, 'double', (view) => String(view.getFloat64(0)));
     case 'uuid':
       return fixed(bytes, 16, 'uuid', () =>
-        hexOf(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5'),
+        encodeHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5'),
       );
     case 'hex':
-      return { text: hexOf(bytes), kind: 'hex', problem: null };
+      return { text: encodeHex(bytes), kind: 'hex', problem: null };
     case 'base64':
-      return { text: base64Of(bytes), kind: 'base64', problem: null };
+      return { text: encodeBase64(bytes), kind: 'base64', problem: null };
   }
 }
 
 /** Tries text and JSON first, then an integer if there are 4 or 8 bytes, and falls back to hex. */
 function automatic(bytes: Uint8Array, isCut: boolean): Decoded {
-  const text = readableText(bytes, isCut);
+  const text = decodeIfReadableText(bytes, isCut);
   if (text !== null) return { text, kind: /^\s*[[{]/.test(text) && isJson(text) ? 'json' : 'text', problem: null };
   const framed = framedJson(bytes, isCut);
   if (framed !== null) return framed;
@@ -104,7 +104,7 @@ function automatic(bytes: Uint8Array, isCut: boolean): Decoded {
 function json(bytes: Uint8Array, isCut: boolean): Decoded {
   const framed = framedJson(bytes, isCut);
   if (framed !== null) return framed;
-  const text = utf8Of(bytes, isCut);
+  const text = decodeUtf8(bytes, isCut);
   if (text === null) return failed(bytes, 'not UTF-8 text');
   try {
     JSON.parse(text);
@@ -126,7 +126,7 @@ export function schemaIdOf(bytes: Uint8Array): number | null {
 /** Decodes JSON that follows a zero byte and a schema id, as Confluent's JSON Schema serializers write it. */
 function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
   if (bytes[0] !== 0 || bytes.length <= framingBytes) return null;
-  const text = readableText(bytes.subarray(framingBytes), isCut);
+  const text = decodeIfReadableText(bytes.subarray(framingBytes), isCut);
   if (text === null || !/^\s*[[{"]/.test(text)) return null;
   const isWholeJson = isJson(text);
   if (!isWholeJson && !isCut) return null;
@@ -144,7 +144,7 @@ function fixed(bytes: Uint8Array, length: number, kind: DecoderName, read: (view
 }
 
 function failed(bytes: Uint8Array, problem: string): Decoded {
-  return { text: hexOf(bytes), kind: 'hex', problem };
+  return { text: encodeHex(bytes), kind: 'hex', problem };
 }
 
 export type EncoderName = 'text' | 'hex' | 'base64' | 'int32' | 'int64';
@@ -161,7 +161,7 @@ export function encode(text: string, encoder: EncoderName): Uint8Array {
     }
     case 'base64':
       try {
-        return bytesOfBase64(text.trim());
+        return decodeBase64(text.trim());
       } catch {
         throw new Error('This is not Base64.');
       }

@@ -1,6 +1,6 @@
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createValueGenerator } from '../generator/value-generator.ts';
 import { createMessageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
@@ -11,7 +11,7 @@ import { findDecoder, type SavedSchema } from './schema-decoders.ts';
 const decoded = (hex: string, id = 'auto') => findDecoder(id, []).decode(Buffer.from(hex, 'hex'));
 const withSchema = (kind: SavedSchema['kind'], text: string, hex: string) =>
   findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
-const hexOfText = (text: string): string => hexOf(Buffer.from(text));
+const hexOfText = (text: string): string => encodeHex(Buffer.from(text));
 
 // Python's msgpack and cbor2 wrote these bytes.
 test.each([
@@ -74,7 +74,7 @@ test('refuses endless nesting and array lengths that the bytes cannot hold', () 
 
 test.each([4, 5, 6, 7, 8, 16, 32])('rarely mistakes %i random bytes for a structured format', (length) => {
   const random = seededRandom('formats', length);
-  const guesses = Array.from({ length: 2000 }, () => decoded(hexOf(random.bytes(length))));
+  const guesses = Array.from({ length: 2000 }, () => decoded(encodeHex(random.bytes(length))));
   expect(guesses.filter(({ value }) => value !== undefined).length).toBeLessThan(10);
 });
 
@@ -84,8 +84,10 @@ const note = 'AWS Glue schema version b7b4a7f0-9c96-4e4a-a687-fb5de9ef0c63';
 test('decodes JSON in Glue’s framing, compressed or not', () => {
   const text = '{"id":7,"city":"Oslo"}';
   expect(decoded(`0300${uuid}${hexOfText(text)}`)).toMatchObject({ text, note });
-  expect(decoded(`0305${uuid}${hexOf(deflateSync(text))}`)).toMatchObject({ text, note });
-  expect(decoded(`0305${uuid}${hexOf(deflateSync(Buffer.alloc(20_000_000)))}`).problem).toContain('more than 16 MB');
+  expect(decoded(`0305${uuid}${encodeHex(deflateSync(text))}`)).toMatchObject({ text, note });
+  expect(decoded(`0305${uuid}${encodeHex(deflateSync(Buffer.alloc(20_000_000)))}`).problem).toContain(
+    'more than 16 MB',
+  );
 });
 
 test('decodes Avro and Protobuf in Glue’s framing with a pasted schema, and asks for it otherwise', () => {
@@ -122,7 +124,7 @@ const valuesOf = (value: unknown): readonly unknown[] => (value instanceof Map ?
 
 function expectWritable(schema: WriterSchema, json: string, hex: string): void {
   const writer = createMessageWriter(schema).writing(null);
-  expect(hexOf(writeJson(writer, json))).toBe(hex);
+  expect(encodeHex(writeJson(writer, json))).toBe(hex);
   expect(() => writer.write(createValueGenerator(schema, null)(seededRandom('connect')))).not.toThrow();
 }
 
@@ -140,7 +142,7 @@ test('decodes and encodes Debezium’s decimals and dates in Avro', () => {
   ];
   const schema = { kind: 'AVRO', text: JSON.stringify({ type: 'record', name: 'Value', fields }) } as const;
   const raw = '{"price":9.5,"qty":{"scale":1,"value":"0x7d"},"born":19948,"changed":1723542120000000}';
-  const hex = hexOf(writeJson(createMessageWriter(schema).writing(null), raw));
+  const hex = encodeHex(writeJson(createMessageWriter(schema).writing(null), raw));
   const { text, value } = withSchema('avro', schema.text, hex);
   expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
   expectWritable(schema, row, hex);

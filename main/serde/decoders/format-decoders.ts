@@ -1,6 +1,6 @@
 // Decoders for binary formats that need no schema, and their automatic detection. Pure.
 
-import { hexOf, readableText, utf8Of } from '../../core/bytes.ts';
+import { encodeHex, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
 import { JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
 import { SchemaProblem } from '../schemas/byte-reader.ts';
 import { decodeOrFallBackToHex } from './decoded-value.ts';
@@ -53,10 +53,10 @@ export function decodeGlue(bytes: Uint8Array): Decoded {
     const { payload, note } = parseGlueFraming(bytes);
     const json = decode(payload, 'json');
     if (json.problem === null) return { ...json, note };
-    return { text: hexOf(bytes), kind: 'hex', problem: `it needs ${note}. Paste that schema to decode it` };
+    return { text: encodeHex(bytes), kind: 'hex', problem: `it needs ${note}. Paste that schema to decode it` };
   } catch (error) {
     if (!(error instanceof SchemaProblem)) throw error;
-    return { text: hexOf(bytes), kind: 'hex', problem: error.message };
+    return { text: encodeHex(bytes), kind: 'hex', problem: error.message };
   }
 }
 
@@ -102,7 +102,7 @@ export function guessWindowedKey(bytes: Uint8Array, decodeKey: (key: Uint8Array)
 }
 
 function plainKey(bytes: Uint8Array): Decoded | null {
-  const isKey = bytes.length === 4 || bytes.length === 8 || Boolean(readableText(bytes));
+  const isKey = bytes.length === 4 || bytes.length === 8 || Boolean(decodeIfReadableText(bytes));
   return isKey ? decode(bytes, 'auto') : null;
 }
 
@@ -119,7 +119,7 @@ function windowedValue({ window }: WindowedKey, { value, kind, text }: Decoded):
 }
 
 function jsonOf(bytes: Uint8Array): Json {
-  const text = utf8Of(bytes);
+  const text = decodeUtf8(bytes);
   if (text === null) throw new SchemaProblem('not UTF-8 text');
   return parsed(text);
 }

@@ -1,7 +1,7 @@
 // Decodes messages with the registry schema that their Confluent framing (a zero byte and the schema id) or their
 // schema header identifies. Pure: the caller looks the schemas up.
 
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { decode, type Decoded, framingBytes } from './decoders.ts';
 import { guessWindowedKey } from './format-decoders.ts';
 import { type Decoder, resolveDecoderChoice } from './schema-decoders.ts';
@@ -90,7 +90,7 @@ function guessLong(bytes: Uint8Array, reason: string): Decoded {
 }
 
 function asHex(bytes: Uint8Array, problem: string): Decoded {
-  return { text: hexOf(bytes), kind: 'hex', problem };
+  return { text: encodeHex(bytes), kind: 'hex', problem };
 }
 
 const compiledByObject = new WeakMap<RegisteredSchema, Decoder>();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { createMessageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
 import { detectSchemaLanguage } from '../schemas/schema-files.ts';
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
@@ -10,7 +10,7 @@ function decoded(kind: SavedSchema['kind'], text: string, hex: string) {
 }
 
 function written(schema: WriterSchema, json: string): string {
-  return hexOf(writeJson(createMessageWriter(schema).writing(null), json));
+  return encodeHex(writeJson(createMessageWriter(schema).writing(null), json));
 }
 
 test('accepts whitespace and comments around the dots of a Protobuf name', () => {

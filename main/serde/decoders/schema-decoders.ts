@@ -2,7 +2,7 @@
 // (a zero byte, the schema id and, for Protobuf, the message indexes), which most Avro and Protobuf producers write.
 // Pure.
 
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { decode, type Decoded, decoderLabels, decoderNames, framingBytes, schemaIdOf } from './decoders.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { createAvroReader, createBranchNamingAvroReader } from '../schemas/avro/avro-reader.ts';
@@ -127,7 +127,7 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
     const problem = `the schema ${schema.name} can’t be used: ${error.message}`;
-    return (bytes) => ({ text: hexOf(bytes), kind: 'hex', problem });
+    return (bytes) => ({ text: encodeHex(bytes), kind: 'hex', problem });
   }
 }
 

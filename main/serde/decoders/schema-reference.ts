@@ -1,6 +1,6 @@
 // Finds the registry schema that a key or value refers to, in its Confluent framing or in its schema header. Pure.
 
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { framingBytes, schemaIdOf } from './decoders.ts';
 
 export type RecordPart = 'key' | 'value';
@@ -32,7 +32,7 @@ export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null):
 /** Returns null if the header does not contain a GUID. */
 export function guidOf(header: Uint8Array): string | null {
   if (header[0] !== 1 || header.length <= guidBytes) return null;
-  const digits = hexOf(header.subarray(1, 1 + guidBytes));
+  const digits = encodeHex(header.subarray(1, 1 + guidBytes));
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }
 

@@ -1,7 +1,7 @@
 // Generates messages from a plan that describes keys, values and the key distribution. Each message depends only on the
 // seed and its index, so that a run can be repeated or resumed. Pure.
 
-import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { encodeUtf8 } from '../../core/bytes.ts';
 import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { addConfluentFraming } from '../schemas/framing.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
@@ -72,7 +72,7 @@ export function createMessageGenerator(
     // Derive the key field from the key number, so that it is identical in all messages with that key.
     const own = memberOf(makeValue(randomOfKey(), null).value, key.field);
     const value = own === undefined || !isObject(made.value) ? made.value : new Map([...made.value, [key.field, own]]);
-    return { key: own === undefined || own === null ? null : bytesOfUtf8(textOf(own)), value: made.bytes(value) };
+    return { key: own === undefined || own === null ? null : encodeUtf8(textOf(own)), value: made.bytes(value) };
   };
 }
 
@@ -99,7 +99,7 @@ function partMaker(plan: KeyOrValuePlan, name = ''): MakePart {
   if (plan.kind === 'template') {
     return (random, key) => ({
       value: fillTemplate(plan.template, random, key),
-      bytes: (value) => bytesOfUtf8(textOf(value)),
+      bytes: (value) => encodeUtf8(textOf(value)),
     });
   }
   const generate = createValueGenerator(plan.schema, plan.message, name);
@@ -111,7 +111,7 @@ function partMaker(plan: KeyOrValuePlan, name = ''): MakePart {
 }
 
 function plainKey(number: number): ReturnType<MakePart> {
-  return { value: `key-${number + 1}`, bytes: (value) => bytesOfUtf8(textOf(value)) };
+  return { value: `key-${number + 1}`, bytes: (value) => encodeUtf8(textOf(value)) };
 }
 
 function keyNumber({ keyCount, skew }: MessagePlan, random: Random): number {

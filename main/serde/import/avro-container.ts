@@ -1,6 +1,6 @@
 // Converts an Avro object container file to JSON Lines, one block at a time.
 
-import { base64Of, bytesOfUtf8, hexOf } from '../../core/bytes.ts';
+import { encodeBase64, encodeUtf8, encodeHex } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { decodeSnappyBlock, readSnappyBlockHeader } from '../../core/snappy-block.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
@@ -60,18 +60,18 @@ export async function* avroAsJsonLines(input: ByteQueue): AsyncGenerator<Uint8Ar
       const block = await input.read(size);
       const marker = await input.read(syncBytes);
       if (marker.length < syncBytes) throw new UnreadableFile(damaged(`it ends inside ${place}`));
-      if (hexOf(marker) !== sync) throw new UnreadableFile(damaged(`${place} has no sync marker`));
+      if (encodeHex(marker) !== sync) throw new UnreadableFile(damaged(`${place} has no sync marker`));
       const reader = new ByteReader(await decompress(block));
       for (let index = 0; index < count; index++) {
         place = `record ${++record}`;
         text += `${jsonOfValue(withBase64(read(reader), bytesFields))}\n`;
         if (text.length < chunkCharacters) continue;
-        yield bytesOfUtf8(text);
+        yield encodeUtf8(text);
         text = '';
       }
       if (reader.left > 0) reader.fail(`${reader.left} bytes follow it in its block`);
     }
-    yield bytesOfUtf8(text);
+    yield encodeUtf8(text);
   } catch (cause) {
     if (cause instanceof SchemaProblem) throw new UnreadableFile(damaged(`${place}, ${cause.message}`), { cause });
     if (!(cause instanceof InvalidSchema)) throw cause;
@@ -90,9 +90,9 @@ async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompres
       metadata.set(reader.text(take('a name'), 'a name'), take('a value'));
     }
   }
-  const sync = hexOf(reader.take(syncBytes, 'the sync marker'));
+  const sync = encodeHex(reader.take(syncBytes, 'the sync marker'));
   await input.read(reader.at);
-  const codec = reader.text(metadata.get('avro.codec') ?? bytesOfUtf8('null'), 'the codec');
+  const codec = reader.text(metadata.get('avro.codec') ?? encodeUtf8('null'), 'the codec');
   const decompress = codecs.get(codec);
   if (decompress === undefined) {
     throw new UnreadableFile(
@@ -123,7 +123,7 @@ function withBase64(value: unknown, fields: readonly string[]): unknown {
     const members = value as Members;
     const hex = members.get(name);
     const bytes = typeof hex === 'string' ? bytesOfHexText(hex) : null;
-    if (bytes !== null) members.set(name, { base64: base64Of(bytes) });
+    if (bytes !== null) members.set(name, { base64: encodeBase64(bytes) });
   }
   return value;
 }

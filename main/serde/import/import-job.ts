@@ -1,7 +1,7 @@
 // The import worker's two passes over a file. The first counts records and finds invalid rows, and the second yields
 // batches to produce. Only the counts, the first rows and the first errors stay in memory.
 
-import { base64Of, hexOf, readableText } from '../../core/bytes.ts';
+import { encodeBase64, encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { findSchemaHeader, type RecordPart, schemaReferenceOf } from '../decoders/schema-reference.ts';
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
@@ -120,8 +120,8 @@ function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, ind
 /** Formats a key or value for the preview, truncated to fit a cell. */
 export function previewText(bytes: Uint8Array | null): string | null {
   if (bytes === null) return null;
-  const text = readableText(bytes);
-  return text === null ? hexOf(bytes.subarray(0, shownCharacters / 2)) : text.slice(0, shownCharacters);
+  const text = decodeIfReadableText(bytes);
+  return text === null ? encodeHex(bytes.subarray(0, shownCharacters / 2)) : text.slice(0, shownCharacters);
 }
 
 /** A batch of records to produce, with each record's row index and line number in the file. */
@@ -159,7 +159,7 @@ export async function* readBatches(
   const framed = new Map<number, DecodedJson>();
   const portion = (): ImportBatch => {
     const { count } = packer;
-    const records = base64Of(packer.take());
+    const records = encodeBase64(packer.take());
     const batch = { records, indexes: indexes.slice(0, count), lines: lines.slice(0, count), framed: new Map(framed) };
     framed.clear();
     return batch;

@@ -1,7 +1,7 @@
 // Maps file rows to Kafka records. The columns for key, value and other parts are guessed, and the user can override
 // them. Text is encoded without modification. Pure.
 
-import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { encodeUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
 import {
   decodedOfJson,
@@ -12,7 +12,7 @@ import {
   RecordTextError,
   type RecordHeader,
 } from '../records/record-text.ts';
-import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
+import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import {
   isRecordFieldName,
   wholeLineColumn,
@@ -121,8 +121,8 @@ export function toRecord(
   const bytes = (column: string | null, isSkipped: boolean): Uint8Array | null => {
     if (column === null) return null;
     if (isSkipped && (column === wholeLineColumn || column === wholeRowColumn)) return something;
-    if (column === wholeLineColumn) return bytesOfUtf8(isJsonText ? onOneLine(row.text) : row.text);
-    if (column === wholeRowColumn) return bytesOfUtf8(rowAsJson(row));
+    if (column === wholeLineColumn) return encodeUtf8(isJsonText ? onOneLine(row.text) : row.text);
+    if (column === wholeRowColumn) return encodeUtf8(rowAsJson(row));
     const cell = row.cells.get(column);
     if (cell === undefined) {
       if (isJsonText && isRecordFieldName(column) && isPlacedRecord(row)) return null;
@@ -131,7 +131,7 @@ export function toRecord(
     if (cell === null || (isJsonText && cell === 'null')) return null;
     if (isSkipped) return something;
     if (isJsonText) return bytesOfJson(onOneLine(cell));
-    if (!layout.isExport) return bytesOfUtf8(cell);
+    if (!layout.isExport) return encodeUtf8(cell);
     return layout.table.columns.includes('timestampType') ? bytesOfCell(cell) : bytesOfLegacyCell(cell);
   };
   const plain = (column: string | null): string | null => {
@@ -199,7 +199,7 @@ function momentIn(cell: string | null, order: DateOrder | null, isKafkasOwn: boo
   // Exports prefix long numbers with an apostrophe, so that spreadsheets do not round them.
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
-  const moment = isKafkasOwn && /^-?\d+$/.test(text) ? timestampOf(text) : parseImportTime(text, order);
+  const moment = isKafkasOwn && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportTime(text, order);
   if (moment === 'unclear')
     throw new RecordTextError(`"${text}" is ambiguous: choose whether the day or the month comes first`);
   if (moment === null) throw new RecordTextError(`"${text}" is not a time`);
@@ -220,7 +220,7 @@ function headersOf(text: string | null): readonly RecordHeader[] {
   return json.split(',').map((pair) => {
     const colon = pair.indexOf(':');
     if (colon < 0) throw new RecordTextError(`"${pair}" is not a header: name:value is expected`);
-    return { key: pair.slice(0, colon), value: bytesOfUtf8(pair.slice(colon + 1)) };
+    return { key: pair.slice(0, colon), value: encodeUtf8(pair.slice(colon + 1)) };
   });
 }
 

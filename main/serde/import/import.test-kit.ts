@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { isoTime } from '../../core/iso-time.ts';
+import { formatIsoTime } from '../../core/iso-time.ts';
 import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
 import { scanFile, readBatches, type ScanResult } from './import-job.ts';
 import type { FileChoices, ImportSource } from './read-file.ts';
@@ -43,7 +43,7 @@ export async function importedTextRecords(
     key: text(key),
     value: text(value),
     ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers.map((h) => [h.key, text(h.value) ?? ''])) }),
-    ...(timestamp === null ? {} : { at: isoTime(Number(timestamp)) ?? '' }),
+    ...(timestamp === null ? {} : { at: formatIsoTime(Number(timestamp)) ?? '' }),
   }));
 }
 

@@ -1,7 +1,7 @@
 // Masks Avro binary data. It walks the bytes with the writer's schema and re-encodes only the masked scalars, so every
 // other field keeps its exact bytes, and unions keep their branch. Pure.
 
-import { bytesOfUtf8, hexOf } from '../../core/bytes.ts';
+import { encodeUtf8, encodeHex } from '../../core/bytes.ts';
 import { resolveType, type AvroCollectionType, type AvroType, type FixedType } from '../schemas/avro/avro-types.ts';
 import { isVariableDecimal, logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
@@ -92,7 +92,7 @@ class AvroMasker {
       case 'string': {
         const text = reader.text(this.#readBytes(), 'a string');
         const masked = field.isUntouched ? text : this.#maskString(type, text, field);
-        return masked === text && !field.masks ? keep() : this.#writeBytes(bytesOfUtf8(masked));
+        return masked === text && !field.masks ? keep() : this.#writeBytes(encodeUtf8(masked));
       }
     }
   }
@@ -114,7 +114,7 @@ class AvroMasker {
           const bytes = this.#readBytes();
           const key = reader.text(bytes, 'a key');
           item = field.child(key);
-          this.#writeBytes(field.masks && item.masks ? bytesOfUtf8(maskText(this.#masks, key)) : bytes);
+          this.#writeBytes(field.masks && item.masks ? encodeUtf8(maskText(this.#masks, key)) : bytes);
         }
         this.#value(items, item, depth + 1);
       }
@@ -139,7 +139,7 @@ class AvroMasker {
   #maskFixed(type: FixedType, bytes: Uint8Array): Uint8Array {
     const logical = logicalTypeOf(type);
     if (logical?.kind === 'uuid') {
-      const uuid = hexOf(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+      const uuid = encodeHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
       return bytesOfHexText(`0x${maskUuid(this.#masks, uuid).replaceAll('-', '')}`) ?? this.#masks.bytes(bytes);
     }
     if (logical?.kind !== 'decimal') return this.#masks.bytes(bytes);

@@ -1,7 +1,7 @@
 // Masks JSON by replacing scalars in its text. Everything else keeps its exact characters, including long numbers, white
 // space, the order of members and duplicate names. Pure.
 
-import { bytesOfUtf8, utf8Of } from '../../core/bytes.ts';
+import { encodeUtf8, decodeUtf8 } from '../../core/bytes.ts';
 import { isJson } from '../json/exact-json.ts';
 import { endOfString } from '../json/json-extent.ts';
 import type { FieldCursor } from './field-cursor.ts';
@@ -104,7 +104,7 @@ export function maskString(masks: ValueMasks, text: string, field: FieldCursor):
 
 /** Masks a bytes field of any format. Like a string, it may hold JSON. */
 export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: FieldCursor): Uint8Array {
-  const text = utf8Of(bytes);
-  if (text !== null && startsLikeJson(text)) return bytesOfUtf8(maskString(masks, text, field));
+  const text = decodeUtf8(bytes);
+  if (text !== null && startsLikeJson(text)) return encodeUtf8(maskString(masks, text, field));
   return field.masks ? masks.bytes(bytes) : bytes;
 }

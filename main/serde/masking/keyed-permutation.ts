@@ -3,7 +3,7 @@
 // A hash would map some different inputs to the same output. With short keys that happens often, and compaction would
 // then delete records and joins would mix them up. A permutation cannot collide.
 
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import type { Random } from '../generator/field-values.ts';
 
 /** A pseudorandom function that depends on the secret, such as HMAC-SHA256. It returns 32 bytes. */
@@ -29,7 +29,7 @@ export class KeyedPermutation {
     if (size <= 1n) return value;
     if (size > permutedSizeMax) {
       const bytes = this.random(`${domain} ${value}`).bytes(size.toString(16).length + 8);
-      return (value + 1n + (BigInt(`0x${hexOf(bytes)}`) % (size - 1n))) % size;
+      return (value + 1n + (BigInt(`0x${encodeHex(bytes)}`) % (size - 1n))) % size;
     }
     const side = BigInt(Math.ceil(Math.sqrt(Number(size)))) + 1n;
     const label = `${domain} ${size}`;
@@ -46,7 +46,7 @@ export class KeyedPermutation {
 
   /** Returns a random sequence that depends only on the secret and the seed. */
   random(seed: string): Random {
-    const key = hexOf(this.#hash(`seed ${seed}`));
+    const key = encodeHex(this.#hash(`seed ${seed}`));
     let block: Uint8Array = new Uint8Array();
     let [at, blocks] = [0, 0];
     const byte = (): number => {

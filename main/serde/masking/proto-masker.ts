@@ -3,7 +3,7 @@
 //
 // Paths name fields as the Messages screen shows them: wrappers, Struct, Value and Any add no segment of their own.
 
-import { utf8Of } from '../../core/bytes.ts';
+import { decodeUtf8 } from '../../core/bytes.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
 import { ByteWriter } from '../schemas/byte-writer.ts';
 import { bytesOfInteger, integerOfBytes } from '../schemas/decimals.ts';
@@ -134,7 +134,10 @@ export class ProtoMasker {
       return true;
     };
     if (type.fullName === 'google.protobuf.Any') {
-      const [url, value] = [utf8Of(contentsOf(last(1, lengthDelimited))) ?? '', contentsOf(last(2, lengthDelimited))];
+      const [url, value] = [
+        decodeUtf8(contentsOf(last(1, lengthDelimited))) ?? '',
+        contentsOf(last(2, lengthDelimited)),
+      ];
       if (value.length === 0) return replace(2, value);
       const packed = this.#types.known(url.slice(url.lastIndexOf('/') + 1));
       if (packed === null) throw new Unmaskable('has an Any field whose type its schema does not declare');

@@ -1,6 +1,6 @@
 // Masks the scalars and enums of Protobuf, and the well-known messages that represent one time or decimal. Pure.
 
-import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { encodeUtf8 } from '../../core/bytes.ts';
 import type { ByteReader } from '../schemas/byte-reader.ts';
 import type { ByteWriter } from '../schemas/byte-writer.ts';
 import { dayNanoseconds, isoOfNanoseconds, parseDateTime } from '../schemas/date-times.ts';
@@ -31,7 +31,7 @@ export function maskProtoScalar(
       const bytes = readLengthDelimited(reader);
       const text = reader.text(bytes, 'a string');
       const masked = maskString(masks, text, field);
-      return writeLengthDelimited(out, masked === text ? bytes : bytesOfUtf8(masked));
+      return writeLengthDelimited(out, masked === text ? bytes : encodeUtf8(masked));
     }
     case 'bytes':
       return writeLengthDelimited(out, maskBytes(masks, readLengthDelimited(reader), field));

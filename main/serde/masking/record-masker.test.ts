@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { encodeUtf8 } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { decodeWithSchema, type RegisteredSchema } from '../decoders/registry-decoder.ts';
 import { createValueGenerator } from '../generator/value-generator.ts';
@@ -38,7 +38,7 @@ function tryMask(masker: RecordMasker, record: Partial<RecordContents>, schema?:
 }
 
 const maskPlain = (masker: RecordMasker, text: string): string =>
-  textOf(mask(masker, { value: bytesOfUtf8(text) }).value);
+  textOf(mask(masker, { value: encodeUtf8(text) }).value);
 
 function encode(schema: Schema, json: string): Uint8Array {
   const writer = createMessageWriter(schema).writing(null);
@@ -181,7 +181,7 @@ test('equal values get equal masks in every format, and another secret gives oth
   }
   const long = Buffer.alloc(8);
   long.writeBigInt64BE(4711n);
-  expect(textOf(mask(masker, { key: bytesOfUtf8('4711') }).key)).toBe(plain.get('/number'));
+  expect(textOf(mask(masker, { key: encodeUtf8('4711') }).key)).toBe(plain.get('/number'));
   expect(String(Buffer.from(mask(masker, { key: long }).key ?? []).readBigInt64BE())).toBe(plain.get('/number'));
   expect(`"${maskPlain(maskerOf(allExcept(), 'other'), 'ada@example.com')}"`).not.toBe(plain.get('/email'));
 });
@@ -220,8 +220,8 @@ test.each([
 test('masks headers, except for those that name the schema', () => {
   const framed = encode(customerProto, '{"id":"customer-one"}');
   const headers = [
-    { key: 'user.email', value: bytesOfUtf8('ada@example.com') },
-    { key: 'trace', value: bytesOfUtf8('t-1') },
+    { key: 'user.email', value: encodeUtf8('ada@example.com') },
+    { key: 'trace', value: encodeUtf8('t-1') },
     { key: '__value_schema_id', value: framed.subarray(0, 6) },
   ];
   const masked = mask(maskerOf(allExcept('headers.trace')), { value: framed.subarray(6), headers }, customerProto);
@@ -244,13 +244,13 @@ test('masks the keys of a masked map', () => {
   expect(masked[0]).not.toContain('ada@');
 });
 
-const framedText = (text: string): Uint8Array => addConfluentFraming(7, null, bytesOfUtf8(text));
+const framedText = (text: string): Uint8Array => addConfluentFraming(7, null, encodeUtf8(text));
 test.each([
-  ['is not valid JSON', bytesOfUtf8('{"email":"ada@example.com'), undefined],
-  ['is plain text, in which a path cannot select a field', bytesOfUtf8('email=ada@example.com'), undefined],
-  ['is binary data in an unknown format', bytesOfUtf8('\x01\0ada@example.com'), undefined],
+  ['is not valid JSON', encodeUtf8('{"email":"ada@example.com'), undefined],
+  ['is plain text, in which a path cannot select a field', encodeUtf8('email=ada@example.com'), undefined],
+  ['is binary data in an unknown format', encodeUtf8('\x01\0ada@example.com'), undefined],
   ['has a schema id that the registry does not know', framedText('{"email":"ada@example.com"}'), undefined],
-  ['has a field with malformed JSON', bytesOfUtf8('{"body":"{\\"email\\":\\"ada@example.com"}'), undefined],
+  ['has a field with malformed JSON', encodeUtf8('{"body":"{\\"email\\":\\"ada@example.com"}'), undefined],
   ['cannot be decoded with its schema', framedText('ada@example.com'), customerAvro],
   ['has a field that its schema does not declare', framedText('\0\x7a\x0fada@example.com'), customerProto],
 ])('skips a value that %s', (reason, value, schema) => {

@@ -3,7 +3,7 @@
 // Masking fails closed. If a part may contain a masked field but cannot be decoded, the record is not returned. The
 // errors of decoders can quote the data, so they are replaced with fixed phrases and never attached as a cause.
 
-import { bytesOfUtf8, readableText, utf8Of } from '../../core/bytes.ts';
+import { encodeUtf8, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
 import { framingBytes } from '../decoders/decoders.ts';
 import { isLongKey, type RegisteredSchema, type SchemaLookup } from '../decoders/registry-decoder.ts';
 import { parseProtobufFraming } from '../decoders/schema-decoders.ts';
@@ -114,7 +114,7 @@ export class RecordMasker {
   /** Keys and headers are often plain binary ids, whereas a binary value has a structure that a mask would destroy. */
   #maskUnframed(bytes: Uint8Array, cursor: FieldCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;
-    const text = readableText(bytes);
+    const text = decodeIfReadableText(bytes);
     if (text === null) {
       if (!allowsBinary || !cursor.masks) throw new Unmaskable('is binary data in an unknown format');
       const isInteger = bytes.length === 4 || bytes.length === 8;
@@ -124,11 +124,11 @@ export class RecordMasker {
     // A JSON string has no fields unless it contains JSON itself, and a JSON number is masked like any text.
     const hasFields = /^\s*(?:[[{]|"[[\s]*\{\s*\\"|null\s*$)/.test(text);
     if ((hasFields || (cursor.masks && /^\s*["tf]/.test(text))) && isJson(text)) {
-      return bytesOfUtf8(maskJson(this.#masks, text, cursor));
+      return encodeUtf8(maskJson(this.#masks, text, cursor));
     }
     if (startsLikeJson(text)) throw new Unmaskable('is not valid JSON');
     if (!cursor.masks) throw new Unmaskable('is plain text, in which a path cannot select a field');
-    return bytesOfUtf8(maskText(this.#masks, text));
+    return encodeUtf8(maskText(this.#masks, text));
   }
 
   #maskerOf(schema: RegisteredSchema): SchemaMasker {
@@ -150,7 +150,7 @@ function compile(masks: ValueMasks, { kind, text }: RegisteredSchema): SchemaMas
       const masker = new JsonSchemaMasker(masks, text);
       return (framed, cursor) => ({
         from,
-        payload: bytesOfUtf8(masker.mask(utf8Of(framed.subarray(from)) ?? '', cursor)),
+        payload: encodeUtf8(masker.mask(decodeUtf8(framed.subarray(from)) ?? '', cursor)),
       });
     }
     case 'PROTOBUF': {

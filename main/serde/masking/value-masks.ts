@@ -3,7 +3,7 @@
 // A mask depends only on the secret and the value, never on the field, the topic or the format. The id 4711 therefore
 // gets the same mask as a JSON number, as an Avro long and as a text key, and joins keep working.
 
-import { hexOf } from '../../core/bytes.ts';
+import { encodeHex } from '../../core/bytes.ts';
 import { dayNanoseconds } from '../schemas/date-times.ts';
 import { decimalText } from '../schemas/decimals.ts';
 import type { KeyedPermutation } from './keyed-permutation.ts';
@@ -79,8 +79,8 @@ export class ValueMasks {
 
   /** Keeps the length. */
   bytes(bytes: Uint8Array): Uint8Array {
-    if (bytes.length > 8) return this.permutation.random(`bytes ${hexOf(bytes)}`).bytes(bytes.length);
-    const masked = this.permutation.next('bytes', BigInt(`0x0${hexOf(bytes)}`), 1n << BigInt(bytes.length * 8));
+    if (bytes.length > 8) return this.permutation.random(`bytes ${encodeHex(bytes)}`).bytes(bytes.length);
+    const masked = this.permutation.next('bytes', BigInt(`0x0${encodeHex(bytes)}`), 1n << BigInt(bytes.length * 8));
     return bytes.map((_, at) => Number((masked >> BigInt((bytes.length - 1 - at) * 8)) & 0xffn));
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { bytesOfUtf8, hexOf, utf8Of } from '../../core/bytes.ts';
+import { encodeUtf8, encodeHex, decodeUtf8 } from '../../core/bytes.ts';
 import { jsonItems } from '../json/exact-json.ts';
 import {
   csvHeader,
@@ -25,7 +25,7 @@ function cellsOf(line: string): string[] {
 /** Comparing long byte arrays item by item would take most of the test's time. */
 const plainly = (record: FileRecord): string =>
   JSON.stringify(Object.entries(record).sort(), (_, part: unknown) =>
-    part instanceof Uint8Array ? hexOf(part) : part,
+    part instanceof Uint8Array ? encodeHex(part) : part,
   );
 
 test('round-trips random records through JSON and CSV byte for byte', () => {
@@ -45,7 +45,7 @@ test('round-trips random records through JSON and CSV byte for byte', () => {
 });
 
 const plain = { partition: 0, offset: 1, timestamp: 1_767_225_600_000, timestampType: 'CreateTime', headers: [] };
-const text = (part: string): Uint8Array => bytesOfUtf8(part);
+const text = (part: string): Uint8Array => encodeUtf8(part);
 
 test('embeds JSON values unchanged, and writes binary values as Base64 with their decoded form', () => {
   const record = { ...plain, key: text('1669859068457630241'), value: text('{"b":1.10,"a":1669859068457630241}') };
@@ -67,9 +67,9 @@ test('escapes CSV cells that a spreadsheet would evaluate or round', () => {
 });
 
 const readable = ({ key, value, headers }: Pick<MessageRecord, 'key' | 'value' | 'headers'>) => ({
-  key: key && utf8Of(key),
-  value: value && utf8Of(value),
-  headers: headers.map((header) => [header.key, header.value && utf8Of(header.value)]),
+  key: key && decodeUtf8(key),
+  value: value && decodeUtf8(value),
+  headers: headers.map((header) => [header.key, header.value && decodeUtf8(header.value)]),
 });
 
 test('reads files exported by earlier versions', () => {

@@ -21,9 +21,9 @@
 // Files from earlier versions have no timestampType column. In them, the apostrophe escapes only formulas, and an empty
 // cell is read as null although it may have been an empty string.
 
-import { base64Of, bytesOfBase64, bytesOfUtf8, readableText } from '../../core/bytes.ts';
-import { isoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
-import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
+import { encodeBase64, decodeBase64, encodeUtf8, decodeIfReadableText } from '../../core/bytes.ts';
+import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
+import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { isJson, jsonItems, jsonMembers } from '../json/exact-json.ts';
 
 /**
@@ -144,10 +144,10 @@ export function decodeCells(head: readonly string[], cells: readonly string[]): 
 
 function jsonOfBytes(bytes: Uint8Array | null, decoded: string | null, asJson: boolean): string {
   if (bytes === null) return 'null';
-  const text = decoded === null ? readableText(bytes) : null;
+  const text = decoded === null ? decodeIfReadableText(bytes) : null;
   if (text === null) {
     const beside = decoded === null ? '' : `,"decoded":${isJson(decoded) ? oneLine(decoded) : JSON.stringify(decoded)}`;
-    return `{"base64":"${base64Of(bytes)}"${beside}}`;
+    return `{"base64":"${encodeBase64(bytes)}"${beside}}`;
   }
   return asJson && canEmbedAsJson(text) ? text : JSON.stringify(text);
 }
@@ -165,8 +165,8 @@ function oneLine(json: string): string {
 
 export function bytesOfJson(text: string): Uint8Array | null {
   if (text === 'null') return null;
-  if (text.startsWith('"')) return bytesOfUtf8(textIn(text));
-  return unwrapBase64(text) ?? bytesOfUtf8(text);
+  if (text.startsWith('"')) return encodeUtf8(textIn(text));
+  return unwrapBase64(text) ?? encodeUtf8(text);
 }
 
 /** Returns the JSON text of the "decoded" member of a {"base64":"…"} wrapper, or null if there is none. */
@@ -186,7 +186,7 @@ function unwrapBase64(text: string): Uint8Array | null {
 
 function bytesIfBase64(text: string): Uint8Array | null {
   try {
-    return bytesOfBase64(text);
+    return decodeBase64(text);
   } catch {
     return null;
   }
@@ -220,8 +220,8 @@ function textIn(json: string): string {
 
 function cellOfBytes(bytes: Uint8Array | null): string {
   if (bytes === null) return '';
-  const text = readableText(bytes);
-  if (text === null) return `${base64Sign}${base64Of(bytes)}`;
+  const text = decodeIfReadableText(bytes);
+  if (text === null) return `${base64Sign}${encodeBase64(bytes)}`;
   return text === '' ? "'" : guarded(text);
 }
 
@@ -235,12 +235,12 @@ function guarded(text: string): string {
 
 export function bytesOfCell(cell: string): Uint8Array | null {
   if (cell === '') return null;
-  if (cell.startsWith("'")) return bytesOfUtf8(cell.slice(1));
-  return (cell.startsWith(base64Sign) ? bytesIfBase64(cell.slice(base64Sign.length)) : null) ?? bytesOfUtf8(cell);
+  if (cell.startsWith("'")) return encodeUtf8(cell.slice(1));
+  return (cell.startsWith(base64Sign) ? bytesIfBase64(cell.slice(base64Sign.length)) : null) ?? encodeUtf8(cell);
 }
 
 export function bytesOfLegacyCell(cell: string): Uint8Array | null {
-  return cell === '' ? null : bytesOfUtf8(/^'[=+@\t\r]/.test(cell) ? cell.slice(1) : cell);
+  return cell === '' ? null : encodeUtf8(/^'[=+@\t\r]/.test(cell) ? cell.slice(1) : cell);
 }
 
 function csvLine(cells: readonly string[]): string {
@@ -252,12 +252,12 @@ function csvLine(cells: readonly string[]): string {
 function momentText(timestamp: Timestamp): string {
   if (typeof timestamp === 'string') return timestamp;
   const isDate = timestamp >= 0 && timestamp < 253_402_300_800_000;
-  return (isDate ? isoTime(timestamp) : null) ?? String(timestamp);
+  return (isDate ? formatIsoTime(timestamp) : null) ?? String(timestamp);
 }
 
 function momentOf(text: string | null): Timestamp | null {
   if (text === null) return null;
-  const moment = /^-?\d+$/.test(text) ? timestampOf(text) : parseIsoTimeMs(text);
+  const moment = /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseIsoTimeMs(text);
   if (moment === null) throw new RecordTextError(`"${text}" is not a time`);
   return moment;
 }

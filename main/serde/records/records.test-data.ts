@@ -1,6 +1,6 @@
 // Random records, both realistic and extreme, for round-trip tests.
 
-import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { encodeUtf8 } from '../../core/bytes.ts';
 import type { RecordWithPosition } from './record-text.ts';
 
 type Random = { below(limit: number): number };
@@ -50,9 +50,9 @@ function randomBytes(random: Random): Uint8Array | null {
     case 2:
       return Uint8Array.from({ length: random.below(12) }, () => random.below(128));
     case 3:
-      return bytesOfUtf8(trap() + trap());
+      return encodeUtf8(trap() + trap());
     default:
-      return bytesOfUtf8(trap());
+      return encodeUtf8(trap());
   }
 }
 

@@ -1,7 +1,7 @@
 // A sequential byte reader for the Avro and Protobuf decoders. Errors include the byte offset and the field path. Pure.
 
-import { readBase128 } from '../../core/base-128.ts';
-import { utf8Of } from '../../core/bytes.ts';
+import { readVarint64 } from '../../core/base-128.ts';
+import { decodeUtf8 } from '../../core/bytes.ts';
 
 /** Thrown when bytes do not match the schema. */
 export class SchemaProblem extends Error {
@@ -65,7 +65,7 @@ export class ByteReader {
 
   /** Reads a 64-bit base-128 varint, least significant group first. */
   varint(what: string): bigint {
-    return readBase128(() => this.byte(what)) ?? this.fail(`${what} is longer than 10 bytes`);
+    return readVarint64(() => this.byte(what)) ?? this.fail(`${what} is longer than 10 bytes`);
   }
 
   zigzag(what: string): bigint {
@@ -102,7 +102,7 @@ export class ByteReader {
   }
 
   text(bytes: Uint8Array, what: string): string {
-    return utf8Of(bytes) ?? this.fail(`${what} is not UTF-8 text`);
+    return decodeUtf8(bytes) ?? this.fail(`${what} is not UTF-8 text`);
   }
 
   within<Result>(name: string, read: () => Result): Result {

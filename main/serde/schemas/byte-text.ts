@@ -1,7 +1,7 @@
 // Parses bytes from JSON strings, either in the hex form that the decoders display or in the JSON encoding of Avro or
 // Protobuf. Pure.
 
-import { bytesOfBase64 } from '../../core/bytes.ts';
+import { decodeBase64 } from '../../core/bytes.ts';
 
 /** Returns null unless the text is 0x followed by pairs of hex digits. */
 export function bytesOfHexText(text: string): Uint8Array<ArrayBuffer> | null {
@@ -29,7 +29,7 @@ export function protobufBytes(text: string): Uint8Array<ArrayBuffer> | null {
   const hex = bytesOfHexText(text);
   if (hex !== null) return hex;
   try {
-    return bytesOfBase64(text.replaceAll('-', '+').replaceAll('_', '/'));
+    return decodeBase64(text.replaceAll('-', '+').replaceAll('_', '/'));
   } catch {
     return null;
   }

@@ -1,6 +1,6 @@
 // Converts between date and time strings and nanosecond counts. Pure.
 
-import { isoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
+import { formatIsoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 
 const perSecond = 1_000_000_000n;
 export const dayNanoseconds = 86_400n * perSecond;
@@ -12,7 +12,7 @@ export const dayNanoseconds = 86_400n * perSecond;
 export function isoOfNanoseconds(nanoseconds: bigint, isLocal = false): string | null {
   const part = ((nanoseconds % perSecond) + perSecond) % perSecond;
   const seconds = (nanoseconds - part) / perSecond;
-  const date = isoTime(Number(seconds) * 1000);
+  const date = formatIsoTime(Number(seconds) * 1000);
   if (date === null) return null;
   const digits = part
     .toString()
@@ -32,7 +32,7 @@ export function parseDateTime(text: string): ParsedDateTime | null {
   const [, date = '', time, zone = null] = datePattern.exec(text.trim()) ?? [];
   const dayMs = parseIsoTimeMs(`${date}T00:00:00.000Z`);
   // Reject dates like February 30, which the parser rolls over into March.
-  if (dayMs === null || isoTime(dayMs)?.startsWith(date) !== true) return null;
+  if (dayMs === null || formatIsoTime(dayMs)?.startsWith(date) !== true) return null;
   const ofDay = time === undefined ? 0n : parseTimeOfDay(time);
   if (ofDay === null) return null;
   const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)$/.exec(zone ?? '') ?? [];

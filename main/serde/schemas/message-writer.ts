@@ -1,6 +1,6 @@
 // Encodes JSON values with an Avro, Protobuf or JSON schema. Pure.
 
-import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { encodeUtf8 } from '../../core/bytes.ts';
 import { parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { parseAvroDocument } from './avro/avro-document.ts';
 import { avroToEditableJson } from './avro/avro-editing.ts';
@@ -84,7 +84,7 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
       const check = createJsonSchemaValidator(text);
       const write = (value: Json): Uint8Array<ArrayBuffer> => {
         check(value);
-        return bytesOfUtf8(printJson(value));
+        return encodeUtf8(printJson(value));
       };
       return { ...withoutMessages, writing: () => ({ write, places: null }) };
     }

@@ -1,7 +1,7 @@
 // Validates a YAML file against a schema. Each problem gives the line, the mistake and a fix. Pure.
 
 import * as v from 'valibot';
-import { closestName } from '../../core/closest-name.ts';
+import { findClosestName } from '../../core/closest-name.ts';
 import { parseYamlDocuments, type YamlPath } from './yaml-documents.ts';
 
 const problemsShownMax = 20;
@@ -76,7 +76,7 @@ function findReservedKeys(value: unknown, path: YamlPath): YamlPath[] {
 function explain(issue: v.BaseIssue<unknown>, path: YamlPath, { schema, subject }: YamlFormat<unknown>): string {
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const known = settingsAt(schema, path.slice(0, -1));
-    const near = closestName(String(path.at(-1)), known);
+    const near = findClosestName(String(path.at(-1)), known);
     const hint = near === null ? `; there are ${known.join(', ')}` : `; did you mean "${near}"?`;
     return `: there is no such setting here${known.length === 0 ? '' : hint}`;
   }

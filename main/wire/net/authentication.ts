@@ -31,7 +31,7 @@ export type Authenticator = {
   take(frame: Buffer, source: RequestSource): AuthenticationStep;
 };
 
-export type Authentication = {
+export type ListenerAuthentication = {
   /** Creates the authenticator for one connection. */
   begin(): Authenticator;
   /**

@@ -31,7 +31,7 @@ export type ConnectionQuotaLimits = {
 /** Kafka's default value for the connection count and rate limits, which means "no limit". */
 export const noConnectionLimit = 2_147_483_647;
 const rateIdleMsMax = 3_600_000;
-const addressRatesToTidy = 1000;
+const addressRatesPruneThreshold = 1000;
 
 export class ConnectionQuotas {
   readonly #clock: Clock;
@@ -39,7 +39,7 @@ export class ConnectionQuotas {
   readonly #rateOfAddress = new Map<string, QuotaRate>();
   readonly #countOfAddress = new Map<string, number>();
   /** Per-listener callbacks, run when a connection slot frees up or the limits change. */
-  readonly #wakers: (() => void)[] = [];
+  readonly #capacityCallbacks: (() => void)[] = [];
   #limits: ConnectionQuotaLimits;
   #count = 0;
 
@@ -50,12 +50,12 @@ export class ConnectionQuotas {
   }
 
   onCapacity(wake: () => void): void {
-    this.#wakers.push(wake);
+    this.#capacityCallbacks.push(wake);
   }
 
   changeLimits(limits: ConnectionQuotaLimits): void {
     this.#limits = limits;
-    this.#wake();
+    this.#notifyCapacity();
   }
 
   get hasRoom(): boolean {
@@ -112,17 +112,17 @@ export class ConnectionQuotas {
     const count = (this.#countOfAddress.get(address) ?? 1) - 1;
     if (count > 0) this.#countOfAddress.set(address, count);
     else this.#countOfAddress.delete(address);
-    this.#wake();
+    this.#notifyCapacity();
   }
 
-  #wake(): void {
-    for (const wake of this.#wakers) wake();
+  #notifyCapacity(): void {
+    for (const wake of this.#capacityCallbacks) wake();
   }
 
   #addressRate(address: string, nowMs: number): QuotaRate {
     const known = this.#rateOfAddress.get(address);
     if (known !== undefined) return known;
-    if (this.#rateOfAddress.size >= addressRatesToTidy) {
+    if (this.#rateOfAddress.size >= addressRatesPruneThreshold) {
       for (const [each, rate] of this.#rateOfAddress) {
         if (nowMs - rate.lastUsedMs > rateIdleMsMax) this.#rateOfAddress.delete(each);
       }

@@ -61,20 +61,20 @@ export class HttpServer {
     const startTimeout = (): void => {
       timer = clock.at(clock.monotonicMs() + timeoutMs, () => connection.destroy());
     };
-    let isAnswered = false;
+    let hasResponded = false;
     let isClosed = false;
     connection.handle({
       onData: (chunk) => {
-        if (isAnswered) return;
+        if (hasResponded) return;
         head += chunk.toString('latin1');
         const isWhole = head.includes('\r\n\r\n');
         if (!isWhole && head.length <= headBytesMax) return;
-        isAnswered = true;
+        hasResponded = true;
         timer?.cancel();
         startTimeout();
-        void this.#respond(isWhole ? parseHead(head) : null).then((answer) => {
+        void this.#respond(isWhole ? parseHead(head) : null).then((response) => {
           if (isClosed) return;
-          connection.write([answer]);
+          connection.write([response]);
           connection.end();
         });
       },

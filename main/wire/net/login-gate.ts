@@ -6,7 +6,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { LoginError } from './sasl/sasl-client.ts';
 
 /** A rejected login is not repeated for this long, because some clusters lock a user out after repeated failures. */
-export const refusedLoginMs = 60_000;
+export const rejectedLoginBackoffMs = 60_000;
 /** Amazon MSK's smallest brokers accept four new IAM connections per second, from all clients together. */
 const loginsPerBroker: RateLimit = { perSecond: 2, burst: 2 };
 /** AWS recommends a reconnect backoff of at least one second after "Too many connects". */
@@ -39,7 +39,7 @@ export class LoginGate {
   noteFailure(address: string, error: LoginError): void {
     const nowMs = this.#clock.monotonicMs();
     if (error.code !== 'transient') {
-      this.#refusal = { error, untilMs: nowMs + refusedLoginMs };
+      this.#refusal = { error, untilMs: nowMs + rejectedLoginBackoffMs };
       return;
     }
     this.#limiterOf(address).block(transientBackoffMs);

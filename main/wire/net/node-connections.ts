@@ -235,9 +235,9 @@ export class NodeConnections {
 
   #backoffMs(failureCount: number): number {
     const { random, reconnectBackoffMs, reconnectBackoffMsMax } = this.#options;
-    const most = reconnectBackoffMsMax ?? defaultBackoffMsMax;
-    const steady = Math.min((reconnectBackoffMs ?? defaultBackoffMs) * 2 ** failureCount, most);
-    return steady * (1 - jitter + 2 * jitter * random.next());
+    const maxMs = reconnectBackoffMsMax ?? defaultBackoffMsMax;
+    const baseMs = Math.min((reconnectBackoffMs ?? defaultBackoffMs) * 2 ** failureCount, maxMs);
+    return baseMs * (1 - jitter + 2 * jitter * random.next());
   }
 }
 

@@ -11,7 +11,7 @@ export type RequestTrace = {
   /** Called when the handler has produced its response. Null means that no response is sent. */
   decided(response: unknown): void;
   /** Called when the response is written to the connection, after the responses to earlier requests. */
-  sent(answer: EncodedChunks | null): void;
+  sent(encoded: EncodedChunks | null): void;
 };
 
 export type RequestTap = {

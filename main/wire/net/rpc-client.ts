@@ -80,7 +80,7 @@ export class RpcClient {
   readonly #splitter: FrameSplitter;
   readonly #pending: PendingRequest[] = [];
   /** The node's supported versions by API key, or null before negotiation. */
-  #served: Map<number, VersionRange> | null = null;
+  #supportedVersions: Map<number, VersionRange> | null = null;
   #apiVersions: ApiVersionsResponse | null = null;
   #nextCorrelationId = 0;
   #isOpen = true;
@@ -134,12 +134,12 @@ export class RpcClient {
   /** The version that `send` uses for an API. Throws UnsupportedVersionError if there is no common version. */
   versionOf(api: Api): number {
     const newest = latestStableVersion(api);
-    if (this.#served === null) return newest;
-    const served = this.#served.get(api.key);
-    const version = Math.min(newest, served?.max ?? -1);
-    if (served === undefined || version < Math.max(served.min, api.versions.min)) {
+    if (this.#supportedVersions === null) return newest;
+    const supported = this.#supportedVersions.get(api.key);
+    const version = Math.min(newest, supported?.max ?? -1);
+    if (supported === undefined || version < Math.max(supported.min, api.versions.min)) {
       throw new UnsupportedVersionError(
-        served === undefined
+        supported === undefined
           ? `this cluster does not offer ${api.name}`
           : `${this.#where} does not serve a version of ${api.name} that Highwater supports`,
       );
@@ -149,7 +149,7 @@ export class RpcClient {
 
   /** Whether the node listed the API in its ApiVersions response. Returns true if versions were not negotiated. */
   serves(api: Api): boolean {
-    return this.#served?.has(api.key) ?? true;
+    return this.#supportedVersions?.has(api.key) ?? true;
   }
 
   /**
@@ -245,23 +245,23 @@ export class RpcClient {
       const { name, version } = this.#options.software ?? defaults.software;
       const body = { clientSoftwareName: name, clientSoftwareVersion: version };
       const newest = latestStableVersion(apiVersionsApi as Api);
-      let answer = await this.send(apiVersionsApi, body, { timeoutMs, version: newest });
-      if (answer.errorCode === ErrorCode.UNSUPPORTED_VERSION) {
-        const range = answer.apiKeys.find((each) => each.apiKey === apiVersionsApi.key);
-        answer = await this.send(apiVersionsApi, body, {
+      let response = await this.send(apiVersionsApi, body, { timeoutMs, version: newest });
+      if (response.errorCode === ErrorCode.UNSUPPORTED_VERSION) {
+        const range = response.apiKeys.find((each) => each.apiKey === apiVersionsApi.key);
+        response = await this.send(apiVersionsApi, body, {
           timeoutMs,
           version: Math.min(newest, range?.maxVersion ?? 0),
         });
       }
-      if (answer.errorCode !== ErrorCode.NONE) {
+      if (response.errorCode !== ErrorCode.NONE) {
         throw new NetworkError(
           'damaged',
-          `${this.#where} responded to ApiVersions with ${errorName(answer.errorCode)}`,
+          `${this.#where} responded to ApiVersions with ${errorName(response.errorCode)}`,
         );
       }
-      this.#apiVersions = answer;
-      this.#served = new Map(
-        answer.apiKeys.map((each) => [each.apiKey, { min: each.minVersion, max: each.maxVersion }]),
+      this.#apiVersions = response;
+      this.#supportedVersions = new Map(
+        response.apiKeys.map((each) => [each.apiKey, { min: each.minVersion, max: each.maxVersion }]),
       );
     } catch (error) {
       this.close();

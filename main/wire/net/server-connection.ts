@@ -8,7 +8,7 @@ import { FrameSplitter } from '../protocol/framing.ts';
 import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { EncodedChunks } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Connection, type Timer } from '../../runtime/runtime.ts';
-import type { Authentication, AuthenticationStep, Authenticator } from './authentication.ts';
+import type { ListenerAuthentication, AuthenticationStep, Authenticator } from './authentication.ts';
 import { anonymousPrincipal, type ClientSoftware } from './handler.ts';
 import {
   CloseConnection,
@@ -54,7 +54,7 @@ export type ConnectionEnvironment = {
   /** Limits the memory held by unread responses. It is shared by all connections of the node. */
   readonly answers: ResponseMemoryLimiter;
   /** Null if the listener does not use SASL. */
-  readonly authentication: Authentication | null;
+  readonly authentication: ListenerAuthentication | null;
   /** Null if the listener does not use TLS. */
   readonly tls: ListenerTls | null;
   /** The current request observer, if any. */
@@ -109,7 +109,7 @@ export class ServerConnection implements RequestSource {
   #outgoingBytes = 0;
   /** False once the connection has stopped serving requests. Its last responses may still be in flight. */
   #isOpen = true;
-  #isGone = false;
+  #isFullyClosed = false;
   /** The client has disconnected. Requests that it had already sent are still served. */
   #isPeerClosed = false;
   #isPaused = false;
@@ -156,7 +156,7 @@ export class ServerConnection implements RequestSource {
   }
 
   destroy(): void {
-    if (this.#isGone) return;
+    if (this.#isFullyClosed) return;
     this.#connection.destroy();
     this.#onClose();
   }
@@ -446,8 +446,8 @@ export class ServerConnection implements RequestSource {
   }
 
   #onClose(): void {
-    if (this.#isGone) return;
-    this.#isGone = true;
+    if (this.#isFullyClosed) return;
+    this.#isFullyClosed = true;
     this.#refusal?.cancel();
     this.#environment.answers.hold(this, 0);
     this.#stop();

@@ -10,7 +10,7 @@ import {
 } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
 import { ResponseMemoryLimiter } from './response-memory.ts';
-import type { Authentication } from './authentication.ts';
+import type { ListenerAuthentication } from './authentication.ts';
 import { ConnectionAdmission, type AdmissionLimits } from './connection-admission.ts';
 import { ConnectionQuotas, noConnectionLimit, type ConnectionQuotaLimits } from './connection-quotas.ts';
 import type { ListenerKind } from './handler.ts';
@@ -66,7 +66,7 @@ export type ServerOptions = {
   /** The listener's name in `listeners`. Defaults to PLAINTEXT or CONTROLLER, by kind. */
   readonly name?: string;
   /** If absent, clients are served without a SASL login. */
-  readonly authentication?: Authentication | null;
+  readonly authentication?: ListenerAuthentication | null;
   /** If absent, the listener uses plaintext. */
   readonly tls?: ListenerTls | null;
   readonly routes: readonly Route[];
@@ -178,8 +178,8 @@ export class RpcServer {
   #closeExcess(): void {
     const { excessCount } = this.#admission;
     if (excessCount === 0) return;
-    const bySilence = [...this.#connections.keys()].sort((one, other) => one.lastActiveMs - other.lastActiveMs);
-    for (const connection of bySilence.slice(0, excessCount)) connection.destroy();
+    const longestIdleFirst = [...this.#connections.keys()].sort((one, other) => one.lastActiveMs - other.lastActiveMs);
+    for (const connection of longestIdleFirst.slice(0, excessCount)) connection.destroy();
   }
 
   /** Opens the port. Throws NetworkError if it cannot be bound. */
@@ -215,8 +215,8 @@ export class RpcServer {
     // Kafka's connection id format: local-remote-processor-number.
     const id = `${host}:${this.port}-${connection.remoteAddress}:${connection.remotePort}-0-${this.#nextConnectionNumber++}`;
     this.counters.connectionsAccepted++;
-    const served = new ServerConnection(connection, id, this.#environment);
-    this.#connections.set(served, address);
+    const serverConnection = new ServerConnection(connection, id, this.#environment);
+    this.#connections.set(serverConnection, address);
     this.counters.connectionsOpen = this.#connections.size;
   }
 

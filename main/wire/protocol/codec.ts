@@ -7,8 +7,8 @@ import { addFieldPathToError, ProtocolError, UnsupportedVersionError } from './p
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
 import {
   toFunctionCodec,
-  structReader,
-  structWriter,
+  compileStructReader,
+  compileStructWriter,
   type FunctionCodec,
   type Struct,
   type StructField,
@@ -119,7 +119,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
       else refuseUnknownTags(values, version);
     },
   };
-  return { bytesMin, read: structReader(struct), write: structWriter(struct) };
+  return { bytesMin, read: compileStructReader(struct), write: compileStructWriter(struct) };
 }
 
 const noTags: readonly UnknownTaggedField[] = [];

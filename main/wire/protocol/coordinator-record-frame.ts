@@ -31,7 +31,7 @@ export type CoordinatorRecordType = {
   readonly value: RecordMessage<unknown>;
 };
 
-export type KeyAndValue = { readonly key: Buffer; readonly value: Buffer | null };
+export type EncodedKeyAndValue = { readonly key: Buffer; readonly value: Buffer | null };
 
 const keyVersion = 0;
 
@@ -61,7 +61,7 @@ export class CoordinatorRecordFamily<R extends CoordinatorRecordShape> {
     return { name: type.name, key: decodedKey, valueVersion, value: decodedValue } as unknown as R;
   }
 
-  encode(record: WritableCoordinatorRecord<R>): KeyAndValue {
+  encode(record: WritableCoordinatorRecord<R>): EncodedKeyAndValue {
     const type = this.#byName.get(record.name);
     if (type === undefined) throw new ProtocolError(`there is no coordinator record ${record.name}`);
     const keyWriter = new WireWriter();

@@ -36,7 +36,7 @@ export type Struct = {
   readonly writeRest: Write<StructValues>;
 };
 
-export function structReader({ fields, readTagged }: Struct): Read<StructValues> {
+export function compileStructReader({ fields, readTagged }: Struct): Read<StructValues> {
   const source = new Source();
   const properties = fields.map(({ name, default: absent, codec }) => {
     const key = JSON.stringify(name);
@@ -59,7 +59,7 @@ export function structReader({ fields, readTagged }: Struct): Read<StructValues>
   }`);
 }
 
-export function structWriter({ fields, readTagged, writeRest }: Struct): Write<StructValues> {
+export function compileStructWriter({ fields, readTagged, writeRest }: Struct): Write<StructValues> {
   const source = new Source();
   const steps = fields.map(({ name, default: absent, codec }) => {
     if (codec === null) return '';

@@ -2,7 +2,7 @@
 // clamped (by the saturating reader) or, in wide mode, returned as a bigint.
 
 import { int16At, int32At, int64At, int8At, uint32At } from '../../core/big-endian.ts';
-import { readBase128 } from '../../core/base-128.ts';
+import { readVarint64 } from '../../core/base-128.ts';
 import { ProtocolError } from './protocol-error.ts';
 
 /** Kafka's limit on the size of a string, including a compact one. */
@@ -134,7 +134,7 @@ export class WireReader {
 
   /** Reads an unsigned LEB128 value of at most 10 bytes. */
   unsignedVarlong(): bigint {
-    const value = readBase128(() => {
+    const value = readVarint64(() => {
       const byte = this.buffer[this.position];
       if (byte === undefined) throw new ProtocolError('varlong ends early');
       this.position++;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BatchBuilder, buildBatch, buildEmptyBatch } from './batch-builder.ts';
 import { RecordBatch } from './record-batch.ts';
-import { RecordCursor, recordsOf } from './record.ts';
+import { RecordCursor, readBatchRecords } from './record.ts';
 
 test('round-trips timestamps across the safe integer range', () => {
   const timestamps = [
@@ -27,7 +27,7 @@ test('round-trips timestamps across the safe integer range', () => {
       timestamps.map((timestamp) => ({ key: null, value: null, timestamp })),
     ),
   );
-  expect([...recordsOf(batch)].map((record) => record.timestamp)).toEqual(timestamps);
+  expect([...readBatchRecords(batch)].map((record) => record.timestamp)).toEqual(timestamps);
   expect(batch.maxTimestamp).toBe(2 ** 52);
 });
 
@@ -43,7 +43,7 @@ test.each([
   const cursor = new RecordCursor(source);
   while (cursor.next()) builder.appendFrom(cursor);
   for (const batch of [source, new RecordBatch(builder.build())]) {
-    expect([...recordsOf(batch)].map((record) => record.exactTimestamp)).toEqual(timestamps);
+    expect([...readBatchRecords(batch)].map((record) => record.exactTimestamp)).toEqual(timestamps);
     expect(batch.bytes.readBigInt64BE(35)).toBe(2n ** 63n - 1n);
   }
 });
@@ -60,7 +60,7 @@ test('a batch grows beyond its first buffer and keeps keys, values and headers',
   }));
   const batch = new RecordBatch(buildBatch({ baseOffset: 40 }, records));
   batch.ensureValid();
-  const read = [...recordsOf(batch)];
+  const read = [...readBatchRecords(batch)];
   expect(read.map((record) => record.offset)).toEqual(records.map((_, index) => 40 + index));
   expect(read.map((record) => record.value?.toString('hex'))).toEqual(
     records.map((record) => record.value?.toString('hex')),
@@ -86,7 +86,7 @@ test('builds a batch whose offset range extends beyond its records', () => {
   builder.append({ key: null, value: null, timestamp: 0, offset: 12 });
   const batch = new RecordBatch(builder.build(20));
   expect([batch.baseOffset, batch.lastOffset, batch.recordCount]).toEqual([10, 20, 1]);
-  expect([...recordsOf(batch)].map((record) => record.offset)).toEqual([12]);
+  expect([...readBatchRecords(batch)].map((record) => record.offset)).toEqual([12]);
 });
 
 test('builds an empty batch that consists of only the header', () => {
@@ -95,7 +95,7 @@ test('builds an empty batch that consists of only the header', () => {
   );
   batch.ensureValid();
   expect([batch.sizeInBytes, batch.lastOffset, batch.recordCount, batch.lastSequence]).toEqual([61, 7, 0, 5]);
-  expect([...recordsOf(batch)]).toEqual([]);
+  expect([...readBatchRecords(batch)]).toEqual([]);
 });
 
 test('uses the log append time in place of the record timestamps', () => {

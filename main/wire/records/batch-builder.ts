@@ -2,7 +2,7 @@
 
 import { putInt64 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
-import { isLater, timestampDifference, type Timestamp } from '../../core/timestamp.ts';
+import { isLaterTimestamp, timestampDifference, type Timestamp } from '../../core/timestamp.ts';
 import { compress } from './compression/compression.ts';
 import { compressionIdOf, type CompressionType } from './compression-type.ts';
 import { sizeOfVarint, sizeOfVarlong, writeVarint, writeVarlong } from './varints.ts';
@@ -109,7 +109,7 @@ export class BatchBuilder {
     this.end = writeVarlong(this.buffer, this.end, timestampDelta);
     this.end = writeVarint(this.buffer, this.end, offsetDelta);
     this.records++;
-    if (isLater(timestamp, this.maxTimestamp)) this.maxTimestamp = timestamp;
+    if (isLaterTimestamp(timestamp, this.maxTimestamp)) this.maxTimestamp = timestamp;
     this.lastOffsetWritten = Math.max(this.lastOffsetWritten, offset);
   }
 

@@ -10,7 +10,7 @@ const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zst
 /**
  * Throws RecordsError UNSUPPORTED_COMPRESSION_TYPE for ids 5 to 7, which fit in the attribute bits but are undefined.
  */
-export function compressionTypeOf(id: number): CompressionType {
+export function compressionTypeFromId(id: number): CompressionType {
   const type = types[id];
   if (type === undefined) {
     throw new RecordsError(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE, `Unknown compression type id: ${id}`);

@@ -20,7 +20,7 @@ import { ProtocolError } from '../protocol/protocol-error.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { invalidRecord } from './errors.ts';
 import type { RecordBatch } from './record-batch.ts';
-import { recordsOf, type StoredRecord } from './record.ts';
+import { readBatchRecords, type StoredRecord } from './record.ts';
 
 export { ControlRecordType };
 
@@ -55,7 +55,7 @@ const endMarkerVersion = 0;
 const bodyVersion = 0;
 
 /** Returns the type number from a control record's key. Throws RecordsError INVALID_RECORD if the key is malformed. */
-export function controlRecordTypeOf(key: Buffer | null): number {
+export function readControlRecordType(key: Buffer | null): number {
   const bytes = key?.length ?? 0;
   if (key === null || bytes < 4) {
     throw invalidRecord(
@@ -70,7 +70,7 @@ export function controlRecordTypeOf(key: Buffer | null): number {
 
 /** Throws RecordsError INVALID_RECORD if the key or the value is malformed. */
 export function readControlRecord(record: Pick<StoredRecord, 'key' | 'value'>): ControlRecord {
-  const id = controlRecordTypeOf(record.key);
+  const id = readControlRecordType(record.key);
   const { value } = record;
   switch (id) {
     case ControlRecordType.ABORT:
@@ -99,8 +99,8 @@ export function readEndTransactionMarker(
   batch: RecordBatch,
 ): { readonly type: 'ABORT' | 'COMMIT'; readonly coordinatorEpoch: number } | null {
   if (!batch.isControl || !batch.isTransactional) return null;
-  for (const record of recordsOf(batch)) {
-    const id = controlRecordTypeOf(record.key);
+  for (const record of readBatchRecords(batch)) {
+    const id = readControlRecordType(record.key);
     const type = markerTypes.find((each) => ControlRecordType[each] === id);
     if (type !== undefined) return { type, coordinatorEpoch: readEndMarker(record.value) };
     const [name = 'UNKNOWN'] = Object.entries(ControlRecordType).find(([, each]) => each === id) ?? [];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RecordsError } from './errors.ts';
 import { RecordBatch } from './record-batch.ts';
-import { recordsOf } from './record.ts';
+import { readBatchRecords } from './record.ts';
 
 /** Builds a legacy message at offset 7 with a zero checksum. `rest` is the hex of everything after the attributes. */
 function message(magic: number, attributes: number, rest: string): RecordBatch {
@@ -18,7 +18,7 @@ test.each([
 ])(
   'iterates over a format %s message with a corrupt key and throws only on access, as Kafka does',
   (magic, rest, more) => {
-    const found = [...recordsOf(message(Number(magic), 0, rest + more))];
+    const found = [...readBatchRecords(message(Number(magic), 0, rest + more))];
     expect(found).toHaveLength(1);
     expect(found[0]).toMatchObject({ offset: 7, timestamp: magic === '0' ? -1 : 9 });
     expect(() => found[0]?.key).toThrow(RecordsError);
@@ -27,6 +27,6 @@ test.each([
 );
 
 test('reads the key and value of a format 0 message', () => {
-  const [record] = recordsOf(message(0, 0, '000000026162' + 'ffffffff'));
+  const [record] = readBatchRecords(message(0, 0, '000000026162' + 'ffffffff'));
   expect([record?.key?.toString(), record?.value]).toEqual(['ab', null]);
 });

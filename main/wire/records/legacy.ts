@@ -4,8 +4,8 @@
 
 import { int64At } from '../../core/big-endian.ts';
 import { crc32 } from 'node:zlib';
-import { compressionTypeOf } from './compression-type.ts';
-import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
+import { compressionTypeFromId } from './compression-type.ts';
+import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { decompress } from './compression/compression.ts';
 import { corruptRecord, invalidRecord } from './errors.ts';
 
@@ -38,7 +38,7 @@ export class LegacyMessage {
   /** The timestamp without rounding. */
   get exactTimestamp(): Timestamp {
     if (Number.isSafeInteger(this.timestamp)) return this.timestamp;
-    return timestampOf(String(this.#buffer.readBigInt64BE(this.#position + timestampAt))) ?? this.timestamp;
+    return parseRecordTimestamp(String(this.#buffer.readBigInt64BE(this.#position + timestampAt))) ?? this.timestamp;
   }
 
   get key(): Buffer | null {
@@ -90,7 +90,7 @@ export function readLegacyBaseOffset(buffer: Buffer, position: number): number {
 export function readLegacyMessages(buffer: Buffer, position: number): LegacyMessage[] {
   const wrapper = readMessage(buffer, position);
   const attributes = buffer.readUInt8(position + attributesAt);
-  const compression = compressionTypeOf(attributes & 7);
+  const compression = compressionTypeFromId(attributes & 7);
   if (compression === 'none') return [wrapper];
 
   const magic = buffer.readInt8(position + magicAt);

@@ -6,18 +6,18 @@ import { createRequire } from 'node:module';
 
 const load = createRequire(import.meta.url);
 
-export type MissingLibrary = { readonly library: string; readonly problem: string };
+export type MissingNativeLibrary = { readonly library: string; readonly problem: string };
 
 /** The libraries that this process failed to load, and the listener to notify. */
-const missing: { readonly known: MissingLibrary[]; tell: ((library: MissingLibrary) => void) | null } = {
+const missing: { readonly known: MissingNativeLibrary[]; notify: ((library: MissingNativeLibrary) => void) | null } = {
   known: [],
-  tell: null,
+  notify: null,
 };
 
 /** Sets a listener that is called once for each library that fails to load, including earlier failures. */
-export function onLibraryMissing(tell: (library: MissingLibrary) => void): void {
-  missing.tell = tell;
-  for (const each of missing.known) tell(each);
+export function onLibraryMissing(notify: (library: MissingNativeLibrary) => void): void {
+  missing.notify = notify;
+  for (const each of missing.known) notify(each);
 }
 
 /** Returns a lazy getter for the native library, which falls back to the slower `portable` implementation. */
@@ -33,7 +33,7 @@ function loadOr<Library>(name: string, portable: () => Library): Library {
     const problem = error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
     const entry = { library: name, problem };
     missing.known.push(entry);
-    missing.tell?.(entry);
+    missing.notify?.(entry);
     return portable();
   }
 }

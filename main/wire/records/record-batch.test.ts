@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { buildBatch } from './batch-builder.ts';
 import { RecordsError } from './errors.ts';
-import { batchesIn, forEachBatch, incrementSequence, RecordBatch, wholeBatchSize } from './record-batch.ts';
-import { recordsOf } from './record.ts';
+import { iterateBatches, forEachBatch, incrementSequence, RecordBatch, wholeBatchSize } from './record-batch.ts';
+import { readBatchRecords } from './record.ts';
 
 const record = { key: Buffer.from('k'), value: Buffer.from('v'), timestamp: 1000 };
 
@@ -18,7 +18,7 @@ test('forEachBatch skips a truncated last batch and returns its start position',
     expect(forEachBatch(buffer, (batch) => void offsets.push(batch.baseOffset), 0, end)).toBe(2 * size);
     expect(offsets).toEqual([0, 1]);
   }
-  expect([...batchesIn(buffer)].map((batch) => batch.position)).toEqual([0, size, 2 * size]);
+  expect([...iterateBatches(buffer)].map((batch) => batch.position)).toEqual([0, size, 2 * size]);
 });
 
 test('forEachBatch stops after the batch for which the visitor returns false', () => {
@@ -47,7 +47,7 @@ test('setting the log append time updates the checksum and applies to every reco
   const batch = new RecordBatch(buildBatch({}, [record, { ...record, timestamp: 2000 }]));
   batch.setMaxTimestamp('LogAppendTime', 5000);
   batch.ensureValid();
-  expect([...recordsOf(batch)].map((each) => each.timestamp)).toEqual([5000, 5000]);
+  expect([...readBatchRecords(batch)].map((each) => each.timestamp)).toEqual([5000, 5000]);
 });
 
 test('setMaxTimestamp leaves the batch unchanged if the type and value already match', () => {

@@ -2,7 +2,7 @@
 // supports format 2. For formats 0 and 1, missing fields read as Kafka's "none" values, such as −1.
 
 import { int16At, int32At, int64At, int8At, putInt16, putInt32, putInt64, uint32At } from '../../core/big-endian.ts';
-import { compressionTypeOf, type CompressionType } from './compression-type.ts';
+import { compressionTypeFromId, type CompressionType } from './compression-type.ts';
 import { crc32c } from './crc32c.ts';
 import { corruptRecord } from './errors.ts';
 import { readLegacyBaseOffset, computeLegacyChecksum, legacyMessageOverheadBytes } from './legacy.ts';
@@ -122,7 +122,7 @@ export class RecordBatch {
 
   /** Throws RecordsError for an undefined compression id. */
   get compression(): CompressionType {
-    return compressionTypeOf(this.compressionId);
+    return compressionTypeFromId(this.compressionId);
   }
 
   get isCompressed(): boolean {
@@ -320,7 +320,11 @@ export function forEachBatch(
 }
 
 /** Yields a separate view for each complete batch of `buffer[start, end)`. */
-export function* batchesIn(buffer: Buffer, start = 0, end = buffer.length): Generator<RecordBatch, void, undefined> {
+export function* iterateBatches(
+  buffer: Buffer,
+  start = 0,
+  end = buffer.length,
+): Generator<RecordBatch, void, undefined> {
   for (let position = start; ;) {
     const size = wholeBatchSize(buffer, position, end);
     if (size === 0) return;

@@ -4,7 +4,7 @@ import type { CompressionType } from './compression-type.ts';
 import { prepareCompression } from './compression/compression.ts';
 import { RecordsError } from './errors.ts';
 import { forEachBatch, RecordBatch } from './record-batch.ts';
-import { RecordCursor, recordsOf } from './record.ts';
+import { RecordCursor, readBatchRecords } from './record.ts';
 
 beforeAll(() => prepareCompression());
 
@@ -24,7 +24,7 @@ function sample(compression: CompressionType): Buffer {
 function readAll(buffer: Buffer): void {
   try {
     forEachBatch(buffer, (batch) => {
-      for (const record of recordsOf(batch, { outputBytesMax: 1 << 20 })) void record;
+      for (const record of readBatchRecords(batch, { outputBytesMax: 1 << 20 })) void record;
     });
   } catch (error) {
     if (!(error instanceof RecordsError)) throw error;
@@ -57,7 +57,7 @@ test.each(types)('reading a truncated %s batch throws RecordsError', (compressio
   for (let size = 61; size < good.length; size++) {
     const bytes = Buffer.from(good.subarray(0, size));
     bytes.writeInt32BE(size - 12, 8);
-    expect(() => [...recordsOf(new RecordBatch(bytes))]).toThrow(RecordsError);
+    expect(() => [...readBatchRecords(new RecordBatch(bytes))]).toThrow(RecordsError);
   }
 });
 
@@ -97,7 +97,7 @@ test('reading the headers does not move the cursor', () => {
 });
 
 test.each(types)('recordsOf skips the records before fromOffset in a %s batch', (compression) => {
-  const records = [...recordsOf(new RecordBatch(sample(compression)), { fromOffset: 3 })];
+  const records = [...readBatchRecords(new RecordBatch(sample(compression)), { fromOffset: 3 })];
   expect(records.map(({ offset, key }) => [offset, String(key)])).toEqual([
     [3, 'key-3'],
     [4, 'key-4'],

@@ -1,7 +1,7 @@
 // Reads the records of a batch. RecordCursor iterates without per-record allocation, and recordsOf yields objects.
 
 import { decodeHeaderName } from '../../core/header-name.ts';
-import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
+import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
 import { decompress, type DecompressOptions } from './compression/compression.ts';
 import { corruptRecord, invalidRecord, type RecordsError } from './errors.ts';
 import { readVarlongAsBigInt } from './varints.ts';
@@ -129,7 +129,7 @@ export class RecordCursor {
     // The timestamp delta follows the length varint and the attributes byte.
     const delta = readVarlongAsBigInt(this.bytes, at + 2);
     const sum = BigInt.asIntN(64, (this.exactBaseTimestamp ?? BigInt(this.baseTimestamp)) + delta);
-    return timestampOf(String(sum)) ?? this.timestamp;
+    return parseRecordTimestamp(String(sum)) ?? this.timestamp;
   }
 
   get sequence(): number {
@@ -315,7 +315,7 @@ function brokenStructure(): RecordsError {
  * Yields the records of a batch of any format as objects, decompressing if necessary. Records before `fromOffset` are
  * skipped without creating objects. Throws RecordsError.
  */
-export function* recordsOf(
+export function* readBatchRecords(
   batch: RecordBatch,
   options: DecompressOptions & { readonly fromOffset?: number } = {},
 ): Generator<StoredRecord, void, undefined> {

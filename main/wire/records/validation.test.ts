@@ -3,7 +3,7 @@ import { ErrorCode } from '../protocol/errors.ts';
 import { type BatchOptions, buildBatch, type NewRecord } from './batch-builder.ts';
 import { prepareCompression } from './compression/compression.ts';
 import { RecordBatch } from './record-batch.ts';
-import { recordsOf } from './record.ts';
+import { readBatchRecords } from './record.ts';
 import {
   type AppendValidationResult,
   checkProduceRecords,
@@ -88,7 +88,7 @@ test('recompresses for compression.type, keeping the records, producer and seque
     stored.baseSequence,
     stored.isTransactional,
   ]).toEqual(['zstd', 100, 9, 20, true]);
-  expect([...recordsOf(stored)].map((record) => record.key?.toString())).toEqual(['k0', 'k1', 'k2', 'k3', 'k4']);
+  expect([...readBatchRecords(stored)].map((record) => record.key?.toString())).toEqual(['k0', 'k1', 'k2', 'k3', 'k4']);
 });
 
 test('rejects a batch that exceeds max.message.bytes after being rebuilt', () => {

@@ -1,6 +1,6 @@
 // Sizes and encodes the signed (zigzag) varints and varlongs used in records.
 
-import { encodeVarint, readBase128 } from '../../core/base-128.ts';
+import { encodeVarint, readVarint64 } from '../../core/base-128.ts';
 
 export function sizeOfVarint(value: number): number {
   return sizeOfUnsignedVarint(((value << 1) ^ (value >> 31)) >>> 0);
@@ -25,7 +25,7 @@ export function sizeOfVarlong(value: number | bigint): number {
 /** Reads a signed varlong with all 64 bits. The bytes must already have been validated. */
 export function readVarlongAsBigInt(bytes: Uint8Array, position: number): bigint {
   let at = position;
-  const zigzag = readBase128(() => bytes[at++] ?? 0) ?? 0n;
+  const zigzag = readVarint64(() => bytes[at++] ?? 0) ?? 0n;
   return (zigzag >> 1n) ^ -(zigzag & 1n);
 }
 

@@ -1,7 +1,7 @@
 // Filters journal events and exports them as JSON lines or CSV.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
-import { countsAsInternal } from '../../../main/core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../../main/core/internal-topics.ts';
 import {
   eventFamilyOf,
   eventStyleOf,
@@ -36,7 +36,7 @@ export function filterEvents(events: readonly JournalEvent[], filter: EventFilte
 }
 
 export function isInternalTopicEvent({ entry }: JournalEvent): boolean {
-  return 'topic' in entry && entry.topic !== null && countsAsInternal(entry.topic);
+  return 'topic' in entry && entry.topic !== null && isInternalOrSchemasTopic(entry.topic);
 }
 
 /** Returns the event's partition name, such as `orders-3`, or an empty string if it has none. */

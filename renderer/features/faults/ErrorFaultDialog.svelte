@@ -1,7 +1,7 @@
 <!-- A dialog that adds an `error` fault, which makes a broker respond to client requests with a chosen error code. -->
 <script lang="ts">
   import type { ErrorFault } from '../../../main/contract/views.ts';
-  import { errorFaultApis, hasTopicErrors } from '../../../main/core/error-fault-apis.ts';
+  import { errorFaultApis, hasPerTopicErrorCodes } from '../../../main/core/error-fault-apis.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -30,7 +30,7 @@
       brokerId,
       api,
       code: code.trim().toUpperCase() || (suggested[0] ?? ''),
-      topic: hasTopicErrors(api) && topic !== '' ? topic : null,
+      topic: hasPerTopicErrorCodes(api) && topic !== '' ? topic : null,
       clientId: clientId.trim() || null,
       count,
       fail,
@@ -78,8 +78,8 @@
       {#snippet control(props)}
         <select
           {...props}
-          bind:value={() => (hasTopicErrors(api) ? topic : ''), (name) => (topic = name)}
-          disabled={!hasTopicErrors(api)}
+          bind:value={() => (hasPerTopicErrorCodes(api) ? topic : ''), (name) => (topic = name)}
+          disabled={!hasPerTopicErrorCodes(api)}
         >
           <option value="">The whole request</option>
           {#each model.current.topics as each (each.topic)}<option value={each.topic}>{each.topic}</option>{/each}

@@ -5,7 +5,7 @@ import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import {
   affectsLink,
   faultFreeLink,
-  linkFaults,
+  linkConditionToFaults,
   isNetworkFault,
   type LinkFaultParameters,
   computeLinkCondition,
@@ -43,7 +43,7 @@ export function draftedLinkCondition(
 export function isSameCondition(one: LinkCondition, other: LinkCondition): boolean {
   // Round numbers, because computed fractions can differ in their last digits.
   const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toFixed(9)) : value);
-  const text = (link: LinkCondition) => JSON.stringify(linkFaults(link), rounded);
+  const text = (link: LinkCondition) => JSON.stringify(linkConditionToFaults(link), rounded);
   return text(one) === text(other);
 }
 
@@ -72,7 +72,7 @@ export function planFaults(
   const wanted: { readonly link: NetworkLink; readonly what: LinkFaultParameters }[] = [];
   for (const link of links) {
     if (changed.includes(link)) {
-      wanted.push(...linkFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
+      wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
     // The draft does not change this link, but a fault that is being cleared may also cover it. Add that fault's

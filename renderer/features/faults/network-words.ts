@@ -1,7 +1,7 @@
 // Formats a link's condition for a grid cell, and the predicted effects of network faults, most severe first.
 
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
-import { linkFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
+import { linkConditionToFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { NetworkPrediction } from './network-prediction.ts';
 import type { NetworkLink } from './network-plan.ts';
 import { formatDuration, formatList, plural } from '../../text/format.ts';
@@ -12,7 +12,7 @@ export function linkEndpointName(end: NetworkLink['from']): string {
 
 /** Returns the text of a link's grid cell, or an empty string if the link has no faults. */
 export function linkConditionText(link: LinkCondition): string {
-  const faults = link.isCut ? [{ kind: 'cut' } as const] : linkFaults(link);
+  const faults = link.isCut ? [{ kind: 'cut' } as const] : linkConditionToFaults(link);
   return faults.map(networkMatrixLabel).join(' ');
 }
 

@@ -9,7 +9,7 @@
   import Button from '../../ui/Button.svelte';
   import ColoredText from '../../ui/ColoredText.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
-  import { bytesOfBase64, hexOf } from '../../../main/core/bytes.ts';
+  import { decodeBase64, encodeHex } from '../../../main/core/bytes.ts';
   import { displayHeaderName } from '../../../main/core/header-name.ts';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -51,11 +51,11 @@
   });
   const part = $derived(tab === 'key' ? shown.key : shown.value);
   const partBytes = $derived(tab === 'key' ? shown.keyBytes : shown.valueBytes);
-  const bytes = $derived(part === null ? new Uint8Array() : bytesOfBase64(part));
+  const bytes = $derived(part === null ? new Uint8Array() : decodeBase64(part));
   const cut = $derived(bytes.length < partBytes);
   const decoded = $derived(tab === 'key' ? shown.decoded.key : shown.decoded.value);
   /** Control records are not decoded. */
-  const rawText = $derived(decoded?.text ?? hexOf(bytes));
+  const rawText = $derived(decoded?.text ?? encodeHex(bytes));
   /** Formatting is for display only. Copy and filters use the raw text. */
   const isPretty = $derived(look === 'pretty' && decoded?.kind === 'json');
   const text = $derived(isPretty && decoded ? indentJson(shownText(decoded), textShownMax) : rawText);

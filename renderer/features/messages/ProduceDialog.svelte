@@ -5,7 +5,7 @@
   import { untrack } from 'svelte';
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
-  import { base64Of } from '../../../main/core/bytes.ts';
+  import { encodeBase64 } from '../../../main/core/bytes.ts';
   import { errorMessage } from '../../../main/core/error-message.ts';
   import { partitionOfKey } from '../../../main/rehearsal/labs/models/key-load.ts';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
@@ -236,7 +236,7 @@
     done = null;
     const sent = texts;
     const named = { key: encodePart(form.key), value: encodePart(form.value) };
-    const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : base64Of(bytes));
+    const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : encodeBase64(bytes));
     const answer = await cluster.bridge.request('messages.produce', {
       topic,
       partition: form.partition,

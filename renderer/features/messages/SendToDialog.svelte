@@ -7,7 +7,7 @@
   import type { OutputOf } from '../../../main/contract/contract.ts';
   import type { MessageView, ProducedRecord } from '../../../main/contract/endpoints/messages.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
-  import { bytesOfBase64 } from '../../../main/core/bytes.ts';
+  import { decodeBase64 } from '../../../main/core/bytes.ts';
   import { groupBy } from '../../../main/core/group-by.ts';
   import {
     findSchemaHeader,
@@ -96,7 +96,7 @@
     return sendable.some((message) => {
       const [bytes, header] = [message[part], findSchemaHeader(part, message.headers)];
       if (bytes === null) return false;
-      const reference = schemaReferenceOf(bytesOfBase64(bytes), header === null ? null : bytesOfBase64(header));
+      const reference = schemaReferenceOf(decodeBase64(bytes), header === null ? null : decodeBase64(header));
       return (reference !== null) === isFramed;
     });
   }

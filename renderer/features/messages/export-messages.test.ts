@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { base64Of, bytesOfUtf8 } from '../../../main/core/bytes.ts';
+import { encodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
 import { type ExportFormat, exportEncoder } from './export-messages.ts';
 
-const encoded = (text: string): string => base64Of(bytesOfUtf8(text));
+const encoded = (text: string): string => encodeBase64(encodeUtf8(text));
 const message: MessageView = {
   partition: 1,
   offset: 7,
@@ -68,7 +68,7 @@ test('preserves digits, key order and repeated headers, and distinguishes null f
 
 test('the raw format writes only value bytes, while JSON and CSV add the decoded form', async () => {
   expect(await file('raw', [message])).toBe('{"b":1.10,"a":1669859068457630241}\n');
-  const long = { ...message, headers: [], key: base64Of(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42)), keyBytes: 8 };
+  const long = { ...message, headers: [], key: encodeBase64(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42)), keyBytes: 8 };
   const asLong = withKey(long, { text: '42', kind: 'int64' });
   expect(await file('ndjson', [asLong])).toContain('"key":{"base64":"AAAAAAAAACo=","decoded":42}');
   expect(await file('csv', [asLong], true)).toContain(',42,\r\n');

@@ -2,10 +2,10 @@
 // `messageToRecord` instead. Pure.
 
 import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { bytesOfBase64 } from '../../../main/core/bytes.ts';
+import { decodeBase64 } from '../../../main/core/bytes.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
-import { isoTime } from '../../../main/core/iso-time.ts';
+import { formatIsoTime } from '../../../main/core/iso-time.ts';
 import type { RecordWithPosition } from '../../../main/serde/records/record-text.ts';
 import type { Timestamp } from '../../../main/core/timestamp.ts';
 import { formatDateTime } from '../../text/date-time.ts';
@@ -14,7 +14,7 @@ export type Part = 'key' | 'value';
 
 /** Converts a message view to a record. The record is complete only if `message.isWhole`. */
 export function messageToRecord(message: MessageView): RecordWithPosition {
-  const bytes = (text: string | null) => (text === null ? null : bytesOfBase64(text));
+  const bytes = (text: string | null) => (text === null ? null : decodeBase64(text));
   const { partition, offset, timestamp, timestampType } = message;
   return {
     partition,
@@ -41,7 +41,7 @@ export function cellText(decoded: DecodedView): string {
 }
 
 export function readHeader(encoded: string | null): string | null {
-  return encoded === null ? null : decode(bytesOfBase64(encoded), 'auto').text;
+  return encoded === null ? null : decode(decodeBase64(encoded), 'auto').text;
 }
 
 /** Falls back to the raw number, since producers can set any timestamp. */
@@ -51,5 +51,5 @@ export function timestampText(timestamp: Timestamp): string {
 
 /** Returns null if the timestamp is negative or outside the range of dates. */
 export function utcText(timestamp: Timestamp): string | null {
-  return typeof timestamp === 'string' || timestamp < 0 ? null : isoTime(timestamp);
+  return typeof timestamp === 'string' || timestamp < 0 ? null : formatIsoTime(timestamp);
 }

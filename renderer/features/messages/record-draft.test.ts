@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { bytesOfUtf8 } from '../../../main/core/bytes.ts';
+import { encodeUtf8 } from '../../../main/core/bytes.ts';
 import { bytesOfPart, draftOfBytes, emptyPart, isTooLargeToEdit } from './record-draft.ts';
 
-const text = bytesOfUtf8;
+const text = encodeUtf8;
 
 test('sends unedited bytes unchanged, however the form displays them', () => {
   const long = new Uint8Array(818 * 1024).fill(120);

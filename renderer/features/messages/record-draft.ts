@@ -1,7 +1,7 @@
 // The editable state of a record in the produce form. An unedited key, value or header is sent with its original bytes,
 // regardless of how the form displays it. Pure.
 
-import { hexOf, readableText } from '../../../main/core/bytes.ts';
+import { encodeHex, decodeIfReadableText } from '../../../main/core/bytes.ts';
 import { decode, encode, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
 import { schemaHeaders } from '../../../main/serde/decoders/schema-reference.ts';
 import type { MessageRecord } from '../../../main/serde/records/record-text.ts';
@@ -91,11 +91,11 @@ export function decodePartWithSchema(
 
 function shownAs(bytes: Uint8Array, oneLine: boolean): { text: string | null; encoder: EncoderName } {
   if (bytes.length > editedBytesMax) return { text: null, encoder: 'text' };
-  const text = readableText(bytes);
+  const text = decodeIfReadableText(bytes);
   if (text !== null && !(oneLine && /[\r\n]/.test(text))) return { text, encoder: 'text' };
   if (bytes.length === 4) return { text: decode(bytes, 'int32').text, encoder: 'int32' };
   if (bytes.length === 8) return { text: decode(bytes, 'int64').text, encoder: 'int64' };
-  return { text: hexOf(bytes), encoder: 'hex' };
+  return { text: encodeHex(bytes), encoder: 'hex' };
 }
 
 /** Whether the key or value is too large to edit, so that the form shows only its size. */

@@ -9,7 +9,7 @@ import {
   type ProducedRecord,
 } from '../../../main/contract/endpoints/messages.ts';
 import { SchemaTranslator } from '../../../main/contract/schema-translator.ts';
-import { base64Of, bytesOfBase64, bytesOfUtf8 } from '../../../main/core/bytes.ts';
+import { encodeBase64, decodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
 import type { Masking } from '../../../main/serde/masking/mask-rules.ts';
 import { RecordPacker, unpackRecords, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { RequestRefused } from '../../engine/engine-link.ts';
@@ -100,7 +100,7 @@ async function writePortion(
     message: reason,
   }));
   const packer = new RecordPacker();
-  for (const [index, read] of unpackRecords(bytesOfBase64(records)).entries()) {
+  for (const [index, read] of unpackRecords(decodeBase64(records)).entries()) {
     const record = (await translator?.translate(read)) ?? read;
     if (typeof record === 'string') results.push({ partition: read.partition, code: 'SKIPPED', message: record });
     else packer.add(outgoing(record, offsets[index] ?? 0, options));
@@ -110,7 +110,7 @@ async function writePortion(
   const write = options.otherCluster ?? options.source;
   const { told } = await write('messages.import', {
     topic: options.target,
-    records: base64Of(packer.take()),
+    records: encodeBase64(packer.take()),
     firstTold,
   });
   return [...results, ...told.map(({ result }) => result)];
@@ -119,7 +119,7 @@ async function writePortion(
 function outgoing(record: PackedRecord, offset: number, options: SendOptions): PackedRecord {
   const { partition, timestamp } = record;
   const facts = options.origin ? Object.entries({ topic: options.topic, partition, offset, timestamp }) : [];
-  const origin = facts.map(([name, value]) => ({ key: `original-${name}`, value: bytesOfUtf8(String(value)) }));
+  const origin = facts.map(([name, value]) => ({ key: `original-${name}`, value: encodeUtf8(String(value)) }));
   return {
     ...record,
     partition: options.samePartition ? partition : null,

@@ -8,7 +8,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
-  import { bytesOfBase64 } from '../../../main/core/bytes.ts';
+  import { decodeBase64 } from '../../../main/core/bytes.ts';
   import { type ByteRange, rangeContains } from '../../ui/hex-rows.ts';
   import HexView from '../../ui/HexView.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
@@ -38,8 +38,8 @@
   });
 
   const value = $derived(answer.value);
-  const batchBytes = $derived(value ? bytesOfBase64(value.bytes) : new Uint8Array());
-  const recordBytes = $derived(value?.records ? bytesOfBase64(value.records) : batchBytes);
+  const batchBytes = $derived(value ? decodeBase64(value.bytes) : new Uint8Array());
+  const recordBytes = $derived(value?.records ? decodeBase64(value.records) : batchBytes);
   const inRecords = $derived(shown === 'records');
   const bytes = $derived(inRecords ? recordBytes : batchBytes);
   const record = $derived(value?.list.find((one) => one.index === recordIndex) ?? null);

@@ -1,7 +1,7 @@
 // Flattens a decoded message into tree rows, and rebuilds its frame from the captured bytes.
 
 import type { CapturedFrame, MessageField } from '../../../main/contract/request-views.ts';
-import { bytesOfBase64 } from '../../../main/core/bytes.ts';
+import { decodeBase64 } from '../../../main/core/bytes.ts';
 
 export type FieldRow = {
   /** Path of the field, such as `topics/0/partitions`. */
@@ -39,7 +39,7 @@ export type FrameBytes = {
  * Rebuilds the first `bytesMax` bytes of a frame. Bytes that were not captured are zero, and `isMissing` reports them.
  */
 export function rebuildFrameBytes({ size, bytes, gaps }: CapturedFrame, bytesMax: number): FrameBytes {
-  const kept = bytesOfBase64(bytes);
+  const kept = decodeBase64(bytes);
   const whole = new Uint8Array(Math.min(size, bytesMax));
   const missing: { readonly from: number; readonly to: number }[] = [];
   let at = 0;

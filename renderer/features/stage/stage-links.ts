@@ -1,7 +1,7 @@
 // Computes the stage's links and their traffic. A link carries records only if both ends respond and it is not cut.
 
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
-import { computeLinkCondition, type LinkEnd, linkFaults } from '../../../main/core/link-conditions.ts';
+import { computeLinkCondition, type LinkEnd, linkConditionToFaults } from '../../../main/core/link-conditions.ts';
 import type { JournalFacts } from './journal-facts.ts';
 import { recentElection } from './stage-brokers.ts';
 import {
@@ -123,7 +123,7 @@ function faultOn({ faults }: JournalFacts, one: LinkEnd, other: number): Pick<St
   const there = computeLinkCondition(faults, one, other);
   const back = computeLinkCondition(faults, other, one);
   if (there.isCut || back.isCut) return { state: 'cut', label: there.isCut && back.isCut ? 'cut' : 'cut one way' };
-  const [fault] = [...linkFaults(there), ...linkFaults(back)];
+  const [fault] = [...linkConditionToFaults(there), ...linkConditionToFaults(back)];
   return fault === undefined ? null : { state: 'slow', label: networkMatrixLabel(fault) };
 }
 

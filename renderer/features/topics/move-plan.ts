@@ -3,7 +3,7 @@
 import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
 import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import { partitionName } from '../../../main/core/ids.ts';
-import { planBalancedReplicas, planReplicationFactor } from '../../../main/core/replica-balance.ts';
+import { planBalancedReplicas, planReplicationFactorChange } from '../../../main/core/replica-balance.ts';
 import { type PartitionPlacement, planBrokerRemoval, type BrokerWithRack } from '../../../main/core/replica-spread.ts';
 
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
@@ -70,7 +70,7 @@ export function planReassignments(
     case 'even':
       return { plan: asPlan(planBalancedReplicas(placed, up)), stuck: [] };
     case 'factor':
-      return { plan: asPlan(planReplicationFactor(placed, goal.factor, up)), stuck: [] };
+      return { plan: asPlan(planReplicationFactorChange(placed, goal.factor, up)), stuck: [] };
     case 'empty': {
       const others = up.filter(({ id }) => id !== goal.brokerId);
       const { moves, stuck } = planBrokerRemoval(placed, goal.brokerId, others);

@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { projectUploadBytesMax, type ProjectSummary } from '../../../main/contract/project-source.ts';
-  import { base64Of } from '../../../main/core/bytes.ts';
+  import { encodeBase64 } from '../../../main/core/bytes.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import type { DroppedProject } from '../../state/workspace-actions.svelte.ts';
@@ -54,7 +54,7 @@
     const files = [];
     for (const path of paths) {
       const file = fileFor(path);
-      if (file !== undefined) files.push({ path, base64: base64Of(new Uint8Array(await file.arrayBuffer())) });
+      if (file !== undefined) files.push({ path, base64: encodeBase64(new Uint8Array(await file.arrayBuffer())) });
     }
     const upload = { fileName: project.fileName, text: project.text, files };
     const { id, warnings } = await workspaceActions.request('workspaces.createFromProject', { name, upload });

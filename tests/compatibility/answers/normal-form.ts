@@ -8,7 +8,7 @@ import type { Field, Fields } from '../../../main/wire/protocol/fields.ts';
 import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../main/wire/protocol/uuid.ts';
 import { includesVersion, parseVersions } from '../../../main/wire/protocol/versions.ts';
-import { batchesIn } from '../../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
@@ -139,7 +139,7 @@ export class ResponseNormalizer {
 
 /** Summarizes record batches by their headers, without decoding the records. */
 function recordsText(records: Buffer): readonly string[] {
-  return [...batchesIn(records)].map((batch) => {
+  return [...iterateBatches(records)].map((batch) => {
     const offsets = `${batch.baseOffset}–${batch.lastOffset}`;
     if (batch.magic < 2) return `${offsets} magic ${batch.magic}`;
     const { partitionLeaderEpoch, attributes, sizeInBytes } = batch;

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { wholeBatchSize } from '../../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../../main/wire/records/record.ts';
+import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import {
   createTopic,
   fillCluster,
@@ -125,7 +125,7 @@ class Writer {
       const expected = this.#offsets[sequence / recordsPerBatch];
       if (batch.baseOffset !== expected)
         problems.push(`${topic}-${this.#partition}: batch ${sequence} at ${batch.baseOffset}, told ${expected}`);
-      for (const { value } of recordsOf(batch)) {
+      for (const { value } of readBatchRecords(batch)) {
         const wanted = `${topic}-${this.#partition}-${sequence}-`;
         if (!(value?.toString() ?? '').startsWith(wanted))
           problems.push(`${topic}-${this.#partition}: ${value?.toString()} where ${wanted} is due`);

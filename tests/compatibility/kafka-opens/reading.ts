@@ -1,7 +1,7 @@
 // Reads a partition batch by batch from its current leader, which may be a Highwater or a Kafka node.
 
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
-import { batchesIn, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
+import { iterateBatches, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
 import { throwOnError, type RetryingClient } from './wire.ts';
 
 const chunkBytes = 1 << 20;
@@ -16,7 +16,7 @@ export async function* readBatches(
 ): AsyncGenerator<RecordBatch, void, undefined> {
   let offset = startOffset;
   while (offset < endOffset) {
-    for (const batch of batchesIn(await fetch(wire, topic, partition, offset))) {
+    for (const batch of iterateBatches(await fetch(wire, topic, partition, offset))) {
       yield batch;
       offset = batch.nextOffset;
     }

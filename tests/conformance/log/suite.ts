@@ -8,8 +8,8 @@ import { LogError } from '../../../main/broker/log/log-error.ts';
 import type { PartitionLog } from '../../../main/broker/log/partition-log.ts';
 import type { AppendResult } from '../../../main/broker/log/log-types.ts';
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
-import { batchesIn, RecordBatch } from '../../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../../main/wire/records/record.ts';
+import { iterateBatches, RecordBatch } from '../../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import {
   readGzippedJsonLines,
@@ -234,7 +234,7 @@ function checkCompaction(line: JsonObject): string | null {
   );
   const result = { messagesRead: 0, messagesRetained: 0, bytesRead: 0, bytesRetained: 0 };
   const output: Buffer[] = [];
-  for (const batch of batchesIn(Buffer.from(line['inputHex'] as string, 'hex'))) {
+  for (const batch of iterateBatches(Buffer.from(line['inputHex'] as string, 'hex'))) {
     const filtered = filterBatch(batch, {
       nowMs: line['now'] as number,
       deleteRetentionMs: line['deleteRetentionMs'] as number,
@@ -268,10 +268,10 @@ function checkCompaction(line: JsonObject): string | null {
 }
 
 function describeContents(bytes: Buffer): string {
-  const view = [...batchesIn(bytes)].map((batch) => ({
+  const view = [...iterateBatches(bytes)].map((batch) => ({
     fields: [batch.baseOffset, batch.lastOffset, batch.attributes, batch.baseTimestamp, batch.maxTimestamp],
     producer: [batch.producerId, batch.producerEpoch, batch.baseSequence, batch.partitionLeaderEpoch],
-    records: [...recordsOf(batch)].map((record) => [
+    records: [...readBatchRecords(batch)].map((record) => [
       record.offset,
       record.timestamp,
       record.key?.toString('hex'),

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { decodeMetadataRecord, type MetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';
-import { batchesIn } from '../../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../../main/wire/records/record.ts';
+import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import { readTarGz } from '../log/tar.ts';
 
 export type DecodedRecord = { readonly frame: Buffer; readonly record: MetadataRecord };
@@ -42,10 +42,10 @@ export function readMetadata(archive: string): DecodedMetadata {
 }
 
 function decodeBatches(bytes: Buffer): DecodedBatch[] {
-  return [...batchesIn(bytes)].map((batch) => {
+  return [...iterateBatches(bytes)].map((batch) => {
     const records: DecodedRecord[] = [];
     if (!batch.isControl) {
-      for (const { value } of recordsOf(batch)) {
+      for (const { value } of readBatchRecords(batch)) {
         if (value !== null) records.push({ frame: value, record: decodeMetadataRecord(value) });
       }
     }

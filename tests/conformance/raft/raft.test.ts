@@ -12,8 +12,8 @@ import {
 import { formatElectionState, parseElectionState } from '../../../main/broker/raft/election-state-file.ts';
 import { latinCodec, RaftGroup } from '../../../main/broker/raft/raft-group.test-kit.ts';
 import { encodeSnapshot } from '../../../main/broker/raft/snapshots.ts';
-import { batchesIn, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
-import { recordsOf } from '../../../main/wire/records/record.ts';
+import { iterateBatches, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../../main/wire/records/record.ts';
 import { readTarGz, type TarEntry } from '../log/tar.ts';
 
 const datadir = new URL('../vectors/datadir/', import.meta.url);
@@ -74,7 +74,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
 
   it('writes leader-change batches with the same bytes as Kafka', () => {
     const log = files.get(1)?.get('00000000000000000000.log') ?? Buffer.alloc(0);
-    const batch = first(batchesIn(log));
+    const batch = first(iterateBatches(log));
     const place = { baseOffset: 0, epoch: batch.partitionLeaderEpoch, timestampMs: batch.baseTimestamp };
     expect(
       buildLeaderChangeBatch(place, { leader: 3, voters: [1, 2, 3], grantingVoters: [3, 1] }, null).equals(batch.bytes),
@@ -85,7 +85,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
     for (const id of nodeIds) {
       for (const [name, bytes] of files.get(id) ?? []) {
         if (!name.endsWith('.checkpoint')) continue;
-        const batches = [...batchesIn(bytes)];
+        const batches = [...iterateBatches(bytes)];
         const [header, ...rest] = batches;
         const footer = rest.pop();
         if (header === undefined || footer === undefined) throw new Error(`${name} is no snapshot`);
@@ -99,7 +99,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
         expect(buildSnapshotHeaderBatch(at(header), lastContainedMs, null).equals(header.bytes)).toBe(true);
         expect(buildSnapshotFooterBatch(at(footer)).equals(footer.bytes)).toBe(true);
         const records = rest.flatMap((batch) =>
-          [...recordsOf(batch)].map(({ value }) => value?.toString('latin1') ?? ''),
+          [...readBatchRecords(batch)].map(({ value }) => value?.toString('latin1') ?? ''),
         );
         const contents = {
           timestampMs: 1,
@@ -110,7 +110,12 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
         };
         const ours = encodeSnapshot(epoch, contents, latinCodec);
         const shape = (each: Buffer): unknown =>
-          [...batchesIn(each)].map((batch) => [batch.baseOffset, batch.lastOffset, batch.isControl, batch.sizeInBytes]);
+          [...iterateBatches(each)].map((batch) => [
+            batch.baseOffset,
+            batch.lastOffset,
+            batch.isControl,
+            batch.sizeInBytes,
+          ]);
         expect(shape(ours)).toEqual(shape(bytes));
       }
     }

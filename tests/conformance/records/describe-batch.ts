@@ -2,7 +2,7 @@
 // 2^53.
 
 import { createHash } from 'node:crypto';
-import { controlRecordTypeOf, readControlRecord } from '../../../main/wire/records/control-records.ts';
+import { readControlRecordType, readControlRecord } from '../../../main/wire/records/control-records.ts';
 import { readLegacyMessages } from '../../../main/wire/records/legacy.ts';
 import { incrementSequence, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
 import { RecordCursor, type StoredRecord } from '../../../main/wire/records/record.ts';
@@ -90,7 +90,7 @@ function describeBytes(name: string, bytes: Buffer | null): JsonObject {
 }
 
 function describeControl(record: StoredRecord): JsonObject {
-  const id = controlRecordTypeOf(record.key);
+  const id = readControlRecordType(record.key);
   const control = readControlRecord(record);
   switch (control.type) {
     case 'ABORT':

@@ -14,8 +14,8 @@ import {
   readEndTransactionMarker,
 } from '../../../main/wire/records/control-records.ts';
 import { RecordsError } from '../../../main/wire/records/errors.ts';
-import { batchesIn, forEachBatch, RecordBatch } from '../../../main/wire/records/record-batch.ts';
-import { RecordCursor, recordsOf } from '../../../main/wire/records/record.ts';
+import { iterateBatches, forEachBatch, RecordBatch } from '../../../main/wire/records/record-batch.ts';
+import { RecordCursor, readBatchRecords } from '../../../main/wire/records/record.ts';
 import {
   type AppendFailure,
   type AppendValidationResult,
@@ -84,7 +84,7 @@ function checkBatches(line: JsonObject): string | null {
     return `read as ${formatJsonForFailure(found, 2000)} instead of ${formatJsonForFailure(line['batches'], 2000)}`;
   const validBytes = (line['validBytes'] ?? buffer.length) as number;
   if (end !== validBytes) return `whole batches end at ${end}, not ${validBytes}`;
-  for (const batch of batchesIn(buffer)) {
+  for (const batch of iterateBatches(buffer)) {
     // Skip the rebuild check for legacy batches, and for batches with integers beyond 2^53, which Highwater can read
     // and store but not build.
     const problem = batch.isLegacy || line['big'] === true ? null : checkRewrite(batch);
@@ -136,13 +136,13 @@ function comparable(batch: RecordBatch): JsonObject {
 
 function checkControlRewrite(line: JsonObject): string | null {
   const parts: Buffer[] = [];
-  for (const batch of batchesIn(bytesOf(line, 'hex'))) {
+  for (const batch of iterateBatches(bytesOf(line, 'hex'))) {
     const options = {
       baseOffset: batch.baseOffset,
       partitionLeaderEpoch: batch.partitionLeaderEpoch,
       timestampMs: batch.maxTimestamp,
     };
-    const records = [...recordsOf(batch)].map((record) => readControlRecord(record));
+    const records = [...readBatchRecords(batch)].map((record) => readControlRecord(record));
     const known = records.filter((record): record is Exclude<ControlRecord, { type: 'UNKNOWN' }> => {
       return record.type !== 'UNKNOWN';
     });
@@ -253,7 +253,7 @@ function iterate(buffer: Buffer, checks: boolean): AppendFailure | null {
   try {
     forEachBatch(buffer, (batch) => {
       if (checks) batch.ensureValid();
-      for (const record of recordsOf(batch)) void record;
+      for (const record of readBatchRecords(batch)) void record;
     });
     return null;
   } catch (error) {
@@ -271,7 +271,7 @@ function appendAsFollower(buffer: Buffer, settings: LeaderAppendSettings): Appen
   const result = validateForFollower(stamped, settings);
   if (!result.ok) return result;
   try {
-    for (const batch of batchesIn(result.records)) if (batch.hasProducerId) readEndTransactionMarker(batch);
+    for (const batch of iterateBatches(result.records)) if (batch.hasProducerId) readEndTransactionMarker(batch);
     return result;
   } catch (error) {
     if (!(error instanceof RecordsError)) throw error;

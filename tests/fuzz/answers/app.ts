@@ -3,7 +3,7 @@
 // and no error may indicate a bug.
 
 import type { ClusterEndpoint, InputOf } from '../../../main/contract/contract.ts';
-import { base64Of } from '../../../main/core/bytes.ts';
+import { encodeBase64 } from '../../../main/core/bytes.ts';
 import { RecordPacker } from '../../../main/serde/records/packed-records.ts';
 import { ExternalCluster } from '../../../main/host/external-cluster.ts';
 import { apis, latestStableVersion } from '../../../main/wire/protocol/api-keys.ts';
@@ -36,7 +36,7 @@ const packer = new RecordPacker();
 for (const partition of [0, 0, 1]) {
   packer.add({ partition, key: null, value: Uint8Array.of(1), headers: [], timestamp: null });
 }
-const packed = base64Of(packer.take());
+const packed = encodeBase64(packer.take());
 
 const read = {
   topic: 'orders',

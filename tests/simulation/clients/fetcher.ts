@@ -4,7 +4,7 @@
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../main/wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offsets.ts';
-import { batchesIn } from '../../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 import type { StoredRecord } from '../../../main/rehearsal/delivery-checks/history.ts';
 import { dropAbortedBatches } from './committed-only.ts';
 import { extractDataRecords, type HistoryRecorder } from '../history-recorder.ts';
@@ -100,7 +100,7 @@ export class TopicFetcher {
     const { partitionIndex: partition, highWatermark } = response;
     const position = this.positions.get(partition);
     if (position === undefined) return;
-    const batches = [...batchesIn(response.records ?? Buffer.alloc(0))];
+    const batches = [...iterateBatches(response.records ?? Buffer.alloc(0))];
     const isCommittedOnly = isolation === 'read_committed';
     const shown = isCommittedOnly ? dropAbortedBatches(batches, response.abortedTransactions ?? []) : batches;
     const records = extractDataRecords(shown, position);

@@ -7,7 +7,7 @@ import { deleteTopicsApi } from '../../../main/wire/protocol/messages/delete-top
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { batchesIn } from '../../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 import { formatRecordName } from '../../../main/rehearsal/delivery-checks/history.ts';
 import { extractDataRecords, type HistoryRecorder } from '../history-recorder.ts';
 import type { SimulatedClient } from './simulated-client.ts';
@@ -114,7 +114,7 @@ export class TopicRecreator {
     const response = await this.#client.request(leader, fetchApi, request, fetchVersion);
     const found = response?.responses[0]?.partitions[0];
     if (found?.errorCode !== ErrorCode.NONE) return 0;
-    const records = extractDataRecords(batchesIn(found.records ?? Buffer.alloc(0)), 0);
+    const records = extractDataRecords(iterateBatches(found.records ?? Buffer.alloc(0)), 0);
     const ghost = records.find((record) => record.producer !== writer);
     if (ghost !== undefined) {
       const what = `${recreatedTopic} of id ${topicId} is ${writer}; broker ${leader} shows ${ghost.producer}#${ghost.number}`;

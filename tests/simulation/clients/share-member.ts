@@ -8,7 +8,7 @@ import { shareAcknowledgeApi } from '../../../main/wire/protocol/messages/share-
 import { shareFetchApi, type ShareFetchResponse } from '../../../main/wire/protocol/messages/share-fetch.ts';
 import { shareGroupHeartbeatApi } from '../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { randomUuid } from '../../../main/wire/protocol/uuid.ts';
-import { batchesIn } from '../../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
 import { extractDataRecords } from '../history-recorder.ts';
 import type { ShareGroupRecord, ShareDeliveryTracker } from '../share-ledger.ts';
 import type { SimulatedClient } from './simulated-client.ts';
@@ -184,7 +184,7 @@ export class ShareMember {
     session.held = rows.flatMap(({ partitionIndex: partition, records, acquiredRecords }) => {
       const isGiven = (offset: number): boolean =>
         acquiredRecords.some(({ firstOffset, lastOffset }) => offset >= firstOffset && offset <= lastOffset);
-      const given = extractDataRecords(batchesIn(records ?? Buffer.alloc(0)), 0).filter(({ offset }) =>
+      const given = extractDataRecords(iterateBatches(records ?? Buffer.alloc(0)), 0).filter(({ offset }) =>
         isGiven(offset),
       );
       const offsets = given.map(({ offset }) => offset).join(' ');

@@ -3,7 +3,7 @@
 import { EventEmitter } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isRunning } from '../../../main/runtime/node/process-table.ts';
+import { isProcessRunning } from '../../../main/runtime/node/process-table.ts';
 import { PreventableEvent } from './events.ts';
 
 type Closable = { close(): boolean; destroy(): void };
@@ -104,7 +104,7 @@ export class ElectronAppDouble extends EventEmitter {
     const mailbox = join(this.#userData, 'double-second-instances');
     mkdirSync(mailbox, { recursive: true });
     try {
-      if (!isRunning(Number(readFileSync(lock, 'utf8')))) rmSync(lock);
+      if (!isProcessRunning(Number(readFileSync(lock, 'utf8')))) rmSync(lock);
     } catch {
       // There is no lock file.
     }

@@ -16,7 +16,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type {
   CoordinatorRecordFamily,
   CoordinatorRecordShape,
-  KeyAndValue,
+  EncodedKeyAndValue,
   WritableCoordinatorRecord,
 } from '../../../wire/protocol/coordinator-record-frame.ts';
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
@@ -384,7 +384,9 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
 
   #encode(record: R, timestamp: number): NewRecord {
     // The cast is safe: the writable record type only makes some fields optional.
-    const { key, value }: KeyAndValue = this.#options.family.encode(record as unknown as WritableCoordinatorRecord<R>);
+    const { key, value }: EncodedKeyAndValue = this.#options.family.encode(
+      record as unknown as WritableCoordinatorRecord<R>,
+    );
     return { key, value, timestamp };
   }
 

@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readTarGz } from '../../../../tests/conformance/log/tar.ts';
 import { transactionCoordinatorRecords } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
-import { batchesIn } from '../../../wire/records/record-batch.ts';
-import { recordsOf } from '../../../wire/records/record.ts';
+import { iterateBatches } from '../../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../../wire/records/record.ts';
 import {
   transitionToCompleted,
   isPrepared,
@@ -38,8 +38,8 @@ it('reproduces each of Kafka’s records byte for byte from the previous state',
   const latest = new Map<string, TransactionMetadata>();
   let count = 0;
   for (const { bytes } of logs) {
-    for (const batch of batchesIn(bytes)) {
-      for (const { key, value } of recordsOf(batch)) {
+    for (const batch of iterateBatches(bytes)) {
+      for (const { key, value } of readBatchRecords(batch)) {
         const record = key === null ? null : transactionCoordinatorRecords.decode(key, value);
         const theirs = record === null ? null : transactionMetadataFromRecord(record);
         if (theirs === null) throw new Error('Kafka’s log contains a record without transaction metadata');

@@ -13,7 +13,7 @@ import type { WriteTxnMarkersRequest } from '../../../wire/protocol/messages/wri
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { RecordBatch } from '../../../wire/records/record-batch.ts';
-import { recordsOf } from '../../../wire/records/record.ts';
+import { readBatchRecords } from '../../../wire/records/record.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../../runtime/simulated/simulated-world.ts';
 import { MemoryHost } from '../coordinators.test-kit.ts';
@@ -134,7 +134,7 @@ export class TransactionHarness {
 
   /** Returns the state stored in each record of the log. */
   states(): TransactionMetadata[] {
-    const records = this.log.batches.flatMap((buffer) => [...recordsOf(new RecordBatch(buffer))]);
+    const records = this.log.batches.flatMap((buffer) => [...readBatchRecords(new RecordBatch(buffer))]);
     return records.flatMap(({ key, value }) => {
       const record = key === null ? null : transactionCoordinatorRecords.decode(key, value);
       const metadata = record === null ? null : transactionMetadataFromRecord(record);

@@ -4,16 +4,16 @@
 
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerFallbackSettingName, groupConfigs, topicConfigs } from './config-schema.ts';
-import type { SettingTexts } from '../../../core/setting-texts/index.ts';
+import type { SettingDescriptions } from '../../../core/setting-texts/index.ts';
 import { parseListenerSetting } from './listener-settings.ts';
 
 /** Returns the setting's description, or null if it is unknown. */
-export function settingDescription(texts: SettingTexts, resourceType: number, name: string): string | null {
+export function settingDescription(texts: SettingDescriptions, resourceType: number, name: string): string | null {
   const text = textOf(texts, resourceType, name);
   return text !== null && texts.unused.test(name) ? `${text} Highwater ignores this setting.` : text;
 }
 
-function textOf(texts: SettingTexts, resourceType: number, name: string): string | null {
+function textOf(texts: SettingDescriptions, resourceType: number, name: string): string | null {
   switch (resourceType) {
     case ConfigResourceType.TOPIC:
       return texts.topic[name] ?? null;
@@ -28,7 +28,7 @@ function textOf(texts: SettingTexts, resourceType: number, name: string): string
   }
 }
 
-function brokerText(texts: SettingTexts, name: string): string | null {
+function brokerText(texts: SettingDescriptions, name: string): string | null {
   const own = texts.broker[name];
   if (own !== undefined) return own;
   const [, family = '', bound, rest = ''] = /^group\.(consumer|share|streams)\.(min|max)\.(.+)$/.exec(name) ?? [];

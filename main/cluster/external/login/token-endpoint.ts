@@ -4,7 +4,7 @@
 import { HttpConnectionPool, sendHttp, type HttpResponse } from '../../../runtime/node/node-http.ts';
 import { parseRetryAfterMs } from '../../../runtime/node/paced-http-client.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
-import { refusedLoginMs } from '../../../wire/net/login-gate.ts';
+import { rejectedLoginBackoffMs } from '../../../wire/net/login-gate.ts';
 import { LoginError } from '../../../wire/net/sasl/sasl-client.ts';
 
 export type TokenEndpoint = {
@@ -106,7 +106,7 @@ export class OAuthTokenProvider {
     const reported = this.#redact([error, description].filter((each) => typeof each === 'string').join(': '));
     const reason = reported === '' && response.status === 200 ? 'but without an access_token' : reported;
     const message = `${new URL(url).host} answers ${response.status}${reason === '' ? '' : `, ${reason}`}`;
-    if (isRefusal(response)) throw this.#fail('refused', message, refusedLoginMs);
+    if (isRefusal(response)) throw this.#fail('refused', message, rejectedLoginBackoffMs);
     throw this.#fail(
       'transient',
       message,

@@ -1,6 +1,6 @@
 // The state and value helpers that the converters share.
 
-import { countsAsInternal } from '../../../core/internal-topics.ts';
+import { isInternalOrSchemasTopic } from '../../../core/internal-topics.ts';
 import { plural } from '../../../rehearsal/timeline/format.ts';
 import { topicConfigProblem } from '../load-project.ts';
 import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
@@ -53,7 +53,7 @@ export function convertTopics(topics: readonly SourceTopic[], brokers: number): 
   for (const topic of topics) {
     const { name, skip } = topic;
     if (!topicNamePattern.test(name)) skip(`topic "${name}": this is not a literal, valid topic name`);
-    else if (countsAsInternal(name)) skip(`topic ${name}: the cluster creates its internal topics itself`);
+    else if (isInternalOrSchemasTopic(name)) skip(`topic ${name}: the cluster creates its internal topics itself`);
     else if (converted.has(name)) skip(`topic ${name}: it is already defined`);
     else converted.set(name, convertTopic(topic, brokers));
   }

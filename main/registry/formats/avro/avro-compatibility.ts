@@ -43,12 +43,12 @@ class Comparison {
     const known = ofReader.get(writer);
     if (known !== undefined) return known;
     ofReader.set(writer, []);
-    const found = this.#judge(reader, writer, path);
+    const found = this.#findIncompatibilities(reader, writer, path);
     ofReader.set(writer, found);
     return found;
   }
 
-  #judge(reader: Type, writer: Type, path: Path): readonly Incompatibility[] {
+  #findIncompatibilities(reader: Type, writer: Type, path: Path): readonly Incompatibility[] {
     if (writer.kind === 'union') return this.#writtenUnion(reader, writer.branches, path);
     if (reader.kind === 'union') {
       const fits = reader.branches.some((branch) => this.compare(branch, writer, path).length === 0);
@@ -70,7 +70,7 @@ class Comparison {
       return this.compare(reader.items, writer.items, [...path, 'values']);
     }
     if (reader.kind === writer.kind || promotions[reader.kind]?.includes(writer.kind) === true) return [];
-    const message = `${shown(writer)} was written, which can't be read as ${shown(reader)}`;
+    const message = `${describeType(writer)} was written, which can't be read as ${describeType(reader)}`;
     return [{ type: 'TYPE_MISMATCH', path: pathText(path), message }];
   }
 
@@ -134,10 +134,14 @@ function differentSize(reader: FixedType, writer: FixedType, path: Path): readon
 }
 
 function missingBranch(writer: Type, path: Path): Incompatibility {
-  return { type: 'MISSING_UNION_BRANCH', path: pathText(path), message: `the union can't hold ${shown(writer)}` };
+  return {
+    type: 'MISSING_UNION_BRANCH',
+    path: pathText(path),
+    message: `the union can't hold ${describeType(writer)}`,
+  };
 }
 
-function shown(type: Type): string {
+function describeType(type: Type): string {
   return 'name' in type ? `${type.kind} ${fullName(type.name)}` : type.kind;
 }
 

@@ -119,8 +119,8 @@ class Printer {
     const entries = [...properties].map(([key, value]): Entries[number] => [key, javaNumbers(value)]);
     if (!this.#isNormalized) return entries;
     const rank = (key: string): number => {
-      const place = ['logicalType', 'precision', 'scale'].indexOf(key);
-      return place < 0 || !properties.has('logicalType') ? 3 : place;
+      const position = ['logicalType', 'precision', 'scale'].indexOf(key);
+      return position < 0 || !properties.has('logicalType') ? 3 : position;
     };
     return entries.toSorted(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1));
   }
@@ -128,8 +128,8 @@ class Printer {
 
 /** Omits the namespace if it equals the enclosing one, unless the name collides with a built-in Avro type. */
 function shortName(name: AvroName, space: string): string {
-  const isAvros = isPrimitiveName(name.name) || complexTypeNames.includes(name.name);
-  return name.space === space && !isAvros ? name.name : fullName(name);
+  const isBuiltInName = isPrimitiveName(name.name) || complexTypeNames.includes(name.name);
+  return name.space === space && !isBuiltInName ? name.name : fullName(name);
 }
 
 /** When Java normalizes a schema, it prints the default of a float or double field as a floating-point number. */

@@ -26,10 +26,10 @@ export function findJsonSchemaIncompatibilities(
   writer: Subschema,
   isLenient: boolean,
 ): Incompatibilities {
-  const verdicts = new Verdicts();
+  const memo = new CompatibilityMemo();
   let found: Incompatibilities;
-  do found = new Comparison(verdicts, 'reports').compare(writer, reader, []);
-  while (verdicts.settle());
+  do found = new Comparison(memo, 'reports').compare(writer, reader, []);
+  while (memo.settle());
   return isLenient ? found.filter(({ type }) => !lenient.has(type)) : found;
 }
 
@@ -54,7 +54,7 @@ type Pairs = Map<SchemaNode, Set<SchemaNode>>;
  * fixed-point computation. Each pair is assumed compatible at first. Whenever a pair proves incompatible, the pairs
  * that are still assumed compatible are checked again.
  */
-class Verdicts {
+class CompatibilityMemo {
   readonly #refused: Pairs = new Map();
   readonly #known: Pairs = new Map();
   /** Pairs that are still assumed to be compatible. */
@@ -62,7 +62,7 @@ class Verdicts {
 
   fits(was: Subschema, is: Subschema): boolean {
     const [old, next] = [was.node(), is.node()];
-    if (note(this.#known, old, next)) this.#open.push([was, is]);
+    if (addPair(this.#known, old, next)) this.#open.push([was, is]);
     return this.#refused.get(old)?.has(next) !== true;
   }
 
@@ -79,7 +79,7 @@ class Verdicts {
       for (const [was, is] of open) {
         const isFitting = new Comparison(this, 'judges').compare(was, is, []).length === 0;
         if (isFitting) this.#open.push([was, is]);
-        else wasRefused = note(this.#refused, was.node(), is.node());
+        else wasRefused = addPair(this.#refused, was.node(), is.node());
       }
       wasRefused ||= this.#open.length > open.length;
     }
@@ -88,7 +88,7 @@ class Verdicts {
 }
 
 /** Adds a pair to the set. Returns false if it was already there. */
-function note(pairs: Pairs, old: SchemaNode, next: SchemaNode): boolean {
+function addPair(pairs: Pairs, old: SchemaNode, next: SchemaNode): boolean {
   const known = pairs.get(old) ?? new Set();
   if (known.has(next)) return false;
   pairs.set(old, known.add(next));
@@ -97,15 +97,15 @@ function note(pairs: Pairs, old: SchemaNode, next: SchemaNode): boolean {
 
 class Comparison {
   readonly #compared: Pairs = new Map();
-  readonly #verdicts: Verdicts;
+  readonly #memo: CompatibilityMemo;
   /**
    * In 'reports' mode, the comparison visits the whole schema once and collects the incompatibilities. In 'judges'
    * mode, it only decides whether one pair of schemas is compatible, using the memoized results for their subschemas.
    */
   readonly #task: 'reports' | 'judges';
 
-  constructor(verdicts: Verdicts, task: 'reports' | 'judges') {
-    this.#verdicts = verdicts;
+  constructor(memo: CompatibilityMemo, task: 'reports' | 'judges') {
+    this.#memo = memo;
     this.#task = task;
   }
 
@@ -115,12 +115,12 @@ class Comparison {
       return this.#fits(was, is) ? [] : [createIncompatibility('DOES_NOT_FIT', path, 'a part does not fit')];
     }
     const [old, next] = [was.node(), is.node()];
-    if (!note(this.#compared, old, next)) return [];
+    if (!addPair(this.#compared, old, next)) return [];
     return this.#nodes(old, next, path, was.isConnectBytes && is.isConnectBytes);
   }
 
   #fits(was: Subschema, is: Subschema): boolean {
-    return this.#verdicts.fits(was, is);
+    return this.#memo.fits(was, is);
   }
 
   #nodes(old: SchemaNode, next: SchemaNode, path: SchemaPath, areBytes: boolean): Incompatibilities {
@@ -219,7 +219,7 @@ class Comparison {
    * property.
    */
   #removed(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
-    const others = othersOf(next, name);
+    const others = undeclaredPropertyConstraint(next, name);
     if (others === 'anything') return [];
     if (others === 'nothing') {
       if (was.node().kind === 'never') return [];
@@ -239,7 +239,7 @@ class Comparison {
    * Checks a property that the new schema added. Old data may already contain that property as an additional property.
    */
   #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: SchemaPath): Incompatibilities {
-    const others = othersOf(old, name);
+    const others = undeclaredPropertyConstraint(old, name);
     const missing = isRequired && !is.hasDefault;
     if (others === 'anything') {
       if (is.node().kind === 'any') return [];
@@ -306,11 +306,13 @@ class Comparison {
 
   #arrays(old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
     const count = Math.max(old.tuple.length, next.tuple.length);
-    const places = Array.from({ length: count }, (_, index) => this.#item(index, old, next, [...path, 'items', index]));
+    const itemIncompatibilities = Array.from({ length: count }, (_, index) =>
+      this.#item(index, old, next, [...path, 'items', index]),
+    );
     const isUniqueNow = next.isUnique && !old.isUnique;
     return [
       ...this.#items(old.items, next.items, [...path, 'items']),
-      ...places.flat(),
+      ...itemIncompatibilities.flat(),
       ...this.#rests(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
       ...findTightenedLimits(old.limits, next.limits, path),
       ...(isUniqueNow
@@ -361,7 +363,7 @@ class Comparison {
 }
 
 /** Returns the constraint on a property that the object does not declare. */
-function othersOf({ patterns, rest }: ObjectNode, name: string): AdditionalConstraint {
+function undeclaredPropertyConstraint({ patterns, rest }: ObjectNode, name: string): AdditionalConstraint {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
   // If an object has `patternProperties`, a property that matches no pattern is allowed only by an explicit

@@ -6,7 +6,7 @@ import { bundleJsonSchema } from '../../../serde/schemas/json/json-bundle.ts';
 import { InvalidSchema, type ParsedSchema, type ParseOptions, type ResolvedReference } from '../parsed-schema.ts';
 import { findJsonSchemaIncompatibilities } from './json-compatibility.ts';
 import { buildJsonSchemaOutline } from './json-outline.ts';
-import { SchemaLoader } from './schema-loader.ts';
+import { JsonSchemaLoader } from './schema-loader.ts';
 import type { Subschema } from './schema-node.ts';
 
 class JsonSchema implements ParsedSchema {
@@ -19,7 +19,7 @@ class JsonSchema implements ParsedSchema {
   constructor(text: string, options: ParseOptions) {
     this.#references = options.references;
     this.#document = withNumbers(parseJson(text));
-    this.#root = new SchemaLoader(this.#document, options).load();
+    this.#root = new JsonSchemaLoader(this.#document, options).load();
     this.canonical = printJson(this.#document);
   }
 

@@ -72,13 +72,13 @@ const forms: Readonly<Record<JsonSchemaDraft, Readonly<Record<string, Form>>>> =
 };
 
 /** Keywords whose subschemas do not affect compatibility but must still be valid. */
-const further: Readonly<Record<JsonSchemaDraft, readonly string[]>> = {
+const validatedOnlyKeywords: Readonly<Record<JsonSchemaDraft, readonly string[]>> = {
   4: [],
   7: ['contains', 'propertyNames', 'if', 'then', 'else'],
   2020: ['contains', 'propertyNames', 'if', 'unevaluatedItems', 'unevaluatedProperties'],
 };
 
-export function detectDraft(schema: Json): JsonSchemaDraft {
+export function detectJsonSchemaDraft(schema: Json): JsonSchemaDraft {
   const named = isObject(schema) ? schema.get('$schema') : undefined;
   if (typeof named !== 'string') return 7;
   if (/draft\/20\d\d-\d\d\//.test(named)) return 2020;
@@ -96,7 +96,7 @@ export function validateKeywords(json: JsonObject, draft: JsonSchemaDraft): read
   }
   const definitions = draft === 2020 ? json.get('$defs') : undefined;
   return [
-    ...further[draft].flatMap((keyword) => json.get(keyword) ?? []),
+    ...validatedOnlyKeywords[draft].flatMap((keyword) => json.get(keyword) ?? []),
     ...(isObject(definitions) ? definitions.values() : []),
   ];
 }

@@ -4,11 +4,11 @@
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
 import { JsonSchemaRefResolver, type JsonLocation } from '../../../serde/schemas/json/json-documents.ts';
-import { validateKeywords, detectDraft, type JsonSchemaDraft } from './keyword-forms.ts';
+import { validateKeywords, detectJsonSchemaDraft, type JsonSchemaDraft } from './keyword-forms.ts';
 import {
   limitKeywords,
   type ArrayNode,
-  type Combinator,
+  type CombinatorKeyword,
   type KeywordLimits,
   type ObjectNode,
   type AdditionalConstraint,
@@ -38,7 +38,7 @@ const modernKeywords: ReadonlySet<string> = new Set([
 ]);
 /** Keywords that draft 2019-09 replaced with others. */
 const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additionalItems']);
-const criteria: readonly Combinator[] = ['allOf', 'anyOf', 'oneOf'];
+const criteria: readonly CombinatorKeyword[] = ['allOf', 'anyOf', 'oneOf'];
 
 /**
  * These nodes are shared constants. Comparing recursive schemas terminates only when a pair of nodes repeats, so the
@@ -47,18 +47,18 @@ const criteria: readonly Combinator[] = ['allOf', 'anyOf', 'oneOf'];
 const anything: SchemaNode = { kind: 'any' };
 const nothing: SchemaNode = { kind: 'never' };
 
-export class SchemaLoader {
+export class JsonSchemaLoader {
   readonly #documents: JsonSchemaRefResolver;
   readonly #draft: JsonSchemaDraft;
   readonly #isNew: boolean;
   /** Subschemas that comparisons skip but that still need validating. */
-  readonly #further: Subschema[] = [];
+  readonly #validatedOnly: Subschema[] = [];
   /** Keyed by the source JSON, so that a recursive schema resolves to the same node. */
   readonly #nodes = new Map<Json, SchemaNode>();
-  readonly #making = new Set<Json>();
+  readonly #building = new Set<Json>();
 
   constructor(document: Json, { references, isNew }: ParseOptions) {
-    this.#draft = detectDraft(document);
+    this.#draft = detectJsonSchemaDraft(document);
     this.#isNew = isNew;
     this.#documents = new JsonSchemaRefResolver(document, references);
   }
@@ -72,7 +72,8 @@ export class SchemaLoader {
     const root = this.#subschema(this.#documents.root);
     const checked = new Set<SchemaNode>();
     this.#check(root, checked);
-    for (let part = this.#further.pop(); part !== undefined; part = this.#further.pop()) this.#check(part, checked);
+    for (let part = this.#validatedOnly.pop(); part !== undefined; part = this.#validatedOnly.pop())
+      this.#check(part, checked);
     return root;
   }
 
@@ -84,49 +85,49 @@ export class SchemaLoader {
     for (const part of partsOf(node)) this.#check(part, checked);
   }
 
-  #subschema(place: JsonLocation): Subschema {
-    const { json } = place;
+  #subschema(location: JsonLocation): Subschema {
+    const { json } = location;
     if (typeof json !== 'boolean' && !isObject(json)) {
       throw new InvalidSchema(`a schema is an object in braces, true or false, not ${printJson(json).slice(0, 80)}`);
     }
     const own = isObject(json) ? json : null;
     return {
-      node: () => this.#node(place),
+      node: () => this.#node(location),
       text: printJson(json),
       hasDefault: own?.has('default') === true,
       isConnectBytes: own?.get('connect.type') === 'bytes',
     };
   }
 
-  #node(place: JsonLocation): SchemaNode {
-    const known = this.#nodes.get(place.json);
+  #node(location: JsonLocation): SchemaNode {
+    const known = this.#nodes.get(location.json);
     if (known !== undefined) return known;
     // Reaching a node that is still being built means that `$ref`s form a cycle, because all other subschemas are built
     // lazily.
-    if (this.#making.has(place.json)) throw new InvalidSchema('a "$ref" leads back to itself');
-    if (typeof place.json === 'object') this.#making.add(place.json);
-    const node = this.#made(place);
-    if (typeof place.json === 'object') this.#nodes.set(place.json, node);
+    if (this.#building.has(location.json)) throw new InvalidSchema('a "$ref" leads back to itself');
+    if (typeof location.json === 'object') this.#building.add(location.json);
+    const node = this.#buildNode(location);
+    if (typeof location.json === 'object') this.#nodes.set(location.json, node);
     return node;
   }
 
-  #made(place: JsonLocation): SchemaNode {
-    const { json } = place;
+  #buildNode(location: JsonLocation): SchemaNode {
+    const { json } = location;
     if (json === true) return anything;
     if (json === false) return nothing;
     if (!isObject(json)) throw new InvalidSchema(`${printJson(json).slice(0, 80)} is not a schema`);
     // Validate only new schemas, so that stored ones remain readable.
-    const further = this.#isNew ? validateKeywords(json, this.#draft) : [];
-    this.#further.push(...further.map((each) => this.#subschema({ ...place, json: each })));
+    const validatedOnly = this.#isNew ? validateKeywords(json, this.#draft) : [];
+    this.#validatedOnly.push(...validatedOnly.map((each) => this.#subschema({ ...location, json: each })));
     const reference = json.get('$ref');
     if (typeof reference === 'string') {
-      const beside = this.#isModern ? new Map([...json].filter(([key]) => key !== '$ref')) : new Map<string, Json>();
-      const parts = this.#parts({ ...place, json: beside });
-      const target = this.#documents.find(reference, place);
+      const siblings = this.#isModern ? new Map([...json].filter(([key]) => key !== '$ref')) : new Map<string, Json>();
+      const parts = this.#parts({ ...location, json: siblings });
+      const target = this.#documents.find(reference, location);
       if (parts.length === 0) return this.#node(target);
       return { kind: 'combined', criterion: 'allOf', parts: [this.#subschema(target), ...parts.map(asSubschema)] };
     }
-    const parts = this.#parts({ ...place, json });
+    const parts = this.#parts({ ...location, json });
     const [only] = parts;
     if (only === undefined) return { kind: 'any' };
     return parts.length === 1 ? only : { kind: 'combined', criterion: 'allOf', parts: parts.map(asSubschema) };
@@ -135,7 +136,7 @@ export class SchemaLoader {
   /** Builds one node for each independent group of keywords. */
   #parts(given: JsonLocation & { readonly json: JsonObject }): SchemaNode[] {
     const json = this.#isModern ? modern(given.json) : withoutKeys(given.json, modernKeywords);
-    const place = { ...given, json };
+    const location = { ...given, json };
     const parts: SchemaNode[] = [];
     const values = json.get('enum');
     if (values !== undefined) {
@@ -146,31 +147,35 @@ export class SchemaLoader {
       const list = json.get(criterion);
       if (list === undefined) continue;
       if (!isArray(list) || list.length === 0) throw new InvalidSchema(`"${criterion}" must be a list of schemas`);
-      parts.push({ kind: 'combined', criterion, parts: list.map((each) => this.#subschema({ ...place, json: each })) });
+      parts.push({
+        kind: 'combined',
+        criterion,
+        parts: list.map((each) => this.#subschema({ ...location, json: each })),
+      });
     }
     const not = json.get('not');
-    if (not !== undefined) parts.push({ kind: 'not', schema: this.#subschema({ ...place, json: not }) });
+    if (not !== undefined) parts.push({ kind: 'not', schema: this.#subschema({ ...location, json: not }) });
     const constant = json.get('const');
     if (constant !== undefined) parts.push({ kind: 'const', value: sortedText(constant) });
-    return [...parts, ...this.#typed(place)];
+    return [...parts, ...this.#typed(location)];
   }
 
-  #typed(place: JsonLocation & { readonly json: JsonObject }): readonly SchemaNode[] {
-    const type = place.json.get('type');
+  #typed(location: JsonLocation & { readonly json: JsonObject }): readonly SchemaNode[] {
+    const type = location.json.get('type');
     if (type === undefined) {
-      const implied = keywordsOf.filter(([, keywords]) => keywords.some((keyword) => place.json.has(keyword)));
-      return implied.map(([each]) => this.#ofType(each, place));
+      const implied = keywordsOf.filter(([, keywords]) => keywords.some((keyword) => location.json.has(keyword)));
+      return implied.map(([each]) => this.#ofType(each, location));
     }
-    if (!isArray(type)) return [this.#ofType(type, place)];
-    const nodes = type.map((each) => this.#ofType(each, place));
+    if (!isArray(type)) return [this.#ofType(type, location)];
+    const nodes = type.map((each) => this.#ofType(each, location));
     const [only] = nodes;
     if (nodes.length === 1 && only !== undefined) return [only];
     return [{ kind: 'combined', criterion: 'anyOf', parts: nodes.map(asSubschema) }];
   }
 
-  #ofType(given: Json, place: JsonLocation & { readonly json: JsonObject }): SchemaNode {
+  #ofType(given: Json, location: JsonLocation & { readonly json: JsonObject }): SchemaNode {
     const type = types.find((each) => each === given);
-    const { json } = place;
+    const { json } = location;
     switch (type) {
       case 'string':
         return { kind: 'string', limits: limitsOf(json, limitKeywords.string), pattern: textOf(json, 'pattern') };
@@ -187,37 +192,37 @@ export class SchemaLoader {
       case 'null':
         return { kind: type };
       case 'object':
-        return this.#object(place);
+        return this.#object(location);
       case 'array':
-        return this.#array(place);
+        return this.#array(location);
       case undefined:
         throw new InvalidSchema(`${printJson(given)} is not a type. There are ${types.join(', ')}`);
     }
   }
 
-  #object(place: JsonLocation & { readonly json: JsonObject }): ObjectNode {
-    const { json } = place;
+  #object(location: JsonLocation & { readonly json: JsonObject }): ObjectNode {
+    const { json } = location;
     const dependencies = new Map<string, readonly string[] | Subschema>();
     for (const keyword of ['dependencies', 'dependentRequired', 'dependentSchemas']) {
       for (const [key, value] of entriesOf(json, keyword)) {
-        dependencies.set(key, isArray(value) ? textsOf(value, keyword) : this.#subschema({ ...place, json: value }));
+        dependencies.set(key, isArray(value) ? textsOf(value, keyword) : this.#subschema({ ...location, json: value }));
       }
     }
     const named = (keyword: string) =>
-      entriesOf(json, keyword).map(([key, value]) => [key, this.#subschema({ ...place, json: value })] as const);
+      entriesOf(json, keyword).map(([key, value]) => [key, this.#subschema({ ...location, json: value })] as const);
     return {
       kind: 'object',
       properties: new Map(named('properties')),
       patterns: named('patternProperties'),
       required: new Set(requiredOf(json)),
-      rest: this.#rest(place, 'additionalProperties', 'unevaluatedProperties'),
+      rest: this.#rest(location, 'additionalProperties', 'unevaluatedProperties'),
       dependencies,
       limits: limitsOf(json, limitKeywords.object),
     };
   }
 
-  #array(place: JsonLocation & { readonly json: JsonObject }): ArrayNode {
-    const { json } = place;
+  #array(location: JsonLocation & { readonly json: JsonObject }): ArrayNode {
+    const { json } = location;
     const [items, prefix] = [json.get('items'), json.get('prefixItems')];
     const tuple = prefix ?? (isArray(items) ? items : null);
     if (tuple !== null && !isArray(tuple)) throw new InvalidSchema('"prefixItems" must be a list of schemas');
@@ -226,18 +231,18 @@ export class SchemaLoader {
     const restKeyword = prefix === undefined ? 'additionalItems' : 'items';
     return {
       kind: 'array',
-      items: isForAll ? this.#subschema({ ...place, json: items }) : null,
-      tuple: (tuple ?? []).map((each) => this.#subschema({ ...place, json: each })),
-      rest: this.#rest(place, restKeyword, 'unevaluatedItems'),
+      items: isForAll ? this.#subschema({ ...location, json: items }) : null,
+      tuple: (tuple ?? []).map((each) => this.#subschema({ ...location, json: each })),
+      rest: this.#rest(location, restKeyword, 'unevaluatedItems'),
       isUnique: json.get('uniqueItems') === true,
       limits: limitsOf(json, limitKeywords.array),
     };
   }
 
-  #rest(place: JsonLocation & { readonly json: JsonObject }, ...keywords: readonly string[]): AdditionalConstraint {
-    const given = keywords.map((keyword) => place.json.get(keyword)).find((value) => value !== undefined);
+  #rest(location: JsonLocation & { readonly json: JsonObject }, ...keywords: readonly string[]): AdditionalConstraint {
+    const given = keywords.map((keyword) => location.json.get(keyword)).find((value) => value !== undefined);
     if (given === undefined || given === true) return 'anything';
-    return given === false ? 'nothing' : this.#subschema({ ...place, json: given });
+    return given === false ? 'nothing' : this.#subschema({ ...location, json: given });
   }
 }
 
@@ -249,9 +254,9 @@ function modern(json: JsonObject): JsonObject {
     const value = json.get(keyword);
     return isObject(value) && value.size === 0;
   };
-  const silent = ['properties', 'patternProperties'].filter(isEmpty);
+  const emptyKeywords = ['properties', 'patternProperties'].filter(isEmpty);
   const limits = json.has('contains') ? [] : ['minContains', 'maxContains'];
-  const rest = withoutKeys(json, new Set([...formerKeywords, ...silent, ...limits]));
+  const rest = withoutKeys(json, new Set([...formerKeywords, ...emptyKeywords, ...limits]));
   if (!json.has('contains') || json.has('minContains')) return rest;
   return new Map<string, Json>([...rest, ['minContains', new JsonNumber('1')]]);
 }

@@ -58,10 +58,10 @@ export type ArrayNode = {
   readonly isUnique: boolean;
   readonly limits: KeywordLimits;
 };
-export type Combinator = 'allOf' | 'anyOf' | 'oneOf';
+export type CombinatorKeyword = 'allOf' | 'anyOf' | 'oneOf';
 export type CombinedNode = {
   readonly kind: 'combined';
-  readonly criterion: Combinator;
+  readonly criterion: CombinatorKeyword;
   readonly parts: readonly Subschema[];
 };
 

@@ -127,9 +127,9 @@ const shapes = {
   methodOptions: { deprecated: [33, 'flag?'], idempotency_level: [34, 'number?'] },
 } as const;
 
-export const fieldLabels = { optional: 1, required: 2, repeated: 3 } as const;
+export const protoFieldLabels = { optional: 1, required: 2, repeated: 3 } as const;
 
-export const fieldTypes = {
+export const protoFieldTypes = {
   double: 1,
   float: 2,
   int64: 3,
@@ -216,7 +216,7 @@ export function standardOptionFields(kind: OptionsMessageName | 'features'): rea
 
 type Values = Readonly<Record<string, unknown>>;
 const lengthDelimited = 2;
-const deepest = 100;
+const depthMax = 100;
 
 /** Throws SchemaProblem if the bytes are not a descriptor. */
 export function readDescriptorBytes(bytes: Uint8Array): Descriptor<'file'> {
@@ -225,7 +225,7 @@ export function readDescriptorBytes(bytes: Uint8Array): Descriptor<'file'> {
 
 function read(shape: DescriptorMessageName, bytes: Uint8Array, depth: number): Values {
   const reader = new ByteReader(bytes);
-  if (depth > deepest) reader.fail('messages are nested too deeply');
+  if (depth > depthMax) reader.fail('messages are nested too deeply');
   const fields = fieldsOf(shape);
   const values = Object.fromEntries(
     fields.map(({ name, many, fallback }): [string, unknown] => [name, many ? [] : fallback]),
@@ -235,7 +235,7 @@ function read(shape: DescriptorMessageName, bytes: Uint8Array, depth: number): V
     const value = readValue(reader, Number(tag & 7n));
     const field = fields.find(({ number }) => BigInt(number) === tag >> 3n);
     if (field === undefined) continue;
-    const found = understood(field, value, depth);
+    const found = decodeFieldValues(field, value, depth);
     const list = values[field.name];
     if (field.many && Array.isArray(list)) list.push(...found);
     else if (found.length > 0) values[field.name] = found.at(-1);
@@ -254,7 +254,7 @@ function readValue(reader: ByteReader, wireType: number): bigint | Uint8Array {
 /**
  * Decodes a field's values, including packed numbers. A value of the wrong wire type is ignored like an unknown field.
  */
-function understood({ type, many }: Field, value: bigint | Uint8Array, depth: number): readonly unknown[] {
+function decodeFieldValues({ type, many }: Field, value: bigint | Uint8Array, depth: number): readonly unknown[] {
   if (type === 'flag') return typeof value === 'bigint' ? [value !== 0n] : [];
   if (type === 'number') {
     if (typeof value === 'bigint') return [Number(BigInt.asIntN(32, value))];

@@ -6,10 +6,10 @@ import { featureOf } from '../../../serde/schemas/protobuf/proto-features.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
 /** Options that are dropped, as in Confluent's registry, because they do not affect consumers. */
-const passedOver: readonly string[] = ['message_set_wire_format', 'lazy', 'unverified_lazy', 'weak'];
+const droppedOptions: readonly string[] = ['message_set_wire_format', 'lazy', 'unverified_lazy', 'weak'];
 
 /** The values of enum-typed options. */
-const words: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+const enumOptionValues: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   optimize_for: { SPEED: 1, CODE_SIZE: 2, LITE_RUNTIME: 3 },
   ctype: { STRING: 0, CORD: 1, STRING_PIECE: 2 },
   jstype: { JS_NORMAL: 0, JS_STRING: 1, JS_NUMBER: 2 },
@@ -28,7 +28,7 @@ type Value = string | number | boolean | Values;
 
 export function readDescriptorOptions(options: Values | undefined): ProtoOption[] {
   return Object.entries(options ?? {}).flatMap(([name, value]) => {
-    const read = value === undefined || passedOver.includes(name) ? null : readValue(name, value);
+    const read = value === undefined || droppedOptions.includes(name) ? null : readValue(name, value);
     return read === null ? [] : [{ name, value: read }];
   });
 }
@@ -39,7 +39,7 @@ function readValue(name: string, value: Value): OptionValue | null {
   }
   if (typeof value === 'string') return { kind: 'text', text: value };
   if (typeof value === 'boolean') return { kind: 'word', word: String(value) };
-  const word = Object.entries(words[name] ?? {}).find(([, number]) => number === value)?.[0];
+  const word = Object.entries(enumOptionValues[name] ?? {}).find(([, number]) => number === value)?.[0];
   return word === undefined ? null : { kind: 'word', word };
 }
 
@@ -47,7 +47,7 @@ type Entry = readonly [name: string, value: Value];
 
 function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
   const features = standardOptionFields('features').flatMap(({ name }): readonly Entry[] => {
-    const number = words[name]?.[featureOf(options, name) ?? ''];
+    const number = enumOptionValues[name]?.[featureOf(options, name) ?? ''];
     return number === undefined ? [] : [[name, number]];
   });
   return features.length === 0 ? [] : [['features', Object.fromEntries(features)]];
@@ -62,7 +62,7 @@ export function writeDescriptorOptions<Name extends OptionsMessageName>(
     if (type === 'features') return writeFeatures(options);
     const text = optionText(options, name);
     if (text === null) return [];
-    const value = type === 'text' ? text : type === 'flag' ? text === 'true' : words[name]?.[text];
+    const value = type === 'text' ? text : type === 'flag' ? text === 'true' : enumOptionValues[name]?.[text];
     return value === undefined ? [] : [[name, value] as const];
   });
   return known.length === 0 ? undefined : (Object.fromEntries(known) as WritableDescriptor<Name>);

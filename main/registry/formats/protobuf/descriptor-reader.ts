@@ -1,7 +1,7 @@
 // Converts a compiled descriptor (FileDescriptorProto), which Python clients register, to a .proto syntax tree. Pure.
 
 import { SchemaProblem } from '../../../serde/schemas/byte-reader.ts';
-import { fieldTypes, fieldLabels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
+import { protoFieldTypes, protoFieldLabels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
 import { readDescriptorOptions } from './descriptor-options.ts';
 import type {
   ExtendDeclaration,
@@ -14,10 +14,10 @@ import type {
   ServiceDeclaration,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
 
-const fieldTypeNames = new Map<number, string>(Object.entries(fieldTypes).map(([name, type]) => [type, name]));
+const fieldTypeNames = new Map<number, string>(Object.entries(protoFieldTypes).map(([name, type]) => [type, name]));
 
 /** Returns null if the bytes are not a descriptor. */
-export function readDescriptor(bytes: Uint8Array): ProtoFile | null {
+export function descriptorToProtoFile(bytes: Uint8Array): ProtoFile | null {
   const file = descriptorOf(bytes);
   if (file === null) return null;
   const isProto3 = file.syntax === 'proto3';
@@ -77,20 +77,20 @@ function oneofOf(field: Descriptor<'field'>): number | null {
 }
 
 function labelOf(field: Descriptor<'field'>, isProto3: boolean): FieldDeclaration['label'] {
-  if (field.label === fieldLabels.repeated) return 'repeated';
+  if (field.label === protoFieldLabels.repeated) return 'repeated';
   if (isProto3) return field.isProto3Optional ? 'optional' : null;
-  return field.label === fieldLabels.required ? 'required' : 'optional';
+  return field.label === protoFieldLabels.required ? 'required' : 'optional';
 }
 
 function fieldOf(field: Descriptor<'field'>, label: FieldDeclaration['label'], isProto3: boolean): FieldDeclaration {
   const options: ProtoOption[] = readDescriptorOptions(field.options);
   if (!isProto3 && field.fallback !== undefined) {
-    const isText = field.type === fieldTypes.string;
+    const isText = field.type === protoFieldTypes.string;
     const text = field.fallback;
     options.push({ name: 'default', value: isText ? { kind: 'text', text } : { kind: 'word', word: text } });
   }
   if (field.jsonName !== undefined) options.push({ name: 'json_name', value: { kind: 'text', text: field.jsonName } });
-  const type = field.typeName || (fieldTypeNames.get(field.type ?? fieldTypes.double) ?? '');
+  const type = field.typeName || (fieldTypeNames.get(field.type ?? protoFieldTypes.double) ?? '');
   return { label, type, name: field.name, number: field.number, options };
 }
 

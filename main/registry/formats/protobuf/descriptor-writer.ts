@@ -1,6 +1,11 @@
 // Compiles a .proto file to a descriptor (FileDescriptorProto), so that clients need no parser. Pure.
 
-import { fieldTypes, fieldLabels, writeDescriptorBytes, type WritableDescriptor } from './descriptor-codec.ts';
+import {
+  protoFieldTypes,
+  protoFieldLabels,
+  writeDescriptorBytes,
+  type WritableDescriptor,
+} from './descriptor-codec.ts';
 import { writeDescriptorOptions } from './descriptor-options.ts';
 import {
   mapTypeOf,
@@ -17,13 +22,13 @@ import { qualifyName, type ProtoNameResolver } from '../../../serde/schemas/prot
 /** The name that Confluent's registry gives to an unnamed file. */
 const fileName = 'default';
 
-export function writeDescriptor(file: ProtoFile, names: ProtoNameResolver): Uint8Array {
+export function protoFileToDescriptor(file: ProtoFile, names: ProtoNameResolver): Uint8Array {
   return writeDescriptorBytes(new DescriptorWriter(file, names).file());
 }
 
 type NewMessage = WritableDescriptor<'message'>;
 type NewField = WritableDescriptor<'field'>;
-type Place = { readonly oneof?: number; readonly isProto3Optional?: boolean; readonly extendee?: string };
+type FieldContext = { readonly oneof?: number; readonly isProto3Optional?: boolean; readonly extendee?: string };
 
 class DescriptorWriter {
   readonly #file: ProtoFile;
@@ -62,17 +67,21 @@ class DescriptorWriter {
     };
   }
 
-  #message(message: MessageDeclaration, around: string): NewMessage {
-    const scope = qualifyName(around, message.name);
+  #message(message: MessageDeclaration, outerScope: string): NewMessage {
+    const scope = qualifyName(outerScope, message.name);
     const isOptional = ({ label }: FieldDeclaration) => label === 'optional' && this.#file.syntax === 'proto3';
     const optional = message.fields.filter(isOptional);
-    const placeOf = (field: FieldDeclaration) => message.oneofs.length + optional.indexOf(field);
+    const syntheticOneofIndex = (field: FieldDeclaration) => message.oneofs.length + optional.indexOf(field);
     return {
       name: message.name,
       fields: [
         ...message.oneofs.flatMap(({ fields }, oneof) => fields.map((field) => this.#field(field, scope, { oneof }))),
         ...message.fields.map((field) =>
-          this.#field(field, scope, isOptional(field) ? { oneof: placeOf(field), isProto3Optional: true } : {}),
+          this.#field(
+            field,
+            scope,
+            isOptional(field) ? { oneof: syntheticOneofIndex(field), isProto3Optional: true } : {},
+          ),
         ),
       ],
       messages: [
@@ -95,13 +104,13 @@ class DescriptorWriter {
     );
   }
 
-  #field(field: FieldDeclaration, scope: string, { oneof, isProto3Optional, extendee }: Place): NewField {
+  #field(field: FieldDeclaration, scope: string, { oneof, isProto3Optional, extendee }: FieldContext): NewField {
     const isMap = mapTypeOf(field.type) !== null;
     const label = isMap ? 'repeated' : oneof === undefined ? field.label : 'optional';
     return {
       name: field.name,
       number: field.number,
-      label: label === null ? undefined : fieldLabels[label],
+      label: label === null ? undefined : protoFieldLabels[label],
       ...this.#type(isMap ? entryName(field.name) : field.type, scope),
       extendee,
       fallback: optionText(field.options, 'default') ?? undefined,
@@ -113,9 +122,9 @@ class DescriptorWriter {
   }
 
   #type(type: string, scope: string): Pick<NewField, 'type' | 'typeName'> {
-    if (scalarTypes.has(type)) return { type: fieldTypes[type as keyof typeof fieldTypes] };
+    if (scalarTypes.has(type)) return { type: protoFieldTypes[type as keyof typeof protoFieldTypes] };
     const isEnum = this.#names.find(type, scope)?.kind === 'enum';
-    return { type: isEnum ? fieldTypes.enum : fieldTypes.message, typeName: type };
+    return { type: isEnum ? protoFieldTypes.enum : protoFieldTypes.message, typeName: type };
   }
 
   /** Descriptors represent a map as a repeated message with a key and a value. */

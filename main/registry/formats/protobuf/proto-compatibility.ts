@@ -17,7 +17,7 @@ import {
 } from '../../../serde/schemas/protobuf/proto-names.ts';
 
 export type ProtoFileWithNames = { readonly file: ProtoFile; readonly names: ProtoNameResolver };
-type Place = { readonly path: string; readonly reader: string; readonly writer: string };
+type SchemaLocation = { readonly path: string; readonly reader: string; readonly writer: string };
 
 /** Groups of wire-compatible types. */
 const wireGroups: readonly (readonly string[])[] = [
@@ -51,30 +51,43 @@ class Comparison {
     this.#writer = writer;
   }
 
-  types(reader: readonly ProtoType[], writer: readonly ProtoType[], around: Place): readonly Incompatibility[] {
+  types(
+    reader: readonly ProtoType[],
+    writer: readonly ProtoType[],
+    outerLocation: SchemaLocation,
+  ): readonly Incompatibility[] {
     return writer.flatMap((was) => {
       if (was.kind === 'enum' || isMapEntry(was)) return [];
-      const place = within(around, was.name);
+      const location = within(outerLocation, was.name);
       const is = reader.find((type) => type.kind === 'message' && type.name === was.name);
-      if (is?.kind === 'message') return this.#message(is, was, place);
-      return [problem('MESSAGE_REMOVED', place.path, `message ${was.name} was removed`)];
+      if (is?.kind === 'message') return this.#message(is, was, location);
+      return [problem('MESSAGE_REMOVED', location.path, `message ${was.name} was removed`)];
     });
   }
 
-  #message(reader: MessageDeclaration, writer: MessageDeclaration, place: Place): readonly Incompatibility[] {
+  #message(
+    reader: MessageDeclaration,
+    writer: MessageDeclaration,
+    location: SchemaLocation,
+  ): readonly Incompatibility[] {
     const [is, was] = [fieldsByNumber(reader), fieldsByNumber(writer)];
     const numbers = [...new Set([...was.keys(), ...is.keys()])].sort((a, b) => a - b);
     return [
-      ...newlyExclusive(reader, was, place),
-      ...numbers.flatMap((number) => this.#field(number, is, was, place)),
-      ...this.types(reader.types, writer.types, place),
+      ...newlyExclusive(reader, was, location),
+      ...numbers.flatMap((number) => this.#field(number, is, was, location)),
+      ...this.types(reader.types, writer.types, location),
     ];
   }
 
-  #field(number: number, reader: FieldsByNumber, writer: FieldsByNumber, place: Place): readonly Incompatibility[] {
+  #field(
+    number: number,
+    reader: FieldsByNumber,
+    writer: FieldsByNumber,
+    location: SchemaLocation,
+  ): readonly Incompatibility[] {
     const [is, was] = [reader.get(number), writer.get(number)];
-    const at = (field: PlacedField) => `${place.path}/${field.oneof === null ? '' : `${field.oneof}/`}${number}`;
-    if (is !== undefined && was !== undefined) return this.#types(is.field, was.field, { ...place, path: at(is) });
+    const at = (field: PlacedField) => `${location.path}/${field.oneof === null ? '' : `${field.oneof}/`}${number}`;
+    if (is !== undefined && was !== undefined) return this.#types(is.field, was.field, { ...location, path: at(is) });
     if (is !== undefined) {
       if (is.field.label !== 'required') return [];
       return [problem('REQUIRED_FIELD_ADDED', at(is), `older data lacks the required field "${is.field.name}"`)];
@@ -90,38 +103,42 @@ class Comparison {
     return [problem('ONEOF_FIELD_REMOVED', at(was), `"${was.field.name}" was removed from the oneof "${was.oneof}"`)];
   }
 
-  #types(reader: FieldDeclaration, writer: FieldDeclaration, place: Place): readonly Incompatibility[] {
+  #types(reader: FieldDeclaration, writer: FieldDeclaration, location: SchemaLocation): readonly Incompatibility[] {
     const [isMap, wasMap] = [
-      this.#reader.mapType(reader.type, place.reader),
-      this.#writer.mapType(writer.type, place.writer),
+      this.#reader.mapType(reader.type, location.reader),
+      this.#writer.mapType(writer.type, location.writer),
     ];
     if (isMap !== null && wasMap !== null) {
       return [
-        ...this.#values(isMap.key, wasMap.key, reader.name, place),
-        ...this.#values(isMap.value, wasMap.value, reader.name, place),
+        ...this.#values(isMap.key, wasMap.key, reader.name, location),
+        ...this.#values(isMap.value, wasMap.value, reader.name, location),
       ];
     }
-    if (isMap !== null || wasMap !== null) return [kindChanged(reader.name, place)];
-    const found = this.#values(reader.type, writer.type, reader.name, place);
+    if (isMap !== null || wasMap !== null) return [kindChanged(reader.name, location)];
+    const found = this.#values(reader.type, writer.type, reader.name, location);
     if (found.length > 0 || reader.label === null || writer.label === null || reader.label === writer.label)
       return found;
-    const group = groupOf(reader.type, this.#reader.find(reader.type, place.reader));
+    const group = groupOf(reader.type, this.#reader.find(reader.type, location.reader));
     if (group === null || group.includes('string')) return [];
     const message = `field "${reader.name}" was ${writer.label} and is ${reader.label}`;
-    return [problem('FIELD_NUMERIC_LABEL_CHANGED', place.path, message)];
+    return [problem('FIELD_NUMERIC_LABEL_CHANGED', location.path, message)];
   }
 
-  #values(reader: string, writer: string, field: string, place: Place): readonly Incompatibility[] {
-    const is = scalarTypes.has(reader) ? null : this.#reader.find(reader, place.reader);
-    const was = scalarTypes.has(writer) ? null : this.#writer.find(writer, place.writer);
+  #values(reader: string, writer: string, field: string, location: SchemaLocation): readonly Incompatibility[] {
+    const is = scalarTypes.has(reader) ? null : this.#reader.find(reader, location.reader);
+    const was = scalarTypes.has(writer) ? null : this.#writer.find(writer, location.writer);
     const [isGroup, wasGroup] = [groupOf(reader, is), groupOf(writer, was)];
-    if ((isGroup === null) !== (wasGroup === null)) return [kindChanged(field, place)];
+    if ((isGroup === null) !== (wasGroup === null)) return [kindChanged(field, location)];
     if (isGroup !== null || is === null || was === null) {
       if (isGroup === wasGroup) return [];
       const message = `field "${field}" was ${writer} and is ${reader}, which is not wire-compatible`;
-      return [problem('FIELD_SCALAR_KIND_CHANGED', place.path, message)];
+      return [problem('FIELD_SCALAR_KIND_CHANGED', location.path, message)];
     }
-    const changed = problem('FIELD_NAMED_TYPE_CHANGED', place.path, `field "${field}" was ${writer} and is ${reader}`);
+    const changed = problem(
+      'FIELD_NAMED_TYPE_CHANGED',
+      location.path,
+      `field "${field}" was ${writer} and is ${reader}`,
+    );
     if (is.localName !== was.localName) return [changed];
     const inside = this.#referred(is, was);
     return inside.length === 0 ? [] : [...inside, changed];
@@ -159,7 +176,7 @@ function fieldsByNumber({ fields, oneofs }: MessageDeclaration): FieldsByNumber 
 function newlyExclusive(
   reader: MessageDeclaration,
   writer: FieldsByNumber,
-  { path }: Place,
+  { path }: SchemaLocation,
 ): readonly Incompatibility[] {
   return reader.oneofs.flatMap(({ name, fields }) => {
     const known = fields.flatMap(({ number }) => writer.get(number) ?? []);
@@ -180,11 +197,11 @@ function groupOf(type: string, named: NamedType | null): readonly string[] | nul
   return wireGroups.find((group) => group.includes(name)) ?? null;
 }
 
-function kindChanged(field: string, { path }: Place): Incompatibility {
+function kindChanged(field: string, { path }: SchemaLocation): Incompatibility {
   return problem('FIELD_KIND_CHANGED', path, `field "${field}" changed between scalar, map and message`);
 }
 
-function within({ path, reader, writer }: Place, name: string): Place {
+function within({ path, reader, writer }: SchemaLocation, name: string): SchemaLocation {
   return { path: `${path}/${name}`, reader: qualifyName(reader, name), writer: qualifyName(writer, name) };
 }
 

@@ -8,8 +8,8 @@ export function buildProtoOutline({ types }: ProtoFile): readonly OutlineEntry[]
   return types.flatMap((type) => typeParts(type, ''));
 }
 
-function typeParts(type: ProtoType, around: string): readonly OutlineEntry[] {
-  const path = `${around}${type.name}`;
+function typeParts(type: ProtoType, prefix: string): readonly OutlineEntry[] {
+  const path = `${prefix}${type.name}`;
   if (isMapEntry(type)) return [];
   if (type.kind === 'enum') {
     const values = type.values.map((value) => `${value.name} = ${value.number}`).join(', ');

@@ -1,8 +1,8 @@
 // Parses a .proto text or a Base64 descriptor, and its references, into a ParsedSchema. Pure.
 
 import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
-import { readDescriptor } from './descriptor-reader.ts';
-import { writeDescriptor } from './descriptor-writer.ts';
+import { descriptorToProtoFile } from './descriptor-reader.ts';
+import { protoFileToDescriptor } from './descriptor-writer.ts';
 import { findProtoIncompatibilities } from './proto-compatibility.ts';
 import type { ProtoFile } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { ProtoNameResolver } from '../../../serde/schemas/protobuf/proto-names.ts';
@@ -33,7 +33,7 @@ class ProtobufSchema implements ParsedSchema {
 
   formatted(format: string): string {
     if (format !== 'serialized') return this.canonical;
-    return Buffer.from(writeDescriptor(this.#file, this.#names)).toString('base64');
+    return Buffer.from(protoFileToDescriptor(this.#file, this.#names)).toString('base64');
   }
 
   /** Concatenates the file and its references. The main file comes first, because message indexes refer to it. */
@@ -66,5 +66,5 @@ export function parseProtobuf(text: string, options: ParseOptions): ParsedSchema
 
 function fileOf(text: string): ProtoFile {
   const isBase64 = /^[A-Za-z\d+/\s]+={0,2}\s*$/.test(text);
-  return (isBase64 ? readDescriptor(Buffer.from(text, 'base64')) : null) ?? parseProto(text);
+  return (isBase64 ? descriptorToProtoFile(Buffer.from(text, 'base64')) : null) ?? parseProto(text);
 }

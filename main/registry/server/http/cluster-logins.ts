@@ -20,8 +20,8 @@ export type BrokerBackedAuthenticatorOptions = {
  * Successful logins are cached, because serializers send the password with every request and a broker login takes
  * milliseconds.
  */
-const rememberedMs = 60_000;
-const rememberedMax = 1000;
+const loginCacheTtlMs = 60_000;
+const cachedLoginsMax = 1000;
 const connectTimeoutMs = 2000;
 const requestTimeoutMs = 5000;
 /**
@@ -54,8 +54,8 @@ export class BrokerBackedAuthenticator {
     if ((this.#acceptedUntilMs.get(key) ?? -Infinity) > clock.monotonicMs()) return true;
     for (const mechanism of mechanisms) {
       if (!(await this.#canLogIn({ mechanism, user, password }))) continue;
-      if (this.#acceptedUntilMs.size >= rememberedMax) this.#acceptedUntilMs.clear();
-      this.#acceptedUntilMs.set(key, clock.monotonicMs() + rememberedMs);
+      if (this.#acceptedUntilMs.size >= cachedLoginsMax) this.#acceptedUntilMs.clear();
+      this.#acceptedUntilMs.set(key, clock.monotonicMs() + loginCacheTtlMs);
       return true;
     }
     return false;

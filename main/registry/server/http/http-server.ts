@@ -6,7 +6,7 @@ import type { ServerOptions } from 'node:https';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson } from '../../../serde/json/json-tree.ts';
-import { errorCodes, RegistryError, toRegistryError } from '../../registry-error.ts';
+import { registryErrorCodes, RegistryError, toRegistryError } from '../../registry-error.ts';
 import { RawTextResponse, type RouteResponse } from './route.ts';
 import type { RegistryRequest } from './routes.ts';
 
@@ -22,12 +22,12 @@ export type HttpServerOptions = {
   readonly requireLogin?: ((header: string | undefined) => Promise<void>) | null;
 };
 
-const served = [
+const responseTypes = [
   'application/vnd.schemaregistry.v1+json',
   'application/vnd.schemaregistry+json',
   'application/json',
 ] as const;
-const taken: readonly string[] = [...served, 'application/octet-stream'];
+const requestTypes: readonly string[] = [...responseTypes, 'application/octet-stream'];
 /**
  * The maximum size of a request body. It exceeds Kafka's default maximum message size, which is the effective limit on
  * a schema.
@@ -41,12 +41,12 @@ const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
 export async function startHttpServer(
   { host, port, tls = null, requireLogin = null }: HttpServerOptions,
-  answer: (request: RegistryRequest) => Promise<RouteResponse>,
+  handleRequest: (request: RegistryRequest) => Promise<RouteResponse>,
 ): Promise<HttpServer> {
   const listener = (request: IncomingMessage, response: ServerResponse): void =>
-    void respond(request, response, async (asked) => {
+    void respond(request, response, async (registryRequest) => {
       await requireLogin?.(request.headers.authorization);
-      return answer(asked);
+      return handleRequest(registryRequest);
     });
   const server = tls === null ? createServer(listener) : (await import('node:https')).createServer(tls, listener);
   await new Promise<void>((resolve, reject) => {
@@ -67,19 +67,19 @@ export async function startHttpServer(
 async function respond(
   request: IncomingMessage,
   response: ServerResponse,
-  answer: (request: RegistryRequest) => Promise<RouteResponse>,
+  handleRequest: (request: RegistryRequest) => Promise<RouteResponse>,
 ): Promise<void> {
-  let type: string = served[0];
+  let type: string = responseTypes[0];
   let status = 200;
   let text: string;
   try {
     type = acceptedType(request.headers.accept);
     requireLocal(request);
     const body = await bodyOf(request);
-    const found = await answer({ method: request.method ?? 'GET', url: request.url ?? '/', body });
+    const found = await handleRequest({ method: request.method ?? 'GET', url: request.url ?? '/', body });
     text = found instanceof RawTextResponse ? found.text : printJson(found);
   } catch (error) {
-    const { status: failed, code, message } = refusalOf(error);
+    const { status: failed, code, message } = toErrorResponse(error);
     status = failed;
     text = printJson({ error_code: code, message });
   }
@@ -92,8 +92,8 @@ async function respond(
   response.end(request.method === 'HEAD' ? undefined : text);
 }
 
-function refusalOf(error: unknown): { readonly status: number; readonly code: number; readonly message: string } {
-  return toRegistryError(error) ?? { status: 500, code: errorCodes.failed, message: errorMessage(error) };
+function toErrorResponse(error: unknown): { readonly status: number; readonly code: number; readonly message: string } {
+  return toRegistryError(error) ?? { status: 500, code: registryErrorCodes.failed, message: errorMessage(error) };
 }
 
 /** Picks the supported content type that the client prefers. */
@@ -104,10 +104,10 @@ function acceptedType(accept = '*/*'): string {
     return { type, quality: quality === undefined ? 1 : Number(quality.slice(2)) };
   });
   for (const { type } of wanted.toSorted((a, b) => b.quality - a.quality)) {
-    const found = served.find((each) => type === each || type === '*/*' || type === 'application/*');
+    const found = responseTypes.find((each) => type === each || type === '*/*' || type === 'application/*');
     if (found !== undefined) return found;
   }
-  throw new RegistryError('notAcceptable', `the registry answers with ${served.join(', ')}, not with ${accept}`);
+  throw new RegistryError('notAcceptable', `the registry answers with ${responseTypes.join(', ')}, not with ${accept}`);
 }
 
 /**
@@ -129,8 +129,11 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
     chunks.push(chunk);
   }
   const type = request.headers['content-type']?.split(';')[0]?.trim().toLowerCase();
-  if (bytes > 0 && type !== undefined && !taken.includes(type)) {
-    throw new RegistryError('unsupportedMediaType', `the registry takes ${served[0]} or application/json, not ${type}`);
+  if (bytes > 0 && type !== undefined && !requestTypes.includes(type)) {
+    throw new RegistryError(
+      'unsupportedMediaType',
+      `the registry takes ${responseTypes[0]} or application/json, not ${type}`,
+    );
   }
   return Buffer.concat(chunks).toString('utf8');
 }

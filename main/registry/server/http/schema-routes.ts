@@ -1,7 +1,7 @@
 // Routes that list schemas, look them up by id or GUID, and check compatibility.
 
 import type { PrintableJson } from '../../../serde/json/json-tree.ts';
-import { errorCodes, RegistryError } from '../../registry-error.ts';
+import { registryErrorCodes, RegistryError } from '../../registry-error.ts';
 import { formatConflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
@@ -22,7 +22,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
     if (version === undefined) throw new RegistryError('schemaNotFound', `there is no schema with id ${call.id}`);
     return version;
   };
-  const using = (call: RouteRequest) => {
+  const versionsWithId = (call: RouteRequest) => {
     const wanted = splitSubject(call.text('subject')).subject;
     return withId(call).filter(
       ({ subject, deleted }) =>
@@ -64,12 +64,12 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
     {
       method: 'GET',
       path: '/schemas/ids/{id}/subjects',
-      answer: (call) => call.page([...new Set(using(call).map(({ subject }) => subject))]),
+      answer: (call) => call.page([...new Set(versionsWithId(call).map(({ subject }) => subject))]),
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/versions',
-      answer: (call) => call.page(using(call).map(({ subject, version }) => ({ subject, version }))),
+      answer: (call) => call.page(versionsWithId(call).map(({ subject, version }) => ({ subject, version }))),
     },
     {
       method: 'GET',
@@ -91,7 +91,7 @@ export function createSchemaRoutes(registry: Registry): readonly Route[] {
 }
 
 export function createCompatibilityRoutes(registry: Registry): readonly Route[] {
-  const answer = (call: RouteRequest, previous: readonly SchemaVersion[]): PrintableJson => {
+  const compatibilityResponse = (call: RouteRequest, previous: readonly SchemaVersion[]): PrintableJson => {
     const isVerbose = call.isSet('verbose');
     const subject = canonicalSubject(call.parameter('subject'));
     try {
@@ -99,7 +99,8 @@ export function createCompatibilityRoutes(registry: Registry): readonly Route[] 
       const messages = conflict === null ? [] : formatConflictMessages(conflict);
       return { is_compatible: messages.length === 0, messages: isVerbose ? messages : undefined };
     } catch (error) {
-      if (!isVerbose || !(error instanceof RegistryError) || error.code !== errorCodes.invalidSchema) throw error;
+      if (!isVerbose || !(error instanceof RegistryError) || error.code !== registryErrorCodes.invalidSchema)
+        throw error;
       return { is_compatible: false, messages: [error.message] };
     }
   };
@@ -117,13 +118,14 @@ export function createCompatibilityRoutes(registry: Registry): readonly Route[] 
             `subject "${call.parameter('subject')}" has no version ${version}`,
           );
         }
-        return answer(call, chosen);
+        return compatibilityResponse(call, chosen);
       },
     },
     {
       method: 'POST',
       path: '/compatibility/subjects/{subject}/versions',
-      answer: (call) => answer(call, registry.state.versions(canonicalSubject(call.parameter('subject')), 'live')),
+      answer: (call) =>
+        compatibilityResponse(call, registry.state.versions(canonicalSubject(call.parameter('subject')), 'live')),
     },
   ];
 }

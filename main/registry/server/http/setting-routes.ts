@@ -4,14 +4,14 @@ import { RegistryError } from '../../registry-error.ts';
 import { deleteContext } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import {
-  effectiveConfig,
+  resolveEffectiveConfig,
   deleteConfig,
   deleteMode,
-  effectiveMode,
+  resolveEffectiveMode,
   updateConfig,
   updateMode,
 } from '../operations/settings.ts';
-import { orderedConfigFields, readConfig } from '../state/records.ts';
+import { orderConfigFields, readConfig } from '../state/records.ts';
 import { canonicalSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
 import type { Route, RegistryWriter } from './route.ts';
@@ -19,21 +19,21 @@ import { configUpdateResponse } from './views.ts';
 
 export function createConfigAndModeRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
   const { state } = registry;
-  const both = (path: string, routes: readonly Omit<Route, 'path'>[]): readonly Route[] =>
+  const globalAndSubjectRoutes = (path: string, routes: readonly Omit<Route, 'path'>[]): readonly Route[] =>
     [path, `${path}/{subject}`].flatMap((each) => routes.map((route) => ({ ...route, path: each })));
   return [
-    ...both('/config', [
+    ...globalAndSubjectRoutes('/config', [
       {
         method: 'GET',
         answer: (call) => {
           const subject = settingOf(call);
           if (subject === null || call.isSet('defaultToGlobal'))
-            return orderedConfigFields(effectiveConfig(state, subject));
+            return orderConfigFields(resolveEffectiveConfig(state, subject));
           const config = state.config(subject);
           if (config === null)
             throw new RegistryError('configNotFound', `subject "${subject}" has no config of its own`);
-          return orderedConfigFields({
-            compatibilityLevel: effectiveConfig(state, null).compatibilityLevel,
+          return orderConfigFields({
+            compatibilityLevel: resolveEffectiveConfig(state, null).compatibilityLevel,
             ...config,
           });
         },
@@ -57,10 +57,10 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
       },
       {
         method: 'DELETE',
-        answer: async (call) => orderedConfigFields(await write(() => deleteConfig(state, settingOf(call)))),
+        answer: async (call) => orderConfigFields(await write(() => deleteConfig(state, settingOf(call)))),
       },
     ]),
-    ...both('/mode', [
+    ...globalAndSubjectRoutes('/mode', [
       {
         method: 'GET',
         answer: (call) => {
@@ -69,7 +69,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
           if (own === null && subject !== null && !call.isSet('defaultToGlobal')) {
             throw new RegistryError('modeNotFound', `subject "${subject}" has no mode of its own`);
           }
-          return { mode: own ?? effectiveMode(state, subject) };
+          return { mode: own ?? resolveEffectiveMode(state, subject) };
         },
       },
       {

@@ -4,7 +4,7 @@ import { RegistryError } from '../../registry-error.ts';
 import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
-import { canonicalSubject, resolveSubject } from '../../subjects.ts';
+import { canonicalSubject, resolveReferencedSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route, type RegistryWriter } from './route.ts';
 import { matchesSubjectPrefix } from './subject-prefix.ts';
@@ -106,5 +106,5 @@ export function createSubjectRoutes(registry: Registry, write: RegistryWriter): 
 
 function aliased({ state }: Registry, subject: string): string {
   const alias = state.config(subject)?.alias ?? '';
-  return alias === '' ? subject : resolveSubject(subject, alias);
+  return alias === '' ? subject : resolveReferencedSubject(subject, alias);
 }

@@ -2,7 +2,7 @@
 
 import type { PrintableJson } from '../../../serde/json/json-tree.ts';
 import type { RegisteredSchema } from '../operations/registration.ts';
-import { orderedConfigFields, type StoredConfig } from '../state/records.ts';
+import { orderConfigFields, type StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 
 type Parts = Pick<RegisteredSchema, 'guid' | 'schemaType' | 'references' | 'metadata' | 'schema'>;
@@ -42,7 +42,7 @@ export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...chan
 
 /** The response to a config update uses the request's field name, `compatibility`. */
 export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): PrintableJson {
-  const entries = Object.entries(orderedConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
+  const entries = Object.entries(orderConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
   return new Map(
     entries.map(([key, value]) =>
       key === 'compatibilityLevel' ? ['compatibility', value === '' ? undefined : value] : [key, value],

@@ -17,8 +17,8 @@ import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../../wire/records/compression/compression.ts';
 import { findCodecToLoad } from '../../../wire/records/validation.ts';
-import { batchesIn } from '../../../wire/records/record-batch.ts';
-import { recordsOf } from '../../../wire/records/record.ts';
+import { iterateBatches } from '../../../wire/records/record-batch.ts';
+import { readBatchRecords } from '../../../wire/records/record.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { SerializedRegistryRecord } from '../state/records.ts';
 import { ensureSchemasTopic } from './schemas-topic.ts';
@@ -126,9 +126,9 @@ export class SchemaLog {
 
   /** Sends the batch once. Any failure to get a response is reported as a retriable error. */
   async #attempt(records: Parameters<typeof buildBatch>[1]) {
-    const unanswered = { errorCode: ErrorCode.NETWORK_EXCEPTION as number, baseOffset: -1, message: '' };
+    const noResponse = { errorCode: ErrorCode.NETWORK_EXCEPTION as number, baseOffset: -1, message: '' };
     const leader = this.#client.leaderOf(schemasTopic, 0);
-    if (leader < 0) return unanswered;
+    if (leader < 0) return noResponse;
     try {
       this.#producer ??= await this.#newProducer();
       const { producerId, producerEpoch, sequence } = this.#producer;
@@ -136,20 +136,20 @@ export class SchemaLog {
       const topicId = this.#client.topic(schemasTopic)?.topicId ?? '';
       const topicData = [{ name: schemasTopic, topicId, partitionData: [{ index: 0, records: batch }] }];
       const request = { acks: acksAll, timeoutMs: requestTimeoutMs, topicData };
-      const answer = await this.#client.send(leader, produceApi, request, { timeoutMs: 2 * requestTimeoutMs });
-      const result = answer.responses[0]?.partitionResponses[0];
-      if (result === undefined) return unanswered;
+      const response = await this.#client.send(leader, produceApi, request, { timeoutMs: 2 * requestTimeoutMs });
+      const result = response.responses[0]?.partitionResponses[0];
+      if (result === undefined) return noResponse;
       const { errorCode, baseOffset } = result;
       return { errorCode, baseOffset, message: result.errorMessage ?? errorName(errorCode) };
     } catch (error) {
-      if (error instanceof NetworkError || error instanceof ClusterError) return unanswered;
+      if (error instanceof NetworkError || error instanceof ClusterError) return noResponse;
       throw error;
     }
   }
 
   async #newProducer(): Promise<Producer> {
-    const asked = { transactionalId: null, transactionTimeoutMs: requestTimeoutMs };
-    const { errorCode, producerId, producerEpoch } = await this.#client.sendToAny(initProducerIdApi, asked);
+    const initRequest = { transactionalId: null, transactionTimeoutMs: requestTimeoutMs };
+    const { errorCode, producerId, producerEpoch } = await this.#client.sendToAny(initProducerIdApi, initRequest);
     if (errorCode !== ErrorCode.NONE) throw new ClusterError(errorName(errorCode), 'no producer id was given');
     return { producerId, producerEpoch, sequence: 0 };
   }
@@ -198,8 +198,8 @@ export class SchemaLog {
     const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: fetchBytesMax }];
     const topics = [{ topic: schemasTopic, topicId, partitions }];
     const request = { maxWaitMs: 0, minBytes: 0, maxBytes: fetchBytesMax, isolationLevel: 0, topics };
-    const answer = await this.#client.send(leader, fetchApi, request).catch(() => null);
-    const found = answer?.responses[0]?.partitions[0];
+    const response = await this.#client.send(leader, fetchApi, request).catch(() => null);
+    const found = response?.responses[0]?.partitions[0];
     if (found?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE && found.logStartOffset > fetchOffset) {
       return { records: [], nextOffset: found.logStartOffset, endOffset: found.highWatermark };
     }
@@ -213,9 +213,9 @@ export class SchemaLog {
     if (codec !== null) await prepareCompression(codec);
     const records: LoggedRecord[] = [];
     let nextOffset = fetchOffset;
-    for (const batch of bytes === null ? [] : batchesIn(bytes)) {
+    for (const batch of bytes === null ? [] : iterateBatches(bytes)) {
       if (!batch.isControl) {
-        for (const { key, value, timestamp } of recordsOf(batch, { fromOffset: fetchOffset })) {
+        for (const { key, value, timestamp } of readBatchRecords(batch, { fromOffset: fetchOffset })) {
           if (key !== null)
             records.push({ key: key.toString('utf8'), value: value?.toString('utf8') ?? null, timestamp });
         }

@@ -42,8 +42,8 @@ async function create(client: ClusterClient): Promise<void> {
   const replicationFactor = Math.min(replicasMax, client.nodeIds.length);
   const configs = [{ name: cleanupPolicy, value: 'compact' }];
   const topics = [{ name: schemasTopic, numPartitions: 1, replicationFactor, configs }];
-  const answer = await client.sendToController(createTopicsApi, { topics, timeoutMs }, timeoutMs);
-  const { errorCode, errorMessage } = answer.topics[0] ?? {
+  const response = await client.sendToController(createTopicsApi, { topics, timeoutMs }, timeoutMs);
+  const { errorCode, errorMessage } = response.topics[0] ?? {
     errorCode: ErrorCode.UNKNOWN_SERVER_ERROR,
     errorMessage: null,
   };
@@ -53,8 +53,8 @@ async function create(client: ClusterClient): Promise<void> {
 /** Sets `cleanup.policy=compact`. Any other policy would delete schemas when retention expires. */
 async function requireCompaction(client: ClusterClient): Promise<void> {
   const resource = { resourceType: configResourceType.topic, resourceName: schemasTopic };
-  const asked = { resources: [{ ...resource, configurationKeys: [cleanupPolicy] }] };
-  const [described] = (await client.sendToAny(describeConfigsApi, asked, timeoutMs)).results;
+  const describeRequest = { resources: [{ ...resource, configurationKeys: [cleanupPolicy] }] };
+  const [described] = (await client.sendToAny(describeConfigsApi, describeRequest, timeoutMs)).results;
   if (described?.configs.find(({ name }) => name === cleanupPolicy)?.value === 'compact') return;
   const configs = [{ name: cleanupPolicy, configOperation: 0, value: 'compact' }];
   const [changed] = (

@@ -25,8 +25,8 @@ export function findCompatibilityConflict(
   if (level === 'NONE') return null;
   const groupOf = (metadata: SchemaMetadata | null) =>
     group === undefined ? undefined : metadata?.properties?.get(group);
-  const concerned = previous.filter(({ metadata }) => groupOf(metadata) === groupOf(next.metadata));
-  const compared = level.endsWith('_TRANSITIVE') ? concerned.toReversed() : concerned.slice(-1);
+  const sameGroup = previous.filter(({ metadata }) => groupOf(metadata) === groupOf(next.metadata));
+  const compared = level.endsWith('_TRANSITIVE') ? sameGroup.toReversed() : sameGroup.slice(-1);
   for (const version of compared) {
     const reasons = findIncompatibilities(
       next.parsed,

@@ -55,9 +55,9 @@ export function deleteSubject(
     throw new RegistryError('subjectSoftDeleted', message);
   }
   requireWritable(state, subject);
-  const concerned = isPermanent ? all : live;
-  for (const { version } of concerned) requireUnreferenced(state, subject, version, isPermanent, subject);
-  const answer = concerned.map(({ version }) => version);
+  const affected = isPermanent ? all : live;
+  for (const { version } of affected) requireUnreferenced(state, subject, version, isPermanent, subject);
+  const answer = affected.map(({ version }) => version);
   if (!isPermanent) return { records: [{ type: 'delete-subject', subject, value: answer.at(-1) ?? 0 }], answer };
   if (live.length > 0) {
     throw new RegistryError(

@@ -15,7 +15,13 @@ import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { subjectContext, defaultContext, requireValidSubject } from '../../subjects.ts';
 import { findCompatibilityConflict, formatConflictMessages, type CompatibilityConflict } from './compatibility.ts';
 import type { SchemaReader } from './schema-reader.ts';
-import { effectiveConfig, isImportMode, effectiveMode, requireWritable, type WriteDecision } from './settings.ts';
+import {
+  resolveEffectiveConfig,
+  isImportMode,
+  resolveEffectiveMode,
+  requireWritable,
+  type WriteDecision,
+} from './settings.ts';
 
 /** A schema as a client sends it. */
 export type SubmittedSchema = {
@@ -59,7 +65,7 @@ export class SchemaRegistrationService {
     options: { normalize: boolean; deleted: boolean },
   ): SchemaVersion | null {
     if (sent.schema.trim() === '') return null;
-    const config = effectiveConfig(this.#state, subject);
+    const config = resolveEffectiveConfig(this.#state, subject);
     const found = this.#findPrepared(
       subject,
       this.#prepare(subject, sent, config, options.normalize, false),
@@ -85,13 +91,13 @@ export class SchemaRegistrationService {
     options: { normalize: boolean; force: boolean },
   ): WriteDecision<RegisteredSchema> {
     requireValidSubject(subject);
-    const config = effectiveConfig(this.#state, subject);
+    const config = resolveEffectiveConfig(this.#state, subject);
     // An already registered schema is returned in any mode, including READONLY.
     if (sent.version === 0 && config.defaultMetadata === undefined && config.overrideMetadata === undefined) {
       const found = this.find(subject, sent, { normalize: options.normalize, deleted: false });
       if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
     }
-    const mode = effectiveMode(this.#state, subject);
+    const mode = resolveEffectiveMode(this.#state, subject);
     this.#requirePermitted(subject, sent, mode);
     const versions = this.#state.versions(subject, 'all');
     const live = versions.filter(({ deleted }) => !deleted);
@@ -118,7 +124,7 @@ export class SchemaRegistrationService {
     previous: readonly SchemaVersion[],
     normalize: boolean,
   ): CompatibilityConflict | null {
-    const config = effectiveConfig(this.#state, subject);
+    const config = resolveEffectiveConfig(this.#state, subject);
     if (sent.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
     const { parsed, stored } = this.#prepare(subject, sent, config, normalize, config.validateNewSchemas !== false);
     return findCompatibilityConflict({ parsed, metadata: stored.metadata }, previous, config, this.#reader);

@@ -10,7 +10,7 @@ import {
 import { parseSchema } from '../../formats/parse-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
-import { resolveSubject } from '../../subjects.ts';
+import { resolveReferencedSubject } from '../../subjects.ts';
 
 export type SchemaTextWithReferences = {
   readonly subject: string;
@@ -74,7 +74,7 @@ export class SchemaReader {
   }
 
   #referred(parent: string, { name, subject, version }: SchemaReference): SchemaVersion {
-    const full = resolveSubject(parent, subject);
+    const full = resolveReferencedSubject(parent, subject);
     const found = version === -1 ? this.#state.latest(full) : this.#state.version(full, version);
     if (found !== null) return found;
     const what = version === -1 ? 'a version' : `version ${version}`;

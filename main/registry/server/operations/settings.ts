@@ -22,7 +22,7 @@ export const defaultCompatibilityLevel = 'BACKWARD';
 const defaultMode = 'READWRITE';
 
 /** The records that a request writes, and the response to send once they are stored. */
-export type WriteDecision<Answer> = { readonly records: readonly RegistryRecord[]; readonly answer: Answer };
+export type WriteDecision<Result> = { readonly records: readonly RegistryRecord[]; readonly answer: Result };
 
 /**
  * Returns the scopes in which a setting is looked up, in order: the subject, the subject's context, and the global
@@ -37,7 +37,7 @@ function scopesOf(subject: string | null): readonly (string | null)[] {
  * Returns the effective config, which always has a compatibility level. A subject's own config inherits most unset
  * fields from the global config. An unset compatibility level is the exception, and falls back to BACKWARD.
  */
-export function effectiveConfig(
+export function resolveEffectiveConfig(
   state: RegistryState,
   subject: string | null,
 ): StoredConfig & { compatibilityLevel: string } {
@@ -62,7 +62,7 @@ export function effectiveConfig(
   return { compatibilityLevel: defaultCompatibilityLevel, ...config };
 }
 
-export function effectiveMode(state: RegistryState, subject: string | null): string {
+export function resolveEffectiveMode(state: RegistryState, subject: string | null): string {
   return (
     scopesOf(subject)
       .map((scope) => state.mode(scope))
@@ -76,7 +76,7 @@ export function isImportMode(mode: string): boolean {
 
 /** Throws if the subject or registry is read-only. */
 export function requireWritable(state: RegistryState, subject: string | null): void {
-  const mode = effectiveMode(state, subject);
+  const mode = resolveEffectiveMode(state, subject);
   if (!mode.startsWith('READONLY')) return;
   throw new RegistryError('notPermitted', `${subject ?? 'the registry'} is read-only: its mode is ${mode}`);
 }
@@ -143,7 +143,7 @@ export function updateMode(
     throw new RegistryError('invalidMode', `${wanted} is not a mode. There are READWRITE, READONLY and IMPORT`);
   }
   const records: RegistryRecord[] = [];
-  if (mode === 'IMPORT' && effectiveMode(state, subject) !== 'IMPORT' && !force) {
+  if (mode === 'IMPORT' && resolveEffectiveMode(state, subject) !== 'IMPORT' && !force) {
     // Imported ids and versions must not collide with existing ones.
     const subjects = state.subjectsUnder(subject);
     if (subjects.some((each) => state.latest(each) !== null)) {

@@ -10,7 +10,7 @@ type Hashed = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { reado
 const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
 const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
 /** A marker byte that distinguishes an empty component of the hash input from an absent one. */
-const isThere = Buffer.of(1);
+const presenceMarker = Buffer.of(1);
 
 export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: Hashed): string {
   const hash = createHash('md5').update(schema);
@@ -20,12 +20,12 @@ export function computeSchemaGuid({ schema, references, metadata, ruleSet = null
     hash.update(name).update(subject).update(bytes);
   }
   if (metadata !== null) {
-    hash.update(isThere);
+    hash.update(presenceMarker);
     for (const [tag, values] of metadata.tags ?? []) hash.update(tag).update(values.join(''));
     for (const [key, value] of metadata.properties ?? []) hash.update(key).update(value);
     hash.update((metadata.sensitive ?? []).join(''));
   }
-  if (ruleSet !== null) addRules(hash.update(isThere), ruleSet);
+  if (ruleSet !== null) addRules(hash.update(presenceMarker), ruleSet);
   return hash.digest('hex').replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }
 
@@ -34,7 +34,7 @@ function addRules(hash: Hash, ruleSet: Json): void {
   const rules = listsOfRules.flatMap((name) => ruleSet.get(name) ?? []);
   for (const rule of rules.filter(isObject)) {
     for (const part of partsOfRule) hash.update(textOf(rule.get(part)));
-    if (rule.get('disabled') === true) hash.update(isThere);
+    if (rule.get('disabled') === true) hash.update(presenceMarker);
   }
   hash.update(textOf(ruleSet.get('enableAt')));
 }

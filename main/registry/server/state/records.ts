@@ -74,7 +74,7 @@ export function serializeRegistryRecord(record: RegistryRecord): SerializedRegis
     }
     case 'config': {
       const subject = record.subject ?? undefined;
-      const value = record.value && { subject, ...orderedConfigFields(record.value) };
+      const value = record.value && { subject, ...orderConfigFields(record.value) };
       return written({ keytype: 'CONFIG', subject, magic: 0 }, value);
     }
     case 'mode': {
@@ -125,7 +125,7 @@ function schemaValue(value: StoredSchema): Printed {
 }
 
 /** Orders the fields as Confluent's registry does. */
-export function orderedConfigFields(config: StoredConfig): { readonly [key: string]: Printed } {
+export function orderConfigFields(config: StoredConfig): { readonly [key: string]: Printed } {
   return {
     alias: config.alias,
     normalize: config.normalize,

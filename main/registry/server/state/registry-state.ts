@@ -1,7 +1,7 @@
 // The registry's state: subjects, versions, ids and settings. It changes only by applying records in log order, so a
 // restarted registry reaches the same state by replaying the topic. Pure.
 
-import { subjectContext, defaultContext, resolveSubject, splitSubject } from '../../subjects.ts';
+import { subjectContext, defaultContext, resolveReferencedSubject, splitSubject } from '../../subjects.ts';
 import { computeSchemaGuid } from './guid.ts';
 import type { RegistryRecord, StoredConfig, StoredSchema } from './records.ts';
 
@@ -19,7 +19,7 @@ type ContextIds = {
 };
 
 /** The map key for the settings of the default context, as in Confluent's registry. */
-const ofAll = '';
+const defaultContextKey = '';
 
 export class RegistryState {
   readonly #subjects = new Map<string, Map<number, SchemaVersion>>();
@@ -33,9 +33,9 @@ export class RegistryState {
       case 'schema':
         return this.#put(record.subject, record.version, record.value, writtenMs);
       case 'config':
-        return change(this.#configs, record.subject ?? ofAll, record.value);
+        return change(this.#configs, record.subject ?? defaultContextKey, record.value);
       case 'mode':
-        return change(this.#modes, record.subject ?? ofAll, record.value);
+        return change(this.#modes, record.subject ?? defaultContextKey, record.value);
       case 'delete-subject':
         for (const version of this.versions(record.subject, 'live')) {
           if (version.version > (record.value ?? 0)) continue;
@@ -113,17 +113,17 @@ export class RegistryState {
   referringTo(subject: string, version: number, filter: VersionFilter): readonly SchemaVersion[] {
     return this.subjects(filter).flatMap((each) =>
       this.versions(each, filter).filter(({ references }) =>
-        references.some((one) => one.version === version && resolveSubject(each, one.subject) === subject),
+        references.some((one) => one.version === version && resolveReferencedSubject(each, one.subject) === subject),
       ),
     );
   }
 
   config(subject: string | null): StoredConfig | null {
-    return this.#configs.get(subject ?? ofAll) ?? null;
+    return this.#configs.get(subject ?? defaultContextKey) ?? null;
   }
 
   mode(subject: string | null): string | null {
-    return this.#modes.get(subject ?? ofAll) ?? null;
+    return this.#modes.get(subject ?? defaultContextKey) ?? null;
   }
 
   /** Returns the subjects in a context that have their own mode. */

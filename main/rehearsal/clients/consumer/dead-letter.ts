@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
-import { batchesIn } from '../../../wire/records/record-batch.ts';
+import { iterateBatches } from '../../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../../wire/records/record.ts';
 
 export type DeadLetter = {
@@ -37,7 +37,7 @@ export async function sendDeadLetter(client: ClusterClient, letter: DeadLetter, 
 }
 
 function recordOf({ topic, partition, offset, records }: DeadLetter) {
-  for (const batch of batchesIn(records)) {
+  for (const batch of iterateBatches(records)) {
     const cursor = new RecordCursor(batch);
     while (cursor.next()) {
       if (cursor.offset !== offset) continue;

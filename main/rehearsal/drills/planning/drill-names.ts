@@ -1,7 +1,7 @@
 // Validates the names used in a drill file: topics, clients, broker roles and names defined with `as`. An unknown name
 // is reported together with the valid ones.
 
-import { closestName } from '../../../core/closest-name.ts';
+import { findClosestName } from '../../../core/closest-name.ts';
 import type { DrillFile, DrillValuePath } from '../drill-file.ts';
 import type { PartitionName } from '../drill-plan.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
@@ -89,7 +89,7 @@ export class DrillNameValidator {
   measure(measure: string, path: DrillValuePath): void {
     const clients = this.#clientNames;
     if (isMeasure(measure, clients)) return;
-    const near = closestName(measure, measureNames);
+    const near = findClosestName(measure, measureNames);
     if (near !== null) return this.#problem(path, `there is no measure "${measure}"; did you mean "${near}"?`);
     this.#problem(
       path,

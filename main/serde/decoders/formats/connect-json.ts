@@ -5,7 +5,7 @@ import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../..
 import { decodeLogicalTime } from '../../schemas/avro/avro-reader.ts';
 import { connectTypeOf, variableDecimalName } from '../../schemas/avro/logical-types.ts';
 import { SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
-import { bytesOfBase64 } from '../../../core/bytes.ts';
+import { decodeBase64 } from '../../../core/bytes.ts';
 import { integerOfBytes } from '../../schemas/decimals.ts';
 import { DecimalValue } from '../../schemas/typed-values.ts';
 
@@ -54,5 +54,5 @@ function isWhole(json: Json): json is JsonNumber & { readonly text: `${bigint}` 
 
 function decimalOfBase64(json: Json | undefined, scale: number): DecimalValue | null {
   const isBase64 = typeof json === 'string' && json.length % 4 === 0 && /^[A-Za-z\d+/]+={0,2}$/.test(json);
-  return isBase64 ? DecimalValue.of(integerOfBytes(bytesOfBase64(json)), scale) : null;
+  return isBase64 ? DecimalValue.of(integerOfBytes(decodeBase64(json)), scale) : null;
 }

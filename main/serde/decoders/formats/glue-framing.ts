@@ -2,7 +2,7 @@
 // version. Pure.
 
 import { Unzlib } from 'fflate';
-import { hexOf } from '../../../core/bytes.ts';
+import { encodeHex } from '../../../core/bytes.ts';
 import { errorMessage } from '../../../core/error-message.ts';
 import { SchemaProblem } from '../../schemas/byte-reader.ts';
 import { ByteWriter } from '../../schemas/byte-writer.ts';
@@ -23,7 +23,7 @@ export function hasGlueFraming(bytes: Uint8Array): boolean {
 
 /** Throws SchemaProblem if the payload cannot be decompressed. */
 export function parseGlueFraming(bytes: Uint8Array): { readonly payload: Uint8Array; readonly note: string } {
-  const id = hexOf(bytes.subarray(2, headerBytes)).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  const id = encodeHex(bytes.subarray(2, headerBytes)).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   const payload = bytes.subarray(headerBytes);
   return { payload: bytes[1] === zlib ? inflate(payload) : payload, note: `AWS Glue schema version ${id}` };
 }

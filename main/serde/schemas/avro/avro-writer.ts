@@ -1,7 +1,7 @@
 // Encodes JSON as Avro binary data. Accepts the forms that the Avro decoder displays: formatted decimals, dates and
 // times, and union values without a branch name. Pure.
 
-import { bytesOfUtf8 } from '../../../core/bytes.ts';
+import { encodeUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseAvroBytes, latin1ToBytes } from '../byte-text.ts';
@@ -162,7 +162,7 @@ class AvroWriter {
   }
 
   #text(text: string): void {
-    this.#bytes(bytesOfUtf8(text));
+    this.#bytes(encodeUtf8(text));
   }
 
   #bytes(bytes: Uint8Array): void {

@@ -1,6 +1,6 @@
 // Random Avro schemas covering all types, with values in the readers' JSON form, for round-trip tests.
 
-import { base64Of, hexOf } from '../../../core/bytes.ts';
+import { encodeBase64, encodeHex } from '../../../core/bytes.ts';
 
 type Random = { below(limit: number): number; next(): number; bytes(count: number): Uint8Array };
 /** A schema and a function that generates its values. */
@@ -94,13 +94,13 @@ class Maker {
       () => ({ schema: 'double', value: () => this.#double() }),
       () => ({ schema: 'float', value: () => this.#pick(['0', '1.1', '-0.25', '3.4028235e+38', '"NaN"', '-0']) }),
       () => ({ schema: 'string', value: () => this.#text() }),
-      () => ({ schema: 'bytes', value: () => `"0x${hexOf(this.#random.bytes(this.#random.below(6)))}"` }),
+      () => ({ schema: 'bytes', value: () => `"0x${encodeHex(this.#random.bytes(this.#random.below(6)))}"` }),
       () => this.#enum(),
       () => {
         const size = 1 + this.#random.below(8);
         return {
           schema: { type: 'fixed', name: this.#name(), size },
-          value: () => `"0x${hexOf(this.#random.bytes(size))}"`,
+          value: () => `"0x${encodeHex(this.#random.bytes(size))}"`,
         };
       },
       () => this.#decimal(),
@@ -170,7 +170,7 @@ class Maker {
   }
 
   #text(): string {
-    return JSON.stringify(this.#random.below(4) === 0 ? base64Of(this.#random.bytes(9)) : this.#pick(texts));
+    return JSON.stringify(this.#random.below(4) === 0 ? encodeBase64(this.#random.bytes(9)) : this.#pick(texts));
   }
 
   #pick<Item>(items: readonly Item[]): Item {

@@ -1,7 +1,7 @@
 // Decodes Protobuf without a schema. Fields are listed by number, and length-delimited values are tried as text, then
 // as a message, and otherwise shown as hex. Pure.
 
-import { utf8Of } from '../../../core/bytes.ts';
+import { decodeUtf8 } from '../../../core/bytes.ts';
 import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
 import type { Members } from '../value-json.ts';
 
@@ -47,7 +47,7 @@ export function readUnknownField(reader: ByteReader, [number, wire]: Tag, depth 
 }
 
 function guess(bytes: Uint8Array, depth: number): unknown {
-  const text = utf8Of(bytes);
+  const text = decodeUtf8(bytes);
   if (text !== null && !/[\u0000-\u0008\u000e-\u001f]/.test(text)) return text;
   if (depth >= depthMax) return hexText(bytes);
   try {

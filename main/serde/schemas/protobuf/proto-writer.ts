@@ -1,7 +1,7 @@
 // Encodes JSON as Protobuf. Accepts the canonical JSON mapping as well as the reader's output (original field names,
 // bytes as hex). Fields are written in ascending order of number. Pure.
 
-import { bytesOfUtf8 } from '../../../core/bytes.ts';
+import { encodeUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { protobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
@@ -157,7 +157,7 @@ class ProtoWriter {
     switch (type.name) {
       case 'string':
         if (typeof value !== 'string') return this.#fail('a string', value);
-        return writeLengthAndBytes(out, bytesOfUtf8(value));
+        return writeLengthAndBytes(out, encodeUtf8(value));
       case 'bytes': {
         const bytes = typeof value === 'string' ? protobufBytes(value) : null;
         return writeLengthAndBytes(out, bytes ?? this.#fail('Base64, or 0x and pairs of hex digits,', value));

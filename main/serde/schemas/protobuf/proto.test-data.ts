@@ -1,6 +1,6 @@
 // Random .proto files covering all field types, with values in the reader's JSON form, for round-trip tests.
 
-import { hexOf } from '../../../core/bytes.ts';
+import { encodeHex } from '../../../core/bytes.ts';
 
 type Random = { below(limit: number): number; bytes(count: number): Uint8Array };
 /** A type name and a function that generates non-default values of that type. */
@@ -70,7 +70,7 @@ class Maker {
       () => ({ type: 'double', value: () => this.#pick(['0.1', '-1e-7', '1.7976931348623157e+308', '"NaN"', '-0']) }),
       () => ({ type: 'float', value: () => this.#pick(['1.1', '-0.25', '"Infinity"', '16777216']) }),
       () => ({ type: 'string', value: () => JSON.stringify(this.#pick(['a', 'é🌊', '\ufeffb', '0x12', '5', 'null'])) }),
-      () => ({ type: 'bytes', value: () => `"0x${hexOf(this.#random.bytes(1 + this.#random.below(6)))}"` }),
+      () => ({ type: 'bytes', value: () => `"0x${encodeHex(this.#random.bytes(1 + this.#random.below(6)))}"` }),
       () => {
         const name = `E${++this.#names}`;
         this.definitions.push(`enum ${name} { ${name}_ZERO = 0; ${name}_ONE = 1; ${name}_LESS = -1; }`);

@@ -3,7 +3,7 @@
 
 import type { SaslExchange, SaslMechanism } from './sasl-mechanism.ts';
 import { SaslError } from './sasl-mechanism.ts';
-import { isSameSecret } from './scram-keys.ts';
+import { equalsInConstantTime } from './scram-keys.ts';
 
 export type PlainMechanismOptions = {
   /** Passwords by user. */
@@ -29,7 +29,7 @@ function userOf(token: Buffer, users: ReadonlyMap<string, string>): string {
   if (user === '') throw refusal('Authentication failed: username not specified');
   if (password === '') throw refusal('Authentication failed: password not specified');
   const expected = users.get(user);
-  if (expected === undefined || !isSameSecret(Buffer.from(password), Buffer.from(expected))) {
+  if (expected === undefined || !equalsInConstantTime(Buffer.from(password), Buffer.from(expected))) {
     throw refusal('Authentication failed: Invalid username or password');
   }
   if (authorizationId !== '' && authorizationId !== user) throw refusal(authorizationIdMismatchMessage);

@@ -74,7 +74,7 @@ export class SaslAuthenticator implements Authenticator {
         case 'versions-sent':
           return this.#begin(frame, state.kind === 'first');
         case 'exchanging':
-          return state.isFramed ? this.#framed(frame, source, state) : this.#bare(frame, source, state);
+          return state.isFramed ? this.#framed(frame, source, state) : this.#handleRawToken(frame, source, state);
         case 'mechanism-changed':
           return refuse(state.message, { isDelayed: true });
         case 'done':
@@ -86,9 +86,9 @@ export class SaslAuthenticator implements Authenticator {
     }
   }
 
-  #begin(frame: Buffer, mayAskVersions: boolean): AuthenticationStep {
+  #begin(frame: Buffer, allowsApiVersions: boolean): AuthenticationStep {
     const { header, reader } = open(frame);
-    if (header.api.key === ApiKey.ApiVersions && mayAskVersions) {
+    if (header.api.key === ApiKey.ApiVersions && allowsApiVersions) {
       // After an unsupported version the client receives the supported range and may retry.
       if (includesVersion(apiVersionsApi.versions, header.apiVersion)) this.#state = { kind: 'versions-sent' };
       return { kind: 'serve' };
@@ -98,20 +98,20 @@ export class SaslAuthenticator implements Authenticator {
   }
 
   #handshake(header: RequestHeader, reader: WireReader, before: Login | null): AuthenticationStep {
-    const { mechanism: asked } = saslHandshakeApi.request.decode(reader, header.apiVersion);
+    const { mechanism: requested } = saslHandshakeApi.request.decode(reader, header.apiVersion);
     const mechanisms = this.#mechanisms.map(({ name }) => name);
     const respond = (errorCode: number): EncodedChunks =>
       encodeResponse(saslHandshakeApi, header.apiVersion, header.correlationId, { errorCode, mechanisms });
-    const mechanism = this.#mechanisms.find(({ name }) => name === asked);
+    const mechanism = this.#mechanisms.find(({ name }) => name === requested);
     if (mechanism === undefined) {
-      return refuse(`Unsupported SASL mechanism ${asked}`, {
+      return refuse(`Unsupported SASL mechanism ${requested}`, {
         isDelayed: true,
         answer: respond(ErrorCode.UNSUPPORTED_SASL_MECHANISM),
       });
     }
-    if (before !== null && before.mechanism !== asked) {
+    if (before !== null && before.mechanism !== requested) {
       const message =
-        `SASL mechanism '${asked}' requested by client is not supported for re-authentication ` +
+        `SASL mechanism '${requested}' requested by client is not supported for re-authentication ` +
         `of mechanism '${before.mechanism}'`;
       this.#state = { kind: 'mechanism-changed', message };
     } else {
@@ -149,7 +149,7 @@ export class SaslAuthenticator implements Authenticator {
   }
 
   /** Handles a raw token, as sent after SaslHandshake version 0. A failure gets no response. */
-  #bare(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticationStep {
+  #handleRawToken(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticationStep {
     try {
       const step = this.#evaluate(frame, state);
       const { token, user } = step;
@@ -215,12 +215,12 @@ function open(frame: Buffer): { header: RequestHeader; reader: WireReader } {
  * Encodes an ILLEGAL_SASL_STATE response to the request, or returns null if its response has no top-level error code.
  */
 function illegalState({ api, apiVersion, correlationId }: RequestHeader): EncodedChunks | null {
-  const place = api.response.fields['errorCode'];
-  const hasPlace =
-    place !== undefined &&
+  const errorField = api.response.fields['errorCode'];
+  const hasErrorField =
+    errorField !== undefined &&
     includesVersion(api.versions, apiVersion) &&
-    includesVersion(parseVersions(place.versions), apiVersion);
-  return hasPlace
+    includesVersion(parseVersions(errorField.versions), apiVersion);
+  return hasErrorField
     ? encodeResponse(api, apiVersion, correlationId, { errorCode: ErrorCode.ILLEGAL_SASL_STATE } as Writable<unknown>)
     : null;
 }

@@ -30,7 +30,7 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
     const login = new ScramLogin(mechanism, 'a,b=c', 'secret', 'client-part');
     const exchange = server('a,b=c', 'secret');
     const challenge = exchange.evaluate(Buffer.from(login.first)).token.toString();
-    const { token, user } = exchange.evaluate(Buffer.from(login.answer(challenge)));
+    const { token, user } = exchange.evaluate(Buffer.from(login.respondTo(challenge)));
     expect(user).toBe('a,b=c');
     expect(() => login.verify(token.toString())).not.toThrow();
   });
@@ -39,13 +39,13 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
     const login = new ScramLogin(mechanism, 'alice', 'wrong', 'client-part');
     const exchange = server('alice', 'secret');
     const challenge = exchange.evaluate(Buffer.from(login.first)).token.toString();
-    expect(() => exchange.evaluate(Buffer.from(login.answer(challenge)))).toThrow('Invalid client credentials');
+    expect(() => exchange.evaluate(Buffer.from(login.respondTo(challenge)))).toThrow('Invalid client credentials');
   });
 
   test('the client rejects a forged server signature', () => {
     const login = new ScramLogin(mechanism, 'alice', 'secret', 'client-part');
     const first = `r=client-partX,s=${salt.toString('base64')},i=4096`;
-    login.answer(first);
+    login.respondTo(first);
     expect(() => login.verify(`v=${Buffer.from('made up').toString('base64')}`)).toThrow('did not prove');
   });
 
@@ -55,7 +55,7 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
     ['with too few iterations', `r=client-partX,s=${salt.toString('base64')},i=1`],
     ['with too many iterations', `r=client-partX,s=${salt.toString('base64')},i=999999999`],
   ])('the client rejects a challenge %s', (_, challenge) => {
-    expect(() => new ScramLogin(mechanism, 'alice', 'secret', 'client-part').answer(challenge)).toThrow(
+    expect(() => new ScramLogin(mechanism, 'alice', 'secret', 'client-part').respondTo(challenge)).toThrow(
       'did not prove',
     );
   });

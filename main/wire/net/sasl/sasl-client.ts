@@ -8,7 +8,7 @@ import type { Random } from '../../../runtime/runtime.ts';
 import type { LoginChannel } from '../peer-security.ts';
 import {
   hmac,
-  isSameSecret,
+  equalsInConstantTime,
   computeClientProof,
   deriveSaltedPassword,
   findScramMechanism,
@@ -108,7 +108,7 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
   }
   const login = new ScramLogin(scram, user, password, Buffer.from(random.bytes(nonceBytes)).toString('base64'));
   const challenge = await exchange(login.first);
-  const final = login.answer(challenge);
+  const final = login.respondTo(challenge);
   login.verify(await exchange(final));
   return sessionMs;
 }
@@ -144,7 +144,7 @@ export class ScramLogin {
     return `n,,${this.#bare}`;
   }
 
-  answer(challenge: string): string {
+  respondTo(challenge: string): string {
     const parts = /^r=(?<nonce>[^,]+),s=(?<salt>[A-Za-z0-9+/=]+),i=(?<iterations>\d+)/.exec(challenge)?.groups;
     const nonce = parts?.['nonce'] ?? '';
     const iterations = Number(parts?.['iterations'] ?? 0);
@@ -170,7 +170,7 @@ export class ScramLogin {
     const isProved =
       this.#expected !== null &&
       signature !== undefined &&
-      isSameSecret(Buffer.from(signature, 'base64'), this.#expected);
+      equalsInConstantTime(Buffer.from(signature, 'base64'), this.#expected);
     if (!isProved) throw notProved('its signature does not match');
   }
 }

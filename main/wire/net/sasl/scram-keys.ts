@@ -104,7 +104,7 @@ function xor(one: Buffer, other: Buffer): Buffer {
 }
 
 /** Compares in constant time, so that response times do not reveal how much of a secret was correct. */
-export function isSameSecret(one: Uint8Array, other: Uint8Array): boolean {
+export function equalsInConstantTime(one: Uint8Array, other: Uint8Array): boolean {
   const [first, second] = [one, other].map((each) => createHash('sha256').update(each).digest());
   return first !== undefined && second !== undefined && timingSafeEqual(first, second);
 }

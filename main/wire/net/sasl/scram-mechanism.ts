@@ -8,7 +8,7 @@ import { authorizationIdMismatchMessage } from './plain-mechanism.ts';
 import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
 import {
   hmac,
-  isSameSecret,
+  equalsInConstantTime,
   recoverStoredKeyFromProof,
   type ScramCredential,
   type ScramMechanism,
@@ -100,14 +100,14 @@ class ScramExchange implements SaslExchange {
         `Iterations ${credential.iterations} is less than the minimum ${mechanism.iterationsMin} for ${mechanism.name}`,
       );
     }
-    const both = `${first['nonce'] ?? ''}${nonce()}`;
-    const serverFirst = `r=${both},s=${credential.salt.toString('base64')},i=${credential.iterations}`;
+    const combinedNonce = `${first['nonce'] ?? ''}${nonce()}`;
+    const serverFirst = `r=${combinedNonce},s=${credential.salt.toString('base64')},i=${credential.iterations}`;
     const tokenEndsMs = login?.endsMs ?? null;
     return {
       user: login?.owner ?? user,
       tokenEndsMs,
       credential,
-      nonce: both,
+      nonce: combinedNonce,
       clientFirstBare: first['bare'] ?? '',
       serverFirst,
     };
@@ -122,7 +122,7 @@ class ScramExchange implements SaslExchange {
     const authMessage = `${clientFirstBare},${serverFirst},${final['unproved'] ?? ''}`;
     const proof = Buffer.from(final['proof'] ?? '', 'base64');
     const storedKey = recoverStoredKeyFromProof(mechanism, hmac(mechanism, credential.storedKey, authMessage), proof);
-    if (storedKey === null || !isSameSecret(storedKey, credential.storedKey)) {
+    if (storedKey === null || !equalsInConstantTime(storedKey, credential.storedKey)) {
       throw failure('Invalid client credentials');
     }
     const signature = hmac(mechanism, credential.serverKey, authMessage).toString('base64');

@@ -2,7 +2,7 @@
 
 import type { Bridge } from '../../../../main/contract/contract.ts';
 import { listSubjects, SchemaIdCheck } from '../../../../main/contract/schema-id-check.ts';
-import { bytesOfBase64 } from '../../../../main/core/bytes.ts';
+import { decodeBase64 } from '../../../../main/core/bytes.ts';
 import type { ImportBatch } from '../../../../main/serde/import/import-job.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
 import { toRefusal } from '../../../engine/engine-link.ts';
@@ -15,7 +15,7 @@ export function createBatchSchemaCheck(bridge: Bridge, topic: string): (batch: I
     if (framed.size === 0) return null;
     try {
       check ??= new SchemaIdCheck(bridge.request, topic, await listSubjects(bridge.request));
-      for (const [at, record] of unpackRecords(bytesOfBase64(records)).entries()) {
+      for (const [at, record] of unpackRecords(decodeBase64(records)).entries()) {
         const decoded = framed.get(at);
         if (decoded === undefined) continue;
         const problem =

@@ -3,7 +3,7 @@
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import type { Bridge } from '../../../../main/contract/contract.ts';
 import type { ProducedRecord } from '../../../../main/contract/endpoints/messages.ts';
-import { bytesOfBase64 } from '../../../../main/core/bytes.ts';
+import { decodeBase64 } from '../../../../main/core/bytes.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
 import {
   previewText,
@@ -168,7 +168,7 @@ export class FileImport {
     }
     if (outcomes.size > 0) this.outcomes = new Map([...this.outcomes, ...outcomes]);
     if (rest.length > 0) {
-      const sent = unpackRecords(bytesOfBase64(records));
+      const sent = unpackRecords(decodeBase64(records));
       const shown = rest.flatMap(({ at, index }): PreviewRecord[] => {
         const record = sent[at];
         if (record === undefined) return [];

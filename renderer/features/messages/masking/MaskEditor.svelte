@@ -1,7 +1,7 @@
 <!-- Chooses the fields to mask in a copy of a cluster's records, and previews the result. -->
 <script lang="ts">
   import type { Position } from '../../../../main/contract/endpoints/messages.ts';
-  import { hexOf } from '../../../../main/core/bytes.ts';
+  import { encodeHex } from '../../../../main/core/bytes.ts';
   import {
     maskRulesProblem,
     maskSecretLengthMin,
@@ -33,7 +33,7 @@
   /** Each mode has its own text, because a list of fields to mask must never turn into a list of fields to keep. */
   const texts = $state({ only: '', allExcept: '' });
   let typedSecret = $state('');
-  const randomSecret = hexOf(crypto.getRandomValues(new Uint8Array(18)));
+  const randomSecret = encodeHex(crypto.getRandomValues(new Uint8Array(18)));
 
   const rules = $derived.by((): MaskRules | null => {
     if (mode === 'none') return null;

@@ -13,7 +13,7 @@ import { listOffsetsApi } from '../../../../main/wire/protocol/messages/list-off
 import { offsetForLeaderEpochApi } from '../../../../main/wire/protocol/messages/offset-for-leader-epoch.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
-import { batchesIn } from '../../../../main/wire/records/record-batch.ts';
+import { iterateBatches } from '../../../../main/wire/records/record-batch.ts';
 import { prepareCompression } from '../../../../main/wire/records/compression/compression.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { pastTimestampMs } from '../scenarios/records.ts';
@@ -174,7 +174,7 @@ class Log {
     });
     const { errorCode, highWatermark, lastStableOffset, logStartOffset, records } = responses[0]?.partitions[0] ?? {};
     // Compare only the first fetched batch, because the number of batches in a response depends on segment boundaries.
-    const [first] = batchesIn(records ?? Buffer.alloc(0));
+    const [first] = iterateBatches(records ?? Buffer.alloc(0));
     const told = { errorCode, highWatermark, lastStableOffset, logStartOffset };
     side.note(this.#walk.stepName(step), { ...told, first: first === undefined ? null : describeBatch(first) });
   }

@@ -5,8 +5,8 @@ import { describeProducersApi } from '../../../../main/wire/protocol/messages/de
 import { fetchApi } from '../../../../main/wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../../main/wire/protocol/messages/list-offsets.ts';
 import { readControlRecord } from '../../../../main/wire/records/control-records.ts';
-import { recordsOf } from '../../../../main/wire/records/record.ts';
-import { batchesIn, type RecordBatch } from '../../../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../../../main/wire/records/record.ts';
+import { iterateBatches, type RecordBatch } from '../../../../main/wire/records/record-batch.ts';
 import type { ScenarioClient } from '../side.ts';
 
 export type PartitionRef = { readonly name: string; readonly topicId: string; readonly partition?: number };
@@ -59,7 +59,7 @@ async function read(side: ScenarioClient, { name, topicId, partition = 0 }: Part
       topics: [{ topicId, partitions: [{ partition, fetchOffset, partitionMaxBytes: 10_000_000 }] }],
     });
     const found = responses[0]?.partitions[0];
-    const batches = [...batchesIn(found?.records ?? Buffer.alloc(0))].filter(
+    const batches = [...iterateBatches(found?.records ?? Buffer.alloc(0))].filter(
       ({ lastOffset }) => lastOffset >= fetchOffset,
     );
     for (const batch of batches) lines.push(...describeBatch(batch));
@@ -78,7 +78,7 @@ async function read(side: ScenarioClient, { name, topicId, partition = 0 }: Part
 export function describeBatch(batch: RecordBatch): string[] {
   const { baseOffset, lastOffset, attributes, producerEpoch, baseSequence } = batch;
   const head = `${baseOffset}–${lastOffset} attributes ${attributes} epoch ${producerEpoch} sequence ${baseSequence}`;
-  const records = [...recordsOf(batch)].map((record) => {
+  const records = [...readBatchRecords(batch)].map((record) => {
     if (batch.isControl) return `${record.offset} ${readControlRecord(record).type}`;
     return `${record.offset} ${record.key?.toString() ?? null}=${record.value?.toString().slice(0, 8) ?? null}`;
   });

@@ -83,14 +83,14 @@ function keyOfPbes2(parameters: DerElement | undefined, password: string): Secre
   if (cipher === undefined || prf === undefined || salt === undefined || iterations === undefined) {
     throw new KeyStoreError('encrypted by an algorithm that is not supported');
   }
-  const key = pbkdf2Sync(Buffer.from(password, 'utf8'), salt.content, readInteger(iterations), cipher.keyBytes, prf);
+  const key = pbkdf2Sync(Buffer.from(password, 'utf8'), salt.content, readDerInteger(iterations), cipher.keyBytes, prf);
   return { name: cipher.name, key, iv: iv?.content ?? Buffer.alloc(0) };
 }
 
 function keyOfOlder({ name, keyBytes }: Cipher, parameters: DerElement | undefined, password: string): Secrets {
   const [salt, iterations] = parseDerElements(parameters?.content);
   if (salt === undefined || iterations === undefined) throw new KeyStoreError('encrypted without a salt');
-  const source = { salt: salt.content, iterations: readInteger(iterations) };
+  const source = { salt: salt.content, iterations: readDerInteger(iterations) };
   return {
     name,
     key: derivePkcs12Key(sha1, 'key', password, { ...source, keyBytes }),
@@ -148,6 +148,6 @@ export function digestForAlgorithm(algorithm: DerElement | undefined): Digest {
 }
 
 /** Reads an INTEGER of up to six bytes. Returns 0 for any other length. */
-export function readInteger({ content }: DerElement): number {
+export function readDerInteger({ content }: DerElement): number {
   return content.length > 0 && content.length <= 6 ? content.readUIntBE(0, content.length) : 0;
 }

@@ -4,7 +4,7 @@
 import { createHmac, X509Certificate } from 'node:crypto';
 import { parseDerElements, decodeObjectIdentifier, type DerElement } from '../der.ts';
 import { berToDer, readOctetString } from './ber.ts';
-import { decryptWithPassword, derivePkcs12Key, digestForAlgorithm, readInteger } from './password-encryption.ts';
+import { decryptWithPassword, derivePkcs12Key, digestForAlgorithm, readDerInteger } from './password-encryption.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
 const plainData = '1.2.840.113549.1.7.1';
@@ -87,16 +87,16 @@ function attributesOf(set: DerElement | undefined): Bag['attributes'] {
 
 /** Builds a key's chain: the certificate with the same localKeyId, followed by its issuers. */
 function chainOf({ attributes }: Bag, certificates: readonly Certificate[]): Buffer[] {
-  const mark = attributes.get(localKeyId);
-  const own = certificates.find((each) => mark !== undefined && each.attributes.get(localKeyId)?.equals(mark));
+  const keyId = attributes.get(localKeyId);
+  const own = certificates.find((each) => keyId !== undefined && each.attributes.get(localKeyId)?.equals(keyId));
   const left = certificates.filter((each) => each !== own).map(({ der }) => new X509Certificate(der));
   const chain = own === undefined ? [] : [new X509Certificate(own.der)];
   for (let last = chain[0]; last !== undefined; last = chain.at(-1)) {
     const signed = last;
-    const above = left.findIndex((each) => signed.checkIssued(each));
+    const issuerIndex = left.findIndex((each) => signed.checkIssued(each));
     // A self-signed certificate ends the chain.
-    if (above < 0 || signed.checkIssued(signed)) break;
-    chain.push(...left.splice(above, 1));
+    if (issuerIndex < 0 || signed.checkIssued(signed)) break;
+    chain.push(...left.splice(issuerIndex, 1));
   }
   return chain.map(({ raw }) => raw);
 }
@@ -113,7 +113,7 @@ function checkMac(mac: DerElement, content: Buffer, password: string): void {
   const digest = digestForAlgorithm(algorithm);
   const key = derivePkcs12Key(digest, 'mac', password, {
     salt: salt?.content ?? Buffer.alloc(0),
-    iterations: iterations === undefined ? 1 : readInteger(iterations),
+    iterations: iterations === undefined ? 1 : readDerInteger(iterations),
     keyBytes: digest.bytes,
   });
   const found = createHmac(digest.name, key).update(content).digest();
