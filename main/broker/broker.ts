@@ -29,7 +29,7 @@ import { adviceForFailure } from './failure-advice.ts';
 import { BrokerJournal } from './reporting/broker-journal.ts';
 import type { BrokerPhase, BrokerProcessConfig, ControlChannel } from './contract.ts';
 import { createControllerRegistrationPublisher } from './registration/controller-registration.ts';
-import type { ErrorFaults } from './error-faults/error-faults.ts';
+import type { ErrorFaultRegistry } from './error-faults/error-faults.ts';
 import { apiVersionsRoute } from './handlers/api-versions.ts';
 import { raftRoutes } from './handlers/raft.ts';
 import { BrokerLifecycle, type LifecyclePhase } from './registration/lifecycle.ts';
@@ -41,10 +41,10 @@ import { NodeSecurity } from './listeners/node-security.ts';
 import { NodeServers } from './listeners/node-servers.ts';
 import { QuorumMember } from './quorum-member.ts';
 import { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
-import { RequestWatch } from './requests/request-watch.ts';
+import { RequestMonitor } from './requests/request-watch.ts';
 import { BrokerServices } from './services.ts';
 import { SessionLease } from './registration/session-lease.ts';
-import { Telemetry } from './reporting/telemetry.ts';
+import { TelemetryReporter } from './reporting/telemetry.ts';
 import { TopicLogConfigs } from './topic-log-configs.ts';
 import type { MissingNativeLibrary } from '../wire/records/native-library.ts';
 
@@ -78,7 +78,7 @@ export async function startBroker(
   runtime: Runtime,
   channel: ControlChannel,
   log: ProcessLogWriter,
-  errorFaults: ErrorFaults | null = null,
+  errorFaults: ErrorFaultRegistry | null = null,
 ): Promise<RunningBroker> {
   const node = new BrokerNode(config, runtime, channel, log, errorFaults);
   await node.start();
@@ -108,9 +108,9 @@ class BrokerNode implements RunningBroker {
   readonly #lifecycle: BrokerLifecycle;
   readonly #lease: SessionLease;
   readonly #services: BrokerServices;
-  readonly #telemetry: Telemetry;
+  readonly #telemetry: TelemetryReporter;
   readonly #servers: NodeServers;
-  readonly #requestWatch: RequestWatch;
+  readonly #requestWatch: RequestMonitor;
   readonly #registration: ReturnType<typeof createControllerRegistrationPublisher>;
   #metricsServer: HttpServer | null = null;
   #maintenance: MaintenanceLoop | null = null;
@@ -121,7 +121,7 @@ class BrokerNode implements RunningBroker {
     runtime: Runtime,
     channel: ControlChannel,
     log: ProcessLogWriter,
-    errorFaults: ErrorFaults | null,
+    errorFaults: ErrorFaultRegistry | null,
   ) {
     this.#config = config;
     this.#runtime = runtime;
@@ -134,7 +134,7 @@ class BrokerNode implements RunningBroker {
     const { clock } = runtime;
     // Log recovery adds journal events before the Telemetry object is created, so the journal reaches it through this
     // holder, which is filled in later.
-    const reporting: { telemetry: Telemetry | null } = { telemetry: null };
+    const reporting: { telemetry: TelemetryReporter | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
       reporting.telemetry?.reportSoon();
@@ -197,7 +197,7 @@ class BrokerNode implements RunningBroker {
       onConnectionClosed: (connectionId) => this.#services.connectionClosed(connectionId),
       onProblem: (listener, problem) => this.#onProblem(listener, problem),
     });
-    this.#requestWatch = new RequestWatch(clock, this.#servers.all, (report) => channel.send(report));
+    this.#requestWatch = new RequestMonitor(clock, this.#servers.all, (report) => channel.send(report));
     this.#registration = createControllerRegistrationPublisher({
       clock,
       channel: this.#quorum.controllerChannel,
@@ -288,7 +288,7 @@ class BrokerNode implements RunningBroker {
     this.#journal.record({ kind: 'library.missing', ...missing });
   }
 
-  #createServices(topicConfigs: TopicLogConfigs, errorFaults: ErrorFaults | null): BrokerServices {
+  #createServices(topicConfigs: TopicLogConfigs, errorFaults: ErrorFaultRegistry | null): BrokerServices {
     return new BrokerServices({
       errorFaults,
       access: this.#access,
@@ -399,9 +399,9 @@ class BrokerNode implements RunningBroker {
     return lifecycle;
   }
 
-  #createTelemetry(): Telemetry {
+  #createTelemetry(): TelemetryReporter {
     const { clock } = this.#runtime;
-    return new Telemetry(
+    return new TelemetryReporter(
       clock,
       this.#config.telemetryIntervalMs,
       {

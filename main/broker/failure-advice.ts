@@ -2,7 +2,7 @@
 
 import { DiskError, type DiskErrorCode } from '../runtime/runtime.ts';
 
-const ofDisk: Readonly<Partial<Record<DiskErrorCode, string>>> = {
+const adviceByDiskError: Readonly<Partial<Record<DiskErrorCode, string>>> = {
   'no-space': 'free some space on that disk',
   exhausted: 'allow more open files (ulimit -n)',
   denied: 'make that directory writable again',
@@ -11,6 +11,6 @@ const ofDisk: Readonly<Partial<Record<DiskErrorCode, string>>> = {
 
 /** Returns null unless the error, or one of its causes, is a disk error with a known fix. */
 export function adviceForFailure(error: unknown): string | null {
-  if (error instanceof DiskError) return ofDisk[error.code] ?? null;
+  if (error instanceof DiskError) return adviceByDiskError[error.code] ?? null;
   return error instanceof Error && error.cause !== undefined ? adviceForFailure(error.cause) : null;
 }

@@ -14,7 +14,7 @@ import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative
 import { startBroker, type RunningBroker } from './broker.ts';
 import { senderFromClientId, isFromBroker } from './listeners/connection-origin.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
-import { ErrorFaults } from './error-faults/error-faults.ts';
+import { ErrorFaultRegistry } from './error-faults/error-faults.ts';
 import { adviceForFailure } from './failure-advice.ts';
 import { buildHeldMessageReport } from './requests/held-message.ts';
 import { StartupError } from './startup-error.ts';
@@ -88,7 +88,7 @@ const {
     onGivenUp: (faultId) => channel.send({ type: 'message-given-up', faultId }),
   },
 });
-const errorFaults = new ErrorFaults(runtime.clock, (faultId, failedRequests) =>
+const errorFaults = new ErrorFaultRegistry(runtime.clock, (faultId, failedRequests) =>
   channel.send({ type: 'requests-failed', faultId, failedRequests }),
 );
 

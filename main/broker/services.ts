@@ -21,7 +21,7 @@ import { getTelemetrySubscriptionsApi } from '../wire/protocol/messages/get-tele
 import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.ts';
 import { pushTelemetryApi } from '../wire/protocol/messages/push-telemetry.ts';
 import type { RaftNode } from './raft/raft-node.ts';
-import { AssignmentQueue } from './replication/assignment-queue.ts';
+import { ReplicaAssignmentQueue } from './replication/assignment-queue.ts';
 import { ImageBackedClusterMetadata, toAssignmentChanges } from './replication/image-metadata.ts';
 import { NodeLeaderConnections } from './replication/node-leader-connections.ts';
 import { ReplicaManager } from './replication/replica-manager.ts';
@@ -37,13 +37,13 @@ import type { ControllerChannel } from './registration/controller-channel.ts';
 import type { ResolvedListeners } from './listeners/listener-config.ts';
 import { cordonDirectories, reconcileLogsWithMetadata } from './log-placement.ts';
 import { wrapRoutesForLoggerLevels } from './handlers/config-changes.ts';
-import type { ErrorFaults } from './error-faults/error-faults.ts';
+import type { ErrorFaultRegistry } from './error-faults/error-faults.ts';
 import { wrapRoutesWithErrorFaults } from './error-faults/failing-routes.ts';
 import { clientRoutes, controllerListenerRoutes, type HandlerDependencies } from './handlers/index.ts';
 import { collectGroupMetrics } from './metrics/group-readings.ts';
 import type { MBeanReadings } from './metrics/mbean-readings.ts';
 import { collectReplicaMetrics } from './metrics/replica-readings.ts';
-import { DirectoryAssignments } from './registration/directory-assignments.ts';
+import { DirectoryAssignmentSender } from './registration/directory-assignments.ts';
 import { createHighWatermarkLookup } from './reporting/partition-ends.ts';
 import type { NodeSecurity } from './listeners/node-security.ts';
 import { ProducerIdAllocator } from './registration/producer-ids.ts';
@@ -60,7 +60,7 @@ import { TransactionServices } from './transaction-services.ts';
 
 export type BrokerServicesOptions = {
   readonly access: AccessControl | null;
-  readonly errorFaults: ErrorFaults | null;
+  readonly errorFaults: ErrorFaultRegistry | null;
   readonly runtime: Runtime;
   readonly settings: BrokerSettings;
   readonly listeners: ResolvedListeners;
@@ -89,7 +89,7 @@ export class BrokerServices {
   readonly answers = new ResponseMemoryLimiter();
   readonly #options: BrokerServicesOptions;
   readonly #replicas: ReplicaManager;
-  readonly #assignmentTurns: AssignmentQueue;
+  readonly #assignmentQueue: ReplicaAssignmentQueue;
   readonly #groups: GroupCoordinator;
   readonly #transactions: TransactionServices;
   readonly #connections: BrokerConnections;
@@ -98,7 +98,7 @@ export class BrokerServices {
   readonly #handlers: HandlerDependencies;
   readonly #quotas: ClientQuotas;
   readonly #clientMetrics: ClientMetrics;
-  readonly #assignments: DirectoryAssignments;
+  readonly #assignments: DirectoryAssignmentSender;
   #appliedMetadataOffset = -1;
 
   constructor(options: BrokerServicesOptions) {
@@ -119,9 +119,15 @@ export class BrokerServices {
     });
     this.#quotas = new ClientQuotas({ clock, settings, image });
     this.#clientMetrics = new ClientMetrics({ clock, random, settings, image });
-    this.#assignments = new DirectoryAssignments({ clock, channel: controllerChannel, nodeId, brokerEpoch, image });
+    this.#assignments = new DirectoryAssignmentSender({
+      clock,
+      channel: controllerChannel,
+      nodeId,
+      brokerEpoch,
+      image,
+    });
     this.#replicas = this.#createReplicas(metadata);
-    this.#assignmentTurns = new AssignmentQueue({
+    this.#assignmentQueue = new ReplicaAssignmentQueue({
       clock,
       apply: (changes, isMore) => this.#replicas.applyChanges(changes, isMore),
       isUrgent: isInternalTopic,
@@ -307,13 +313,13 @@ export class BrokerServices {
 
   /** The last metadata offset that has been applied to all local replicas. */
   appliedMetadataOffset(): number {
-    if (this.#assignmentTurns.isDone) this.#appliedMetadataOffset = this.#options.loader.lastOffset;
+    if (this.#assignmentQueue.isDone) this.#appliedMetadataOffset = this.#options.loader.lastOffset;
     return this.#appliedMetadataOffset;
   }
 
   /** Resolves once the local replicas match the current metadata. */
   replicasApplied(): Promise<void> {
-    return this.#assignmentTurns.done();
+    return this.#assignmentQueue.done();
   }
 
   takeReplicaReports(max: number): { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] } {
@@ -347,7 +353,7 @@ export class BrokerServices {
     this.#groups.shutdown();
     this.#transactions.coordinator.shutdown();
     this.#shares.close();
-    this.#assignmentTurns.close();
+    this.#assignmentQueue.close();
     this.#assignments.close();
     this.#replicas.close();
     this.#connections.closeAll();
@@ -356,7 +362,7 @@ export class BrokerServices {
   #onUpdate(delta: MetadataDelta, image: MetadataImage): void {
     const { nodeId, settings, logs, onCordonedChanged } = this.#options;
     if (delta.topics !== null) {
-      this.#assignmentTurns.take(toAssignmentChanges(delta.topics.localChanges(nodeId), nodeId));
+      this.#assignmentQueue.take(toAssignmentChanges(delta.topics.localChanges(nodeId), nodeId));
     }
     if (delta.changedConfigs.size > 0) {
       this.#groups.onConfigChange(readGroupCoordinatorConfig(settings, image));

@@ -13,7 +13,7 @@ import type { NodeConnections } from '../wire/net/node-connections.ts';
 import type { ReplicaManager } from './replication/replica-manager.ts';
 import type { Clock } from '../runtime/runtime.ts';
 import { SharePartitionManager } from './share-delivery/share-leader.ts';
-import { ShareRequests } from './share-delivery/share-requests.ts';
+import { ShareRequestHandler } from './share-delivery/share-requests.ts';
 import { ShareStateClient } from './share-state-client.ts';
 
 export type ShareServicesOptions = {
@@ -38,7 +38,7 @@ export class ShareServices {
   readonly coordinator: ShareCoordinator;
   readonly state: ShareStateClient;
   readonly leader: SharePartitionManager;
-  readonly requests: ShareRequests;
+  readonly requests: ShareRequestHandler;
   readonly #settings: BrokerSettings;
   #config: ReturnType<typeof readShareGroupConfig>;
 
@@ -68,7 +68,7 @@ export class ShareServices {
       find: (topicId: TopicId, partition) => replicas.find(topicId, '', partition),
       onBytesOut: (bytes) => (replicas.counters.bytesOut += bytes),
     });
-    this.requests = new ShareRequests({
+    this.requests = new ShareRequestHandler({
       clock,
       image,
       leader: this.leader,

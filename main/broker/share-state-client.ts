@@ -138,8 +138,8 @@ export class ShareStateClient implements ShareStateStore {
     for (let backoffMs = retryBackoffMs; ; backoffMs = Math.min(2 * backoffMs, retryBackoffMsMax)) {
       const outcome = await attempt();
       const code = typeof outcome === 'number' ? outcome : outcome.errorCode;
-      const isOver = this.#isClosed || clock.monotonicMs() + backoffMs > deadlineMs;
-      if (!isRetriable(code) || isOver) return outcome;
+      const shouldGiveUp = this.#isClosed || clock.monotonicMs() + backoffMs > deadlineMs;
+      if (!isRetriable(code) || shouldGiveUp) return outcome;
       await pause(clock, backoffMs);
     }
   }

@@ -215,12 +215,12 @@ function partitionsToVerify(
   targets: readonly TransactionalTarget[],
   found: readonly PartitionVerificationResult[],
 ): TransactionPartitions {
-  const asked = new Map<string, Set<number>>();
+  const requested = new Map<string, Set<number>>();
   for (const [index, { partition }] of targets.entries()) {
     if ((found[index]?.guard ?? null) === null) continue;
-    asked.set(partition.topic, (asked.get(partition.topic) ?? new Set()).add(partition.partition));
+    requested.set(partition.topic, (requested.get(partition.topic) ?? new Set()).add(partition.partition));
   }
-  return asked;
+  return requested;
 }
 
 function start(

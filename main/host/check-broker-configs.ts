@@ -1,6 +1,6 @@
 // Validates broker configs as Kafka would, before a broker starts. Used by the cluster form and the command line.
 
-import { configValueError } from '../broker/metadata/configs/config-definition.ts';
+import { findConfigValueError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
 import { managedSettings } from '../cluster/supervisor/managed-settings.ts';
@@ -41,7 +41,7 @@ export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): C
       const meant = near === null ? '' : `; did you mean ${near}?`;
       return [{ name, message: `Kafka knows no broker config ${name} and ignores it${meant}`, severity: 'warning' }];
     }
-    const message = configValueError(definition, value);
+    const message = findConfigValueError(definition, value);
     return message === null ? [] : [{ name, message, severity: 'error' }];
   });
 }

@@ -12,7 +12,7 @@ import { SearchableRecord } from '../../main/cluster/messages/record-scope.ts';
 import { summarizeImport } from '../../main/cluster/messages/import-records.ts';
 import { messageView } from '../../main/cluster/messages/message-view.ts';
 import { InspectionError, SegmentInspector } from '../../main/cluster/inspection/segment-inspector.ts';
-import { configValueError } from '../../main/broker/metadata/configs/config-definition.ts';
+import { findConfigValueError } from '../../main/broker/metadata/configs/config-definition.ts';
 import { unpackRecords } from '../../main/serde/records/packed-records.ts';
 import { topicConfigDefinitions } from '../../main/broker/metadata/configs/topic-config-definitions.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
@@ -179,7 +179,7 @@ export class FixtureData {
     for (const [name, value] of Object.entries(input['set'] as Record<string, string>)) {
       const definition = topicConfigDefinitions.find((one) => one.name === name);
       if (!definition) throw refusal('INVALID_CONFIG', `Unknown topic config name: ${name}`);
-      const problem = configValueError(definition, value);
+      const problem = findConfigValueError(definition, value);
       if (problem !== null) throw refusal('INVALID_CONFIG', problem);
       own.set(name, value);
     }

@@ -18,7 +18,7 @@ import {
 } from '../../main/broker/log/checkpoints.ts';
 import { LogDirectoryError } from '../../main/broker/log/log-error.ts';
 import { readMetaProperties } from '../../main/broker/log/meta-properties.ts';
-import { configValueError } from '../../main/broker/metadata/configs/config-definition.ts';
+import { findConfigValueError } from '../../main/broker/metadata/configs/config-definition.ts';
 import {
   brokerConfigs,
   clientMetricsConfigs,
@@ -256,7 +256,7 @@ const configValues: FuzzTarget = {
         definition.name,
         text,
         () => false,
-        () => configValueError(definition, text),
+        () => findConfigValueError(definition, text),
       );
     }
     return definitions.length;

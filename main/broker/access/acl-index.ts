@@ -3,7 +3,7 @@
 // rare.
 
 import type { AclsImage } from '../metadata/settings-image.ts';
-import { PatternType, wildcard, type Acl } from './acl.ts';
+import { PatternType, wildcardResourceName, type Acl } from './acl.ts';
 
 type ByName = Map<string, Acl[]>;
 
@@ -28,7 +28,7 @@ export class AclIndex {
     const ofType = this.#byType.get(resourceType);
     if (ofType === undefined) return;
     if ((ofType.literal.get(resourceName) ?? none).some(visit)) return;
-    if (resourceName !== wildcard && (ofType.literal.get(wildcard) ?? none).some(visit)) return;
+    if (resourceName !== wildcardResourceName && (ofType.literal.get(wildcardResourceName) ?? none).some(visit)) return;
     for (const length of ofType.prefixLengths) {
       if (length > resourceName.length) continue;
       if ((ofType.prefixed.get(resourceName.slice(0, length)) ?? none).some(visit)) return;

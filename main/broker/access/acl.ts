@@ -75,7 +75,7 @@ export function encodeAuthorizedOperations(operations: readonly AclOperation[] =
 export const PermissionType = { UNKNOWN: 0, ANY: 1, DENY: 2, ALLOW: 3 } as const;
 
 /** Matches any host or any resource name. */
-export const wildcard = '*';
+export const wildcardResourceName = '*';
 export const wildcardPrincipal = 'User:*';
 /** The fixed name of the CLUSTER resource. */
 export const clusterResourceName = 'kafka-cluster';
@@ -106,7 +106,7 @@ export function enumNameOfCode(codes: Readonly<Record<string, number>>, code: nu
   return 'UNKNOWN';
 }
 
-export function isKnownCode(codes: Readonly<Record<string, number>>, code: number): boolean {
+export function isKnownEnumCode(codes: Readonly<Record<string, number>>, code: number): boolean {
   return enumNameOfCode(codes, code) !== 'UNKNOWN';
 }
 
@@ -116,7 +116,7 @@ export function aclKey(acl: Acl): string {
   return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType]);
 }
 
-export function matchesFilter(filter: AclFilter, acl: Acl): boolean {
+export function matchesAclFilter(filter: AclFilter, acl: Acl): boolean {
   return (
     matchesPattern(filter, acl) &&
     (filter.principal === null || filter.principal === acl.principal) &&
@@ -138,5 +138,5 @@ function matchesPattern(filter: AclFilter, acl: Acl): boolean {
   if (resourceName === null) return true;
   if (patternType !== PatternType.MATCH) return resourceName === acl.resourceName;
   if (acl.patternType === PatternType.PREFIXED) return resourceName.startsWith(acl.resourceName);
-  return resourceName === acl.resourceName || acl.resourceName === wildcard;
+  return resourceName === acl.resourceName || acl.resourceName === wildcardResourceName;
 }

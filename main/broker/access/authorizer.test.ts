@@ -10,10 +10,14 @@ function authorizer(texts: readonly string[], allowsWithoutAcl = false): Authori
   return new Authorizer({ superUsers: new Set(['User:root']), allowsWithoutAcl, acls: () => acls });
 }
 
-type Question = readonly [who: string, operation: keyof typeof AclOperation, topic: string];
+type AccessRequest = readonly [user: string, operation: keyof typeof AclOperation, topic: string];
 
-function ask(acls: readonly string[], [who, operation, topic]: Question, allowsWithoutAcl = false): boolean {
-  const [principal = '', clientAddress = '127.0.0.1'] = who.split('@');
+function isAllowed(
+  acls: readonly string[],
+  [user, operation, topic]: AccessRequest,
+  allowsWithoutAcl = false,
+): boolean {
+  const [principal = '', clientAddress = '127.0.0.1'] = user.split('@');
   const requester = { principal, clientAddress };
   return authorizer(acls, allowsWithoutAcl).allows(requester, AclOperation[operation], ResourceType.TOPIC, topic);
 }
@@ -21,7 +25,7 @@ function ask(acls: readonly string[], [who, operation, topic]: Question, allowsW
 const readFoo = 'ALLOW User:alice READ on TOPIC foo';
 
 describe('Authorizer with a single ACL', () => {
-  const table: readonly (readonly [entry: string, question: Question, answer: boolean])[] = [
+  const table: readonly (readonly [entry: string, question: AccessRequest, response: boolean])[] = [
     // Cases that vary the principal and the resource.
     [readFoo, ['User:alice', 'READ', 'foo'], true],
     [readFoo, ['User:bob', 'READ', 'foo'], false],
@@ -54,13 +58,13 @@ describe('Authorizer with a single ACL', () => {
     ['ALLOW User:alice DESCRIBE on TOPIC foo', ['User:alice', 'READ', 'foo'], false],
   ];
 
-  it.each(table)('given the ACL %s, request %j is allowed: %s', (entry, question, answer) => {
-    expect(ask([entry], question)).toBe(answer);
+  it.each(table)('given the ACL %s, request %j is allowed: %s', (entry, question, response) => {
+    expect(isAllowed([entry], question)).toBe(response);
   });
 });
 
 describe('Authorizer with DENY ACLs', () => {
-  const table: readonly (readonly [entries: readonly string[], question: Question, answer: boolean])[] = [
+  const table: readonly (readonly [entries: readonly string[], question: AccessRequest, response: boolean])[] = [
     [[readFoo, 'DENY User:alice READ on TOPIC foo'], ['User:alice', 'READ', 'foo'], false],
     [['DENY User:* ALL on TOPIC *', readFoo], ['User:alice', 'READ', 'foo'], false],
     [['DENY User:alice READ on TOPIC f*', readFoo], ['User:alice', 'READ', 'foo'], false],
@@ -79,9 +83,9 @@ describe('Authorizer with DENY ACLs', () => {
     [['DENY User:* ALL on TOPIC *'], ['User:root', 'DELETE', 'foo'], true],
   ];
 
-  it.each(table)('given the ACLs %j in either order, request %j is allowed: %s', (entries, question, answer) => {
-    expect(ask(entries, question)).toBe(answer);
-    expect(ask([...entries].reverse(), question)).toBe(answer);
+  it.each(table)('given the ACLs %j in either order, request %j is allowed: %s', (entries, question, response) => {
+    expect(isAllowed(entries, question)).toBe(response);
+    expect(isAllowed([...entries].reverse(), question)).toBe(response);
   });
 });
 
@@ -94,9 +98,9 @@ describe('Authorizer with allow.everyone.if.no.acl.found', () => {
     [['ALLOW User:bob READ on TOPIC *'], 'foo', false],
     [['ALLOW User:bob READ on TOPIC bar'], 'foo', true],
     [['ALLOW User:bob READ on GROUP foo'], 'foo', true],
-  ] as const)('given the ACLs %j, a user without an ACL may access topic %s: %s', (entries, topic, answer) => {
-    expect(ask(entries, ['User:alice', 'READ', topic], true)).toBe(answer);
-    expect(ask(entries, ['User:alice', 'READ', topic], false)).toBe(false);
+  ] as const)('given the ACLs %j, a user without an ACL may access topic %s: %s', (entries, topic, response) => {
+    expect(isAllowed(entries, ['User:alice', 'READ', topic], true)).toBe(response);
+    expect(isAllowed(entries, ['User:alice', 'READ', topic], false)).toBe(false);
   });
 });
 
@@ -119,8 +123,8 @@ describe('Authorizer.allowsWithAny (KIP-679)', () => {
     // Denying the exact name `foo` leaves the other topics that start with `foo` writable.
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foo'], true],
     [['ALLOW User:alice WRITE on TOPIC *', 'DENY User:alice WRITE on TOPIC fo*'], true],
-  ] as const)('given the ACLs %j, writing to at least one topic is allowed: %s', (entries, answer) => {
-    expect(authorizer(entries).allowsWithAny(alice, AclOperation.WRITE, ResourceType.TOPIC)).toBe(answer);
+  ] as const)('given the ACLs %j, writing to at least one topic is allowed: %s', (entries, response) => {
+    expect(authorizer(entries).allowsWithAny(alice, AclOperation.WRITE, ResourceType.TOPIC)).toBe(response);
   });
 
   it('always allows a super user', () => {

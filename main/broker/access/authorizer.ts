@@ -8,7 +8,7 @@ import {
   AclOperation,
   PatternType,
   PermissionType,
-  wildcard,
+  wildcardResourceName,
   wildcardPrincipal,
   type Acl,
   type ResourceType,
@@ -81,11 +81,11 @@ export class Authorizer {
       if (acl.operation !== operation && acl.operation !== AclOperation.ALL) continue;
       if (acl.permissionType === PermissionType.ALLOW) allowed.push(acl);
       else if (acl.patternType === PatternType.PREFIXED) deniedPrefixes.add(acl.resourceName);
-      else if (acl.resourceName === wildcard) return false;
+      else if (acl.resourceName === wildcardResourceName) return false;
       else deniedNames.add(acl.resourceName);
     }
     return allowed.some(({ resourceName, patternType }) => {
-      if (patternType === PatternType.LITERAL && resourceName === wildcard) return true;
+      if (patternType === PatternType.LITERAL && resourceName === wildcardResourceName) return true;
       if (patternType === PatternType.LITERAL && deniedNames.has(resourceName)) return false;
       return !prefixesOf(resourceName).some((prefix) => deniedPrefixes.has(prefix));
     });
@@ -100,7 +100,7 @@ export class Authorizer {
 
 function concerns(acl: Acl, { principal, clientAddress }: Requester): boolean {
   const isForPrincipal = acl.principal === principal || acl.principal === wildcardPrincipal;
-  return isForPrincipal && (acl.host === clientAddress || acl.host === wildcard);
+  return isForPrincipal && (acl.host === clientAddress || acl.host === wildcardResourceName);
 }
 
 function covers(acl: Acl, operation: AclOperation): boolean {

@@ -7,7 +7,7 @@ import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import { createTestAccessControl } from './access.test-kit.ts';
 import { getApiAuthorizationMode, serveAuthorized } from './guarded-routes.ts';
-import { alice, sendAsAlice, clusterDenied } from './guards/guards.test-kit.ts';
+import { aliceRequester, sendAsAlice, clusterDenied } from './guards/guards.test-kit.ts';
 
 describe('getApiAuthorizationMode', () => {
   const listeners: readonly (readonly [ListenerKind, 'broker' | 'controller'])[] = [
@@ -31,7 +31,7 @@ it('a request waits until the ACLs are loaded, unless it comes from a super user
     whenReady,
   });
   const call = (principal: string) =>
-    serveAuthorized(access, 'client', listGroupsApi.key, { ...alice, principal, apiVersion: 4 }, {}, () => ({
+    serveAuthorized(access, 'client', listGroupsApi.key, { ...aliceRequester, principal, apiVersion: 4 }, {}, () => ({
       groups: [],
     }));
   expect(call('User:root')).toEqual({ groups: [] });

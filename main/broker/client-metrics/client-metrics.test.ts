@@ -112,21 +112,24 @@ describe('client telemetry', () => {
     await subscribe(cluster, 'all', { metrics: 'org.apache.kafka.producer.', 'interval.ms': '5000' });
     await subscribe(cluster, 'mine', { metrics: 'org.apache.kafka.consumer.', match: 'client_id=cl.*t' });
     await subscribe(cluster, 'other', { metrics: '*', 'interval.ms': '100', match: 'client_id=ient' });
-    const asked = await get(cluster);
-    expect(asked).toMatchObject({ errorCode: ErrorCode.NONE, pushIntervalMs: 5000, telemetryMaxBytes: 1_048_576 });
-    expect(asked.acceptedCompressionTypes).toEqual([4, 3, 1, 2]);
-    expect([...asked.requestedMetrics].sort()).toEqual(['org.apache.kafka.consumer.', 'org.apache.kafka.producer.']);
+    const subscribed = await get(cluster);
+    expect(subscribed).toMatchObject({ errorCode: ErrorCode.NONE, pushIntervalMs: 5000, telemetryMaxBytes: 1_048_576 });
+    expect(subscribed.acceptedCompressionTypes).toEqual([4, 3, 1, 2]);
+    expect([...subscribed.requestedMetrics].sort()).toEqual([
+      'org.apache.kafka.consumer.',
+      'org.apache.kafka.producer.',
+    ]);
     // A repeated GetTelemetrySubscriptions is throttled until the push interval has passed or the subscriptions have
     // changed.
-    expect((await get(cluster, asked.clientInstanceId)).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
+    expect((await get(cluster, subscribed.clientInstanceId)).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     await subscribe(cluster, 'other', { metrics: '*', match: null });
-    const anew = await get(cluster, asked.clientInstanceId);
-    expect(anew).toMatchObject({ errorCode: ErrorCode.NONE, requestedMetrics: ['*'], pushIntervalMs: 100 });
-    expect(anew.subscriptionId).not.toBe(asked.subscriptionId);
-    expect((await push(cluster, asked, metricsData(1, 1))).errorCode).toBe(ErrorCode.UNKNOWN_SUBSCRIPTION_ID);
-    expect((await push(cluster, anew, metricsData(1, 1))).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
+    const resubscribed = await get(cluster, subscribed.clientInstanceId);
+    expect(resubscribed).toMatchObject({ errorCode: ErrorCode.NONE, requestedMetrics: ['*'], pushIntervalMs: 100 });
+    expect(resubscribed.subscriptionId).not.toBe(subscribed.subscriptionId);
+    expect((await push(cluster, subscribed, metricsData(1, 1))).errorCode).toBe(ErrorCode.UNKNOWN_SUBSCRIPTION_ID);
+    expect((await push(cluster, resubscribed, metricsData(1, 1))).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     await cluster.world.runFor(200);
-    expect((await push(cluster, anew, metricsData(1, 1))).errorCode).toBe(ErrorCode.NONE);
+    expect((await push(cluster, resubscribed, metricsData(1, 1))).errorCode).toBe(ErrorCode.NONE);
   });
 
   it.each(['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const)(
@@ -165,8 +168,8 @@ describe('client telemetry', () => {
     const cluster = await start({ 'metric.reporters': telemetryReceiverName, 'telemetry.max.bytes': '500' });
     await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '100' });
     const subscription = await get(cluster);
-    const next = async <T>(answer: Promise<T>): Promise<T> => {
-      const settled = await answer;
+    const next = async <T>(response: Promise<T>): Promise<T> => {
+      const settled = await response;
       await cluster.world.runFor(200);
       return settled;
     };

@@ -23,7 +23,7 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Clock, Random, Timer } from '../../runtime/runtime.ts';
 import type { MBeanDomainAndType, MBeanReadings } from '../metrics/mbean-readings.ts';
 import { decodeMetricsData } from './otlp-metrics.ts';
-import { MalformedProtobuf } from './protobuf-reader.ts';
+import { MalformedProtobufError } from './protobuf-reader.ts';
 import { PushedMetrics } from './pushed-metrics.ts';
 import {
   mergeSubscriptions,
@@ -119,12 +119,12 @@ export class ClientMetrics {
     const id = request.clientInstanceId === zeroUuid ? randomUuid(random) : request.clientInstanceId;
     const instance = this.#instance(id, context);
     const nowMs = this.#options.clock.monotonicMs();
-    const isInTime = nowMs - Math.max(instance.lastGetMs, instance.lastPushMs) >= instance.intervalMs;
-    if (isInTime) instance.lastGetMs = nowMs;
-    const mayAskAgain =
+    const isDue = nowMs - Math.max(instance.lastGetMs, instance.lastPushMs) >= instance.intervalMs;
+    if (isDue) instance.lastGetMs = nowMs;
+    const mayRetryEarly =
       instance.lastErrorCode === ErrorCode.UNKNOWN_SUBSCRIPTION_ID ||
       instance.lastErrorCode === ErrorCode.UNSUPPORTED_COMPRESSION_TYPE;
-    if (!isInTime && !mayAskAgain) {
+    if (!isDue && !mayRetryEarly) {
       instance.throttleCount++;
       return { errorCode: ErrorCode.THROTTLING_QUOTA_EXCEEDED };
     }
@@ -166,9 +166,9 @@ export class ClientMetrics {
     const nowMs = this.#options.clock.monotonicMs();
     // The first push after GetTelemetrySubscriptions is never throttled, because clients send it after a random delay
     // of 0.5 to 1.5 push intervals.
-    const isInTime = instance.lastGetMs > instance.lastPushMs || nowMs - instance.lastPushMs >= instance.intervalMs;
-    if (isInTime) instance.lastPushMs = nowMs;
-    if (!isInTime && !request.terminating) {
+    const isDue = instance.lastGetMs > instance.lastPushMs || nowMs - instance.lastPushMs >= instance.intervalMs;
+    if (isDue) instance.lastPushMs = nowMs;
+    if (!isDue && !request.terminating) {
       instance.throttleCount++;
       return ErrorCode.THROTTLING_QUOTA_EXCEEDED;
     }
@@ -189,7 +189,7 @@ export class ClientMetrics {
       instance.exportCount++;
       return this.#pushDone(instance, ErrorCode.NONE);
     } catch (error) {
-      if (!(error instanceof RecordsError) && !(error instanceof MalformedProtobuf)) throw error;
+      if (!(error instanceof RecordsError) && !(error instanceof MalformedProtobufError)) throw error;
       instance.exportErrorCount++;
       return this.#pushDone(instance, ErrorCode.INVALID_RECORD);
     }

@@ -2,7 +2,7 @@
 // (opentelemetry/proto/metrics/v1). Reads sums and gauges, which are what Kafka's clients send, and skips histograms
 // and summaries. Throws MalformedProtobuf.
 
-import { MalformedProtobuf, readProtobufFields, type ProtobufField } from './protobuf-reader.ts';
+import { MalformedProtobufError, readProtobufFields, type ProtobufField } from './protobuf-reader.ts';
 
 export type MetricAttributes = Readonly<Record<string, string>>;
 
@@ -98,6 +98,6 @@ function number(message: Buffer, wanted: number): bigint | null {
 }
 
 function requireBytes(field: ProtobufField): Buffer {
-  if (field.wire !== 'bytes') throw new MalformedProtobuf(`field ${field.number} should be a message or text`);
+  if (field.wire !== 'bytes') throw new MalformedProtobufError(`field ${field.number} should be a message or text`);
   return field.bytes;
 }

@@ -3,7 +3,7 @@
 
 import { readVarint64 } from '../../core/base-128.ts';
 
-export class MalformedProtobuf extends Error {
+export class MalformedProtobufError extends Error {
   override readonly name = 'MalformedProtobuf';
 }
 
@@ -19,7 +19,7 @@ export function* readProtobufFields(message: Buffer): Generator<ProtobufField> {
   while (cursor.at < message.length) {
     const tag = Number(varint(message, cursor));
     const number = Math.floor(tag / 8);
-    if (number === 0) throw new MalformedProtobuf('a field has number 0');
+    if (number === 0) throw new MalformedProtobufError('a field has number 0');
     switch (tag % 8) {
       case 0:
         yield { number, wire: 'varint', value: varint(message, cursor) };
@@ -35,7 +35,7 @@ export function* readProtobufFields(message: Buffer): Generator<ProtobufField> {
         yield { number, wire: 'fixed32' };
         break;
       default:
-        throw new MalformedProtobuf(`field ${number} has wire type ${tag % 8}`);
+        throw new MalformedProtobufError(`field ${number} has wire type ${tag % 8}`);
     }
   }
 }
@@ -43,17 +43,17 @@ export function* readProtobufFields(message: Buffer): Generator<ProtobufField> {
 function varint(message: Buffer, cursor: { at: number }): bigint {
   const value = readVarint64(() => {
     const byte = message[cursor.at++];
-    if (byte === undefined) throw new MalformedProtobuf('the message ends inside a varint');
+    if (byte === undefined) throw new MalformedProtobufError('the message ends inside a varint');
     return byte;
   });
-  if (value === null) throw new MalformedProtobuf('a number is longer than ten bytes');
+  if (value === null) throw new MalformedProtobufError('a number is longer than ten bytes');
   return value;
 }
 
 function take(message: Buffer, cursor: { at: number }, length: number): Buffer {
   const end = cursor.at + length;
   if (end > message.length)
-    throw new MalformedProtobuf(`${length} bytes announced, ${message.length - cursor.at} there`);
+    throw new MalformedProtobufError(`${length} bytes announced, ${message.length - cursor.at} there`);
   const bytes = message.subarray(cursor.at, end);
   cursor.at = end;
   return bytes;

@@ -13,7 +13,7 @@ import type { DeleteAclsRequest } from '../../wire/protocol/messages/delete-acls
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createAcls, deleteAcls } from './acl-control.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
-import type { ControllerView, Decision } from './decision.ts';
+import type { ControllerView, ControllerResult } from './decision.ts';
 
 type Creation = CreateAclsRequest['creations'][number];
 type Filter = DeleteAclsRequest['filters'][number];
@@ -39,7 +39,7 @@ class Controller {
     return this.#run((view) => deleteAcls(view, { filters: full })).filterResults;
   }
 
-  #run<Response>(decide: (view: ControllerView) => Decision<Response>): Response {
+  #run<Response>(decide: (view: ControllerView) => ControllerResult<Response>): Response {
     const { records, response } = decide({
       image: this.image,
       settings: new BrokerSettings(this.#settings),

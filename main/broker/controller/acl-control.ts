@@ -6,8 +6,8 @@ import {
   AclOperation,
   clusterResourceName,
   enumNameOfCode,
-  isKnownCode,
-  matchesFilter,
+  isKnownEnumCode,
+  matchesAclFilter,
   PatternType,
   PermissionType,
   ResourceType,
@@ -25,15 +25,15 @@ import {
   recordsPerRequestMax,
   checkRecordLimit,
   type ControllerView,
-  type Decision,
-  type ItemError,
+  type ControllerResult,
+  type RequestItemError,
 } from './decision.ts';
 
 type Creation = CreateAclsRequest['creations'][number];
 type Filter = DeleteAclsRequest['filters'][number];
 type FilterResult = DeleteAclsResponse['filterResults'][number];
 
-export function createAcls(view: ControllerView, request: CreateAclsRequest): Decision<CreateAclsResponse> {
+export function createAcls(view: ControllerView, request: CreateAclsRequest): ControllerResult<CreateAclsResponse> {
   const refusal = securityDisabled(view);
   if (refusal !== null) {
     return { records: [], response: { throttleTimeMs: 0, results: request.creations.map(() => refusal) } };
@@ -56,7 +56,7 @@ export function createAcls(view: ControllerView, request: CreateAclsRequest): De
   return { records, response: { throttleTimeMs: 0, results: responses } };
 }
 
-export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): Decision<DeleteAclsResponse> {
+export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): ControllerResult<DeleteAclsResponse> {
   const refusal = securityDisabled(view);
   if (refusal !== null) {
     const filterResults = request.filters.map((): FilterResult => ({ ...refusal, matchingAcls: [] }));
@@ -68,7 +68,7 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): De
     const error = captureItemError(() => {
       checkFilter(filter);
       for (const acl of view.image.acls.values()) {
-        if (!matchesFilter(filterOf(filter), acl)) continue;
+        if (!matchesAclFilter(filterOf(filter), acl)) continue;
         matching.push(acl);
         ids.add(acl.id);
       }
@@ -88,7 +88,7 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): De
 }
 
 /** Returns a SECURITY_DISABLED error if no authorizer is configured, otherwise null. */
-function securityDisabled({ settings }: ControllerView): ItemError | null {
+function securityDisabled({ settings }: ControllerView): RequestItemError | null {
   if ((settings.text('authorizer.class.name') ?? '') !== '') return null;
   return { errorCode: ErrorCode.SECURITY_DISABLED, errorMessage: 'No Authorizer is configured.' };
 }
@@ -106,13 +106,13 @@ function checkNewAcl(creation: Creation): void {
     throw invalid(`The only valid name for the CLUSTER resource is ${clusterResourceName}`);
   }
   if (resourceName === '') throw invalid('Invalid empty resource name');
-  if (!isKnownCode(ResourceType, resourceType) || resourceType === ResourceType.ANY) {
+  if (!isKnownEnumCode(ResourceType, resourceType) || resourceType === ResourceType.ANY) {
     throw invalid(`Invalid resourceType ${enumNameOfCode(ResourceType, resourceType)}`);
   }
   if (resourcePatternType !== PatternType.LITERAL && resourcePatternType !== PatternType.PREFIXED) {
     throw invalid(`Invalid patternType ${enumNameOfCode(PatternType, resourcePatternType)}`);
   }
-  if (!isKnownCode(AclOperation, operation) || operation === AclOperation.ANY) {
+  if (!isKnownEnumCode(AclOperation, operation) || operation === AclOperation.ANY) {
     throw invalid(`Invalid operation ${enumNameOfCode(AclOperation, operation)}`);
   }
   if (permissionType !== PermissionType.DENY && permissionType !== PermissionType.ALLOW) {
@@ -125,10 +125,10 @@ function checkNewAcl(creation: Creation): void {
 }
 
 function checkFilter({ resourceTypeFilter, patternTypeFilter, operation, permissionType }: Filter): void {
-  if (!isKnownCode(ResourceType, resourceTypeFilter) || !isKnownCode(PatternType, patternTypeFilter)) {
+  if (!isKnownEnumCode(ResourceType, resourceTypeFilter) || !isKnownEnumCode(PatternType, patternTypeFilter)) {
     throw invalid('Unknown patternFilter.');
   }
-  if (!isKnownCode(AclOperation, operation) || !isKnownCode(PermissionType, permissionType)) {
+  if (!isKnownEnumCode(AclOperation, operation) || !isKnownEnumCode(PermissionType, permissionType)) {
     throw invalid('Unknown entryFilter.');
   }
 }
@@ -137,7 +137,7 @@ function aclOf({ resourcePatternType, ...rest }: Creation): Acl {
   return { ...rest, patternType: resourcePatternType };
 }
 
-function filterOf(filter: Filter): Parameters<typeof matchesFilter>[0] {
+function filterOf(filter: Filter): Parameters<typeof matchesAclFilter>[0] {
   return {
     resourceType: filter.resourceTypeFilter,
     resourceName: filter.resourceNameFilter,

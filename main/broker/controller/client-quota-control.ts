@@ -8,7 +8,13 @@ import type {
 } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { quotaEntityKey, type QuotaEntity } from '../metadata/settings-image.ts';
-import { ApiError, captureItemError, type ControllerView, type Decision, checkRecordLimit } from './decision.ts';
+import {
+  ApiError,
+  captureItemError,
+  type ControllerView,
+  type ControllerResult,
+  checkRecordLimit,
+} from './decision.ts';
 
 type Entry = AlterClientQuotasRequest['entries'][number];
 
@@ -30,7 +36,7 @@ const longMax = 2 ** 63;
 export function alterClientQuotas(
   { image }: ControllerView,
   request: AlterClientQuotasRequest,
-): Decision<AlterClientQuotasResponse> {
+): ControllerResult<AlterClientQuotasResponse> {
   const records: MetadataRecord[] = [];
   const seen = new Set<string>();
   const entries = request.entries.map((entry) => {

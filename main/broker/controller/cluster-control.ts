@@ -23,7 +23,7 @@ import { brokerToRecord, type BrokerRegistration, type SupportedFeature } from '
 import { metadataVersionName } from '../metadata/features.ts';
 import { metadataVersionFeature } from '../metadata/settings-image.ts';
 import { replicaDirectoryId, isDirectoryOnline, type PartitionRegistration } from '../metadata/topics-image.ts';
-import { ApiError, type ControllerView, type Decision } from './decision.ts';
+import { ApiError, type ControllerView, type ControllerResult } from './decision.ts';
 import {
   allPartitions,
   basePartitionChangeOptions,
@@ -90,7 +90,7 @@ export function checkBrokerEpoch(view: ControllerView, brokerId: number, brokerE
 export function registerBroker(
   view: ControllerView,
   request: BrokerRegistrationRequest,
-): Decision<BrokerRegistrationResponse> {
+): ControllerResult<BrokerRegistrationResponse> {
   if (request.clusterId !== view.clusterId) {
     throw new ApiError(
       ErrorCode.INCONSISTENT_CLUSTER_ID,
@@ -170,7 +170,7 @@ function checkFeatures(view: ControllerView, brokerId: number, features: readonl
 export function registerController(
   _view: ControllerView,
   request: ControllerRegistrationRequest,
-): Decision<ControllerRegistrationResponse> {
+): ControllerResult<ControllerRegistrationResponse> {
   const record: MetadataRecord = {
     name: 'RegisterControllerRecord',
     version: 0,
@@ -185,7 +185,7 @@ export function registerController(
   return { records: [record], response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, errorMessage: null } };
 }
 
-export function unregisterBroker(view: ControllerView, brokerId: number): Decision<UnregisterBrokerResponse> {
+export function unregisterBroker(view: ControllerView, brokerId: number): ControllerResult<UnregisterBrokerResponse> {
   const broker = view.image.cluster.brokers.get(brokerId);
   if (broker === undefined) {
     throw new ApiError(ErrorCode.BROKER_ID_NOT_REGISTERED, `Broker ID ${brokerId} is not currently registered`);
@@ -242,9 +242,9 @@ function nextState(view: ControllerView, broker: BrokerRegistration, request: Br
   }
 }
 
-export type HeartbeatDecision = Decision<BrokerHeartbeatResponse> & { readonly next: BrokerState };
+export type BrokerHeartbeatResult = ControllerResult<BrokerHeartbeatResponse> & { readonly next: BrokerState };
 
-export function processBrokerHeartbeat(view: ControllerView, request: BrokerHeartbeatRequest): HeartbeatDecision {
+export function processBrokerHeartbeat(view: ControllerView, request: BrokerHeartbeatRequest): BrokerHeartbeatResult {
   const broker = checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);
   const next = nextState(view, broker, request);
   const records = next === presentState(broker) ? [] : stateChange(view, broker, next);
@@ -314,7 +314,7 @@ function directoryChanges(
 export function assignReplicasToDirs(
   view: ControllerView,
   request: AssignReplicasToDirsRequest,
-): Decision<AssignReplicasToDirsResponse> {
+): ControllerResult<AssignReplicasToDirsResponse> {
   checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);
   const records: MetadataRecord[] = [];
   const online = view.image.cluster.brokers.get(request.brokerId)?.directories ?? [];

@@ -10,7 +10,11 @@ import type {
 } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { findBrokerSettingsConflict } from '../metadata/configs/broker-rules.ts';
-import { configValueError, parseListSetting, type ConfigDefinition } from '../metadata/configs/config-definition.ts';
+import {
+  findConfigValueError,
+  parseListSetting,
+  type ConfigDefinition,
+} from '../metadata/configs/config-definition.ts';
 import {
   findBrokerConfig,
   brokerConfigs,
@@ -34,11 +38,11 @@ import {
   captureItemError,
   checkRecordLimit,
   type ControllerView,
-  type Decision,
-  type ItemError,
+  type ControllerResult,
+  type RequestItemError,
 } from './decision.ts';
-import { restoreElrRecord } from './partition-change.ts';
-import { topicNameError } from './topic-names.ts';
+import { buildElrRestoreRecord } from './partition-change.ts';
+import { findTopicNameError } from './topic-names.ts';
 
 const minInSync = 'min.insync.replicas';
 const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
@@ -105,14 +109,14 @@ function changeRecords(
 /**
  * Returns the records that clear the eligible leader replicas (ELR) of one topic, or of all topics if `topicName` is
  * empty. Unlike in Kafka, additional records restore the ELR of each partition where no other replica could lead (see
- * `restoreElrRecord`).
+ * `buildElrRestoreRecord`).
  */
 function clearedElr({ image }: ControllerView, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
   for (const topic of image.topics.byName.values()) {
     if (topicName !== '' && topic.name !== topicName) continue;
     for (const [partitionId, partition] of topic.partitions) {
-      const kept = restoreElrRecord({ topicId: topic.id, partitionId }, partition);
+      const kept = buildElrRestoreRecord({ topicId: topic.id, partitionId }, partition);
       if (kept !== null) records.push(kept);
     }
   }
@@ -153,14 +157,14 @@ function validateTable(type: number, values: ReadonlyMap<string, string>, unknow
   }
   for (const [name, value] of values) {
     const definition = table?.get(name);
-    const error = definition === undefined ? null : configValueError(definition, value);
+    const error = definition === undefined ? null : findConfigValueError(definition, value);
     if (error !== null) throw invalidConfig(error);
   }
 }
 
 function validateTopic(view: ControllerView, topic: string, values: ReadonlyMap<string, string>): void {
   if (topic === '') throw invalidRequest('Default topic resources are not allowed.');
-  const nameError = topicNameError(topic);
+  const nameError = findTopicNameError(topic);
   if (nameError !== null) throw new ApiError(ErrorCode.INVALID_TOPIC_EXCEPTION, nameError);
   validateTable(ConfigResourceType.TOPIC, values, (name) => `Unknown topic config name: ${name}`);
   const effective = effectiveTopicConfig(values, view.settings.layers(view.image));
@@ -226,7 +230,7 @@ function validateClientMetrics(values: ReadonlyMap<string, string>): void {
   for (const [name, value] of values) {
     const definition = clientMetricsConfigs.get(name);
     if (definition === undefined) throw invalidRequest(`Unknown client metrics configuration: ${name}`);
-    const error = configValueError(definition, value);
+    const error = findConfigValueError(definition, value);
     if (error !== null) throw invalidConfig(error);
     const interval = Number(value);
     const isOutside = interval < clientMetricsIntervalMsMin || interval > clientMetricsIntervalMsMax;
@@ -287,7 +291,7 @@ function validateBroker(
   }
   for (const [name, value] of changes) {
     const definition = findBrokerConfig(name);
-    const error = definition === undefined || value === null ? null : configValueError(definition, value);
+    const error = definition === undefined || value === null ? null : findConfigValueError(definition, value);
     if (error !== null) refuse(error);
   }
   const perBroker = names.filter((name) => {
@@ -364,7 +368,7 @@ function checkExistence(view: ControllerView, resource: ConfigResource): void {
   }
 }
 
-type ResourceError = ItemError & { readonly resourceType: number; readonly resourceName: string };
+type ResourceError = RequestItemError & { readonly resourceType: number; readonly resourceName: string };
 
 type ChangedResource = {
   readonly resourceType: number;
@@ -400,7 +404,7 @@ function changeResources<Resource extends ChangedResource>(
 export function incrementalAlterConfigs(
   view: ControllerView,
   request: IncrementalAlterConfigsRequest,
-): Decision<IncrementalAlterConfigsResponse> {
+): ControllerResult<IncrementalAlterConfigsResponse> {
   const { records, responses } = changeResources(request.resources, ({ resourceType, resourceName, configs }) => {
     const resource = { type: resourceType, name: resourceName };
     const changes = new Map<string, string | null>();
@@ -468,7 +472,10 @@ function presentValue(view: ControllerView, resource: ConfigResource, definition
 }
 
 /** Handles the legacy AlterConfigs API, which removes every config that the request does not list. */
-export function alterConfigs(view: ControllerView, request: AlterConfigsRequest): Decision<AlterConfigsResponse> {
+export function alterConfigs(
+  view: ControllerView,
+  request: AlterConfigsRequest,
+): ControllerResult<AlterConfigsResponse> {
   const { records, responses } = changeResources(request.resources, ({ resourceType, resourceName, configs }) => {
     const resource = { type: resourceType, name: resourceName };
     const changes = new Map<string, string | null>(configs.map(({ name, value }) => [name, value]));

@@ -34,7 +34,7 @@ import { createAcls, deleteAcls } from './acl-control.ts';
 import { alterClientQuotas } from './client-quota-control.ts';
 import { assignReplicasToDirs, registerController, unregisterBroker } from './cluster-control.ts';
 import { alterConfigs, incrementalAlterConfigs } from './configuration-control.ts';
-import type { ControllerView, Decision, ItemError } from './decision.ts';
+import type { ControllerView, ControllerResult, RequestItemError } from './decision.ts';
 import { updateFeatures } from './feature-control.ts';
 import { alterPartition } from './isr-control.ts';
 import { electLeaders } from './leadership-control.ts';
@@ -66,14 +66,14 @@ export type ControllerApi<Request = unknown, Response = unknown> = {
     client: ControllerClient,
   ): Promise<Response>;
   /** Builds the response for a request that failed as a whole. */
-  failed(request: Request, error: ItemError, apiVersion: number): Writable<Response>;
+  failed(request: Request, error: RequestItemError, apiVersion: number): Writable<Response>;
 };
 
 function decisionApi<Q, P>(
   api: Api<Q, P>,
   isForwarded: boolean,
-  decide: (view: ControllerView, request: Q, apiVersion: number) => Decision<P>,
-  failed: (request: Q, error: ItemError, apiVersion: number) => Writable<P>,
+  decide: (view: ControllerView, request: Q, apiVersion: number) => ControllerResult<P>,
+  failed: (request: Q, error: RequestItemError, apiVersion: number) => Writable<P>,
 ): ControllerApi {
   return defineApi({
     api,
@@ -91,8 +91,8 @@ function decisionApi<Q, P>(
 function mutationQuotaApi<Q, P extends { readonly throttleTimeMs: number }>(
   api: Api<Q, P>,
   strictFrom: number,
-  decide: (view: ControllerView, request: Q, apiVersion: number) => Decision<P>,
-  failed: (request: Q, error: ItemError, apiVersion: number) => Writable<P>,
+  decide: (view: ControllerView, request: Q, apiVersion: number) => ControllerResult<P>,
+  failed: (request: Q, error: RequestItemError, apiVersion: number) => Writable<P>,
 ): ControllerApi {
   return defineApi({
     api,
@@ -107,8 +107,8 @@ function mutationQuotaApi<Q, P extends { readonly throttleTimeMs: number }>(
 
 function resources(
   requested: readonly { readonly resourceType: number; readonly resourceName: string }[],
-  error: ItemError,
-): (ItemError & { resourceType: ConfigResource['type']; resourceName: string })[] {
+  error: RequestItemError,
+): (RequestItemError & { resourceType: ConfigResource['type']; resourceName: string })[] {
   return requested.map(({ resourceType, resourceName }) => ({ ...error, resourceType, resourceName }));
 }
 
@@ -172,8 +172,8 @@ const forAccess: readonly ControllerApi[] = [
 /** Defines an API whose decision depends on the requester, as the delegation token APIs do. */
 function requesterApi<Q, P>(
   api: Api<Q, P>,
-  decide: (view: ControllerView, request: Q, client: Requester, apiVersion: number) => Decision<P>,
-  failed: (request: Q, error: ItemError) => Writable<P>,
+  decide: (view: ControllerView, request: Q, client: Requester, apiVersion: number) => ControllerResult<P>,
+  failed: (request: Q, error: RequestItemError) => Writable<P>,
 ): ControllerApi {
   return defineApi({
     api,

@@ -16,14 +16,14 @@ const resourceNames: ReadonlyMap<number, string> = new Map([
   [ConfigResourceType.GROUP, 'group'],
 ]);
 
-export type CommittedChange = {
+export type CommittedMetadataChange = {
   readonly delta: MetadataDelta;
   readonly after: MetadataImage;
   /** The request or other trigger that caused the change. */
   readonly cause: string;
 };
 
-export function journalChange(journal: Journal, change: CommittedChange): void {
+export function journalMetadataChange(journal: Journal, change: CommittedMetadataChange): void {
   const brokerEvent = journalBrokers(journal, change);
   journalConfigs(journal, change);
   journalTopics(journal, change, brokerEvent ?? change.cause);
@@ -33,13 +33,13 @@ export function journalChange(journal: Journal, change: CommittedChange): void {
  * Journals the changes to broker registrations. Returns the id of the last journal event, if any, which becomes the
  * cause of the partition events in the same batch.
  */
-function journalBrokers(journal: Journal, { delta, after, cause }: CommittedChange): EventId | null {
-  let explaining: EventId | null = null;
+function journalBrokers(journal: Journal, { delta, after, cause }: CommittedMetadataChange): EventId | null {
+  let causeEventId: EventId | null = null;
   for (const brokerId of delta.changedBrokers) {
     const before = delta.image.cluster.brokers.get(brokerId);
     const now = after.cluster.brokers.get(brokerId);
     const record = (entry: JournalEntry): void => {
-      explaining = journal.record(entry, cause);
+      causeEventId = journal.record(entry, cause);
     };
     if (now === undefined) {
       record({ kind: 'broker.fenced', brokerId, reason: 'unregistered' });
@@ -54,10 +54,10 @@ function journalBrokers(journal: Journal, { delta, after, cause }: CommittedChan
     if (!before.isFenced && now.isFenced) record({ kind: 'broker.fenced', brokerId, reason: cause });
     if (before.isFenced && !now.isFenced) record({ kind: 'broker.unfenced', brokerId });
   }
-  return explaining;
+  return causeEventId;
 }
 
-function journalConfigs(journal: Journal, { delta, after, cause }: CommittedChange): void {
+function journalConfigs(journal: Journal, { delta, after, cause }: CommittedMetadataChange): void {
   for (const resource of delta.changedConfigs.values()) {
     // Do not journal the config changes of a deleted topic. The topic's deletion event already implies that its configs
     // were removed.
@@ -78,7 +78,7 @@ function resourceName({ type, name }: ConfigResource): string {
   return `${resourceNames.get(type) ?? String(type)} ${name === '' ? '(all)' : name}`;
 }
 
-function journalTopics(journal: Journal, { delta, cause }: CommittedChange, partitionCause: string): void {
+function journalTopics(journal: Journal, { delta, cause }: CommittedMetadataChange, partitionCause: string): void {
   const { topics } = delta;
   if (topics === null) return;
   for (const topic of topics.deleted.values()) journal.record({ kind: 'topic.deleted', topic: topic.name }, cause);

@@ -17,7 +17,7 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { includesVersion } from '../../wire/protocol/versions.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { controllerApis, type ControllerApi } from './controller-apis.ts';
-import { ApiError, toItemError, type ItemError } from './decision.ts';
+import { ApiError, toItemError, type RequestItemError } from './decision.ts';
 import type { QuorumController } from './quorum-controller.ts';
 
 const principalVersionBytes = 2;
@@ -47,7 +47,7 @@ export function createControllerRoutes(
  * Converts an exception to the error that the client receives. Any exception other than an ApiError indicates a bug:
  * the client receives UNKNOWN_SERVER_ERROR, and the process may also terminate.
  */
-function errorOf(error: unknown): ItemError {
+function errorOf(error: unknown): RequestItemError {
   if (error instanceof ApiError) return toItemError(error);
   return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage: errorMessage(error) };
 }
@@ -131,10 +131,10 @@ async function unwrap(
     try {
       const serve = (allowed: unknown): Promise<Writable<unknown>> =>
         served.serve(controller, allowed, apiVersion, client) as Promise<Writable<unknown>>;
-      const asking = { ...client, apiVersion };
+      const guardContext = { ...client, apiVersion };
       response = await (access === null
         ? serve(request)
-        : serveAuthorized(access, 'controller', api.key, asking, request, serve));
+        : serveAuthorized(access, 'controller', api.key, guardContext, request, serve));
     } catch (error) {
       const failure = errorOf(error);
       if (failure.errorCode === ErrorCode.NOT_CONTROLLER) return envelopeError(ErrorCode.NOT_CONTROLLER);

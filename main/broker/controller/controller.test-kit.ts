@@ -22,7 +22,7 @@ const clusterId = 'simulated-cluster-id-1';
 
 export type RecordedEvent = { readonly entry: JournalEntry; readonly cause: string | null; readonly id: string };
 
-export class ControllerWorld {
+export class ControllerHarness {
   readonly world: SimulatedWorld;
   readonly events: RecordedEvent[] = [];
   readonly loader = new MetadataLoader();
@@ -154,11 +154,11 @@ export class ControllerWorld {
       offlineLogDirs: [],
       cordonedLogDirs: [],
     };
-    const beat = (): void => {
+    const sendHeartbeat = (): void => {
       const sent = this.controller.brokerHeartbeat({ ...request, currentMetadataOffset: this.loader.lastOffset });
       sent.catch(() => null);
-      this.#heartbeats.set(brokerId, clock.at(clock.monotonicMs() + 2000, beat));
+      this.#heartbeats.set(brokerId, clock.at(clock.monotonicMs() + 2000, sendHeartbeat));
     };
-    this.#heartbeats.set(brokerId, clock.at(clock.monotonicMs() + 2000, beat));
+    this.#heartbeats.set(brokerId, clock.at(clock.monotonicMs() + 2000, sendHeartbeat));
   }
 }

@@ -52,7 +52,7 @@ export type ControllerView = {
   readonly replicasMax?: number;
 };
 
-export type Decision<Response> = {
+export type ControllerResult<Response> = {
   readonly records: readonly MetadataRecord[];
   readonly response: Response;
   /** If set, kraft.version is raised to this level before the records are written. */
@@ -60,14 +60,14 @@ export type Decision<Response> = {
 };
 
 /** The error code and message for one item of a response, such as a topic or a partition. */
-export type ItemError = { readonly errorCode: number; readonly errorMessage: string | null };
+export type RequestItemError = { readonly errorCode: number; readonly errorMessage: string | null };
 
-export const noError: ItemError = { errorCode: ErrorCode.NONE, errorMessage: null };
+export const noError: RequestItemError = { errorCode: ErrorCode.NONE, errorMessage: null };
 
-export const toItemError = ({ code, errorMessage }: ApiError): ItemError => ({ errorCode: code, errorMessage });
+export const toItemError = ({ code, errorMessage }: ApiError): RequestItemError => ({ errorCode: code, errorMessage });
 
 /** Runs the action for one item of a request, and returns a thrown ApiError as that item's error. */
-export function captureItemError(action: () => void): ItemError {
+export function captureItemError(action: () => void): RequestItemError {
   try {
     action();
     return noError;

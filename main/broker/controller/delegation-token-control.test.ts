@@ -12,7 +12,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
-import type { ControllerView, Decision } from './decision.ts';
+import type { ControllerView, ControllerResult } from './decision.ts';
 import {
   createDelegationToken,
   expireDelegationToken,
@@ -76,7 +76,7 @@ class Controller {
     this.#replay(removeExpiredTokens(this.#view));
   }
 
-  #replayed<Response>({ records, response }: Decision<Response>): Response {
+  #replayed<Response>({ records, response }: ControllerResult<Response>): Response {
     this.#replay(records);
     return response;
   }

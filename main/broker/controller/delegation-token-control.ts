@@ -25,7 +25,7 @@ import type {
   RenewDelegationTokenResponse,
 } from '../../wire/protocol/messages/renew-delegation-token.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
-import { recordsPerPeriodicTaskMax, type ControllerView, type Decision } from './decision.ts';
+import { recordsPerPeriodicTaskMax, type ControllerView, type ControllerResult } from './decision.ts';
 
 /** metadata.version 3.6-IV2, the first that supports delegation token records. */
 const metadataVersionMin = 14;
@@ -53,7 +53,7 @@ export function createDelegationToken(
   request: CreateDelegationTokenRequest,
   client: Requester,
   apiVersion: number,
-): Decision<CreateDelegationTokenResponse> {
+): ControllerResult<CreateDelegationTokenResponse> {
   const { settings, wallMs, random } = view;
   const owner = requestedTokenOwner(request, client);
   const named = {
@@ -108,7 +108,7 @@ export function renewDelegationToken(
   view: ControllerView,
   { hmac, renewPeriodMs }: RenewDelegationTokenRequest,
   client: Requester,
-): Decision<RenewDelegationTokenResponse> {
+): ControllerResult<RenewDelegationTokenResponse> {
   const token = tokenToChange(view, hmac, client);
   if (typeof token === 'number') return unchanged(token);
   const { settings, wallMs } = view;
@@ -122,7 +122,7 @@ export function expireDelegationToken(
   view: ControllerView,
   { hmac, expiryTimePeriodMs }: ExpireDelegationTokenRequest,
   client: Requester,
-): Decision<ExpireDelegationTokenResponse> {
+): ControllerResult<ExpireDelegationTokenResponse> {
   const token = tokenToChange(view, hmac, client);
   if (typeof token === 'number') return unchanged(token);
   const { wallMs } = view;
@@ -163,14 +163,17 @@ function isExpired({ maxTimestamp, expirationTimestamp }: DelegationTokenRecord,
 
 type Change = { readonly errorCode: number; readonly expiryTimestampMs: number; readonly throttleTimeMs: number };
 
-function unchanged(errorCode: number): Decision<Change> {
-  const isAsked = errorCode !== ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
+function unchanged(errorCode: number): ControllerResult<Change> {
+  const isRequestAllowed = errorCode !== ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   // Match the expiry timestamp in Kafka's error responses: -1 for DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, and 0 for every
   // other error.
-  return { records: [], response: { errorCode, expiryTimestampMs: isAsked ? 0 : noTokenTimestamp, throttleTimeMs: 0 } };
+  return {
+    records: [],
+    response: { errorCode, expiryTimestampMs: isRequestAllowed ? 0 : noTokenTimestamp, throttleTimeMs: 0 },
+  };
 }
 
-function changed(token: DelegationTokenRecord, wantedMs: number): Decision<Change> {
+function changed(token: DelegationTokenRecord, wantedMs: number): ControllerResult<Change> {
   const expirationTimestamp = Math.min(token.maxTimestamp, wantedMs);
   const response = { errorCode: ErrorCode.NONE, expiryTimestampMs: expirationTimestamp, throttleTimeMs: 0 };
   return { records: [tokenRecord({ ...token, expirationTimestamp })], response };

@@ -116,17 +116,17 @@ class History {
 
   /** Applies one random event. */
   step(): void {
-    const dice = this.#random.below(13);
+    const roll = this.#random.below(13);
     const id = brokerIds[this.#random.below(brokerIds.length)] ?? 1;
     const broker = this.image.cluster.brokers.get(id);
     if (broker === undefined) return;
-    if (dice < 3) {
+    if (roll < 3) {
       if (!broker.isFenced) this.#replay(fenceBroker(this.#view, broker));
-    } else if (dice < 6) {
+    } else if (roll < 6) {
       if (broker.isFenced) this.#start(id, this.#random.below(2) === 0 ? 'clean' : 'unclean');
-    } else if (dice < 9) this.#changeIsr();
-    else if (dice < 11) this.#reassign();
-    else if (dice < 12) this.#changeMinInSync();
+    } else if (roll < 9) this.#changeIsr();
+    else if (roll < 11) this.#reassign();
+    else if (roll < 12) this.#changeMinInSync();
     else {
       const request = { electionType: 0, topicPartitions: null, timeoutMs: 1 };
       this.#replay(electLeaders(this.#view, request).records);

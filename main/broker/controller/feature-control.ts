@@ -8,7 +8,7 @@ import { supportedFeatures } from '../metadata/features.ts';
 import { elrFeature, featureLevel, featureRecord, metadataVersionFeature } from '../metadata/settings-image.ts';
 import { parseQuorumVoters } from '../raft/voter-set.ts';
 import { generateClusterMinIsrRecords } from './configuration-control.ts';
-import { ApiError, captureItemError, type ControllerView, type Decision } from './decision.ts';
+import { ApiError, captureItemError, type ControllerView, type ControllerResult } from './decision.ts';
 
 type FeatureUpdate = UpdateFeaturesRequest['featureUpdates'][number];
 
@@ -19,7 +19,7 @@ export function updateFeatures(
   view: ControllerView,
   request: UpdateFeaturesRequest,
   apiVersion: number,
-): Decision<UpdateFeaturesResponse> {
+): ControllerResult<UpdateFeaturesResponse> {
   const records: MetadataRecord[] = [];
   let kraftVersion: number | null = null;
   const results = request.featureUpdates.map((update) => ({

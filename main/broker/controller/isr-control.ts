@@ -11,8 +11,8 @@ import {
   type TopicImage,
 } from '../metadata/topics-image.ts';
 import { checkBrokerEpoch } from './cluster-control.ts';
-import type { ControllerView, Decision } from './decision.ts';
-import { basePartitionChangeOptions, topicElectionConfig, type TopicElectionConfig } from './leadership-control.ts';
+import type { ControllerView, ControllerResult } from './decision.ts';
+import { basePartitionChangeOptions, readTopicElectionConfig, type TopicElectionConfig } from './leadership-control.ts';
 import { buildPartitionChangeRecord } from './partition-change.ts';
 
 type RequestedPartition = AlterPartitionRequest['topics'][number]['partitions'][number];
@@ -22,12 +22,12 @@ export function alterPartition(
   view: ControllerView,
   request: AlterPartitionRequest,
   apiVersion: number,
-): Decision<AlterPartitionResponse> {
+): ControllerResult<AlterPartitionResponse> {
   checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);
   const records: MetadataRecord[] = [];
   const topics = request.topics.map(({ topicId, partitions }) => {
     const topic = view.image.topics.byId.get(topicId);
-    const rules = topic === undefined ? null : topicElectionConfig(view, topic);
+    const rules = topic === undefined ? null : readTopicElectionConfig(view, topic);
     const results = partitions.map((requested) => {
       if (topic === undefined || rules === null) return failed(requested.partitionIndex, ErrorCode.UNKNOWN_TOPIC_ID);
       const withEpochs =

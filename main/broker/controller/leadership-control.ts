@@ -6,7 +6,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import type { ElectLeadersRequest, ElectLeadersResponse } from '../../wire/protocol/messages/elect-leaders.ts';
 import { hasPreferredLeader, noLeader, type PartitionRegistration, type TopicImage } from '../metadata/topics-image.ts';
 import {
-  defaultDirectory,
+  chooseDefaultLogDirectory,
   effectiveMinInSyncReplicas,
   isActiveBroker,
   isElrEnabled,
@@ -18,8 +18,8 @@ import {
   noError,
   recordsPerPeriodicTaskMax,
   type ControllerView,
-  type Decision,
-  type ItemError,
+  type ControllerResult,
+  type RequestItemError,
 } from './decision.ts';
 import { buildPartitionChangeRecord, type ElectionStrategy, type PartitionChangeOptions } from './partition-change.ts';
 
@@ -42,7 +42,7 @@ export type BrokerAvailabilityChange = {
  */
 export type TopicElectionConfig = { readonly minInSyncReplicas: number; readonly election: ElectionStrategy };
 
-export function topicElectionConfig(view: ControllerView, topic: TopicImage): TopicElectionConfig {
+export function readTopicElectionConfig(view: ControllerView, topic: TopicImage): TopicElectionConfig {
   return {
     minInSyncReplicas: effectiveMinInSyncReplicas(view, topic),
     election: isUncleanElectionEnabled(view, topic.name) ? 'unclean' : 'online',
@@ -64,7 +64,7 @@ export function basePartitionChangeOptions(
     isAcceptableLeader: createLeaderEligibilityCheck(view, partition),
     minInSyncReplicas,
     isElrEnabled: isElrEnabled(view),
-    defaultDirectory: (brokerId) => defaultDirectory(view, brokerId),
+    defaultDirectory: (brokerId) => chooseDefaultLogDirectory(view, brokerId),
   };
 }
 
@@ -110,10 +110,10 @@ export function generateLeaderAndIsrUpdates(
   const known = new Map<TopicImage, TopicElectionConfig>();
   const uncleanShutdownReplicas = uncleanShutdown === undefined ? [] : [uncleanShutdown];
   const hasElr = isElrEnabled(view);
-  const directoryFor = (brokerId: number): string => defaultDirectory(view, brokerId);
+  const directoryFor = (brokerId: number): string => chooseDefaultLogDirectory(view, brokerId);
   for (const [topic, partitionId, partition] of among) {
     if (!isAffected(partition, event)) continue;
-    const rules = known.get(topic) ?? topicElectionConfig(view, topic);
+    const rules = known.get(topic) ?? readTopicElectionConfig(view, topic);
     known.set(topic, rules);
     // List the options explicitly instead of spreading them. A spread is slower, and a large cluster runs this ten
     // thousand times in a row.
@@ -137,7 +137,10 @@ export function generateLeaderAndIsrUpdates(
 const preferredElection = 0;
 const uncleanElection = 1;
 
-export function electLeaders(view: ControllerView, request: ElectLeadersRequest): Decision<ElectLeadersResponse> {
+export function electLeaders(
+  view: ControllerView,
+  request: ElectLeadersRequest,
+): ControllerResult<ElectLeadersResponse> {
   const { electionType, topicPartitions } = request;
   // Like Kafka, return at once if the request's topic list is empty, without validating the election type.
   if (topicPartitions?.length === 0) {
@@ -147,12 +150,12 @@ export function electLeaders(view: ControllerView, request: ElectLeadersRequest)
     throw new ApiError(ErrorCode.INVALID_REQUEST, `Unknown election type ${electionType}`);
   }
   const records: MetadataRecord[] = [];
-  const elect = (topic: string, partition: number): ItemError => {
+  const elect = (topic: string, partition: number): RequestItemError => {
     const outcome = electLeader(view, topic, partition, electionType === uncleanElection);
     if (outcome.record !== null) records.push(outcome.record);
     return outcome.error;
   };
-  const results: { topic: string; partitionResult: ({ partitionId: number } & ItemError)[] }[] = [];
+  const results: { topic: string; partitionResult: ({ partitionId: number } & RequestItemError)[] }[] = [];
   if (topicPartitions === null) {
     for (const topic of view.image.topics.byName.values()) {
       const partitionResult = [...topic.partitions.keys()]
@@ -170,7 +173,7 @@ export function electLeaders(view: ControllerView, request: ElectLeadersRequest)
   return { records, response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, replicaElectionResults: results } };
 }
 
-type ElectionOutcome = { readonly record: MetadataRecord | null; readonly error: ItemError };
+type ElectionOutcome = { readonly record: MetadataRecord | null; readonly error: RequestItemError };
 
 function refusal(errorCode: number, errorMessage: string): ElectionOutcome {
   return { record: null, error: { errorCode, errorMessage } };

@@ -2,7 +2,7 @@
 // which topic settings apply.
 
 import { configValues, ConfigResourceType, elrFeature, featureLevel } from '../metadata/settings-image.ts';
-import { isActive } from '../metadata/cluster-image.ts';
+import { isBrokerActive } from '../metadata/cluster-image.ts';
 import { brokerConfigValue } from '../metadata/configs/config-schema.ts';
 import {
   directoryUnassigned,
@@ -14,7 +14,7 @@ import type { ControllerView } from './decision.ts';
 
 export function isActiveBroker(view: ControllerView, brokerId: number): boolean {
   const broker = view.image.cluster.brokers.get(brokerId);
-  return broker !== undefined && isActive(broker);
+  return broker !== undefined && isBrokerActive(broker);
 }
 
 /**
@@ -38,7 +38,7 @@ export function createLeaderEligibilityCheck(
  * Returns the log directory id for a new replica on the broker. If the broker has several log directories, returns the
  * "unassigned" id, and the broker chooses a directory itself.
  */
-export function defaultDirectory(view: ControllerView, brokerId: number): string {
+export function chooseDefaultLogDirectory(view: ControllerView, brokerId: number): string {
   const directories = view.image.cluster.brokers.get(brokerId)?.directories ?? [];
   return (directories.length === 1 ? directories[0] : undefined) ?? directoryUnassigned;
 }

@@ -162,8 +162,8 @@ describe('reassignment', () => {
       addingReplicas: [],
       removingReplicas: [],
     });
-    const isLeftAlone = after(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
-    expect(isLeftAlone).toMatchObject({ replicas: [1, 2, 4, 3], inSyncReplicas: [1, 3, 4] });
+    const unchanged = after(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
+    expect(unchanged).toMatchObject({ replicas: [1, 2, 4, 3], inSyncReplicas: [1, 3, 4] });
     // If the replica being removed is already outside the ISR, completing the reassignment does not shrink the ISR, so
     // the reassignment completes.
     const behind = after({ ...moving, inSyncReplicas: [1] }, [1, 4], { inSyncReplicas: [1, 4], minInSyncReplicas: 3 });

@@ -92,14 +92,14 @@ export function buildPartitionChangeRecord(options: PartitionChangeOptions): Met
 }
 
 /** Returns a record that restores the ELR after a ClearElrRecord, or null if the partition does not need it. */
-export function restoreElrRecord(
-  place: { readonly topicId: string; readonly partitionId: number },
+export function buildElrRestoreRecord(
+  partitionKey: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
   // Restore the ELR only while the ISR is empty. The partition accepts no writes in that state, so the ELR members
   // still have all committed data, and they are the only candidates for a clean election.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
-  const value = { ...emptyChange(place), eligibleLeaderReplicas, lastKnownElr };
+  const value = { ...emptyChange(partitionKey), eligibleLeaderReplicas, lastKnownElr };
   return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
 }
 
@@ -241,12 +241,12 @@ function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): 
   if (!options.isElrEnabled) return;
   const { inSyncReplicas, lastKnownEligibleLeaders: lastKnown } = options.partition;
   const { leader } = options.partition;
-  const isNoted = lastKnown.length === 1 && lastKnown[0] === leader;
+  const isRecorded = lastKnown.length === 1 && lastKnown[0] === leader;
   const keepsLeader = leader !== noLeader && change.leader !== noLeader;
   // If the partition already had no leader, store the last ISR member as the last known leader. Kafka stores -1 in this
   // case, after which no leader can be elected.
   const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
-  if (change.isr !== null && change.isr.length === 0 && !isNoted) change.lastKnownElr = [last];
+  if (change.isr !== null && change.isr.length === 0 && !isRecorded) change.lastKnownElr = [last];
   else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];
 }
 

@@ -8,49 +8,49 @@ const notController = (): ApiError => notControllerError(2);
 
 function setUp() {
   const responses = new PendingResponses();
-  const told: string[] = [];
+  const outcomes: string[] = [];
   const wait = (lastOffset: number, epoch: number): void =>
     responses.add({
       lastOffset,
       epoch: toLeaderEpoch(epoch),
       change: null,
-      resolve: () => void told.push(`${lastOffset} done`),
+      resolve: () => void outcomes.push(`${lastOffset} done`),
       reject: ({ code }) =>
-        void told.push(`${lastOffset} ${code === ErrorCode.NOT_CONTROLLER ? 'not done' : 'unknown'}`),
+        void outcomes.push(`${lastOffset} ${code === ErrorCode.NOT_CONTROLLER ? 'not done' : 'unknown'}`),
     });
   const commit = (lastOffset: number, epoch: number): void =>
     responses.committed({ lastOffset, epoch: toLeaderEpoch(epoch) }, () => undefined, notController);
-  return { answers: responses, told, wait, commit };
+  return { responses: responses, outcomes: outcomes, wait, commit };
 }
 
 describe('pending controller responses', () => {
   it('resolve only after the metadata records that their request wrote or read are committed', () => {
-    const { answers: responses, told, wait, commit } = setUp();
+    const { responses: responses, outcomes: outcomes, wait, commit } = setUp();
     wait(10, 3);
     wait(10, 3);
     wait(14, 3);
     commit(12, 3);
-    expect(told).toEqual(['10 done', '10 done']);
+    expect(outcomes).toEqual(['10 done', '10 done']);
     commit(14, 3);
-    expect(told).toEqual(['10 done', '10 done', '14 done']);
+    expect(outcomes).toEqual(['10 done', '10 done', '14 done']);
     expect(responses.count).toBe(0);
   });
 
   it("fail with NOT_CONTROLLER only if the next leader replaced their request's records in the log", () => {
-    const { told, wait, commit } = setUp();
+    const { outcomes: outcomes, wait, commit } = setUp();
     wait(10, 3);
     wait(15, 3);
     commit(10, 3);
     commit(20, 4);
-    expect(told).toEqual(['10 done', '15 not done']);
+    expect(outcomes).toEqual(['10 done', '15 not done']);
   });
 
   it('fail with NOT_CONTROLLER if the node is re-elected and its log lacks their records, and with REQUEST_TIMED_OUT on shutdown', () => {
-    const { answers: responses, told, wait } = setUp();
+    const { responses: responses, outcomes: outcomes, wait } = setUp();
     wait(10, 3);
     responses.replaced(notController());
     wait(11, 5);
     responses.abandon();
-    expect(told).toEqual(['10 not done', '11 unknown']);
+    expect(outcomes).toEqual(['10 not done', '11 unknown']);
   });
 });

@@ -6,14 +6,14 @@
 
 import type { LeaderEpoch } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import type { CommittedChange } from './controller-journal.ts';
+import type { CommittedMetadataChange } from './controller-journal.ts';
 import { ApiError } from './decision.ts';
 
 export type PendingResponse = {
   /** Offset of the last record that the response depends on. */
   readonly lastOffset: number;
   readonly epoch: LeaderEpoch;
-  readonly change: CommittedChange | null;
+  readonly change: CommittedMetadataChange | null;
   readonly resolve: () => void;
   readonly reject: (error: ApiError) => void;
 };
@@ -40,7 +40,7 @@ export class PendingResponses {
    */
   committed(
     batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch },
-    onDone: (change: CommittedChange) => void,
+    onDone: (change: CommittedMetadataChange) => void,
     replaced: () => ApiError,
   ): void {
     let count = 0;

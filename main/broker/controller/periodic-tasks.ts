@@ -50,7 +50,7 @@ export class PeriodicTasks {
 
   start(sessionDeadlineMs: number | null): void {
     this.sessionDeadline(sessionDeadlineMs);
-    this.#beat();
+    this.#scheduleNoOp();
     const { balanceLeaders, electUncleanLeaders, removeExpiredTokens } = this.#actions;
     if (this.#balanceIntervalMs !== null) this.#repeat(this.#balanceIntervalMs, balanceLeaders);
     this.#repeat(this.#uncleanIntervalMs, electUncleanLeaders);
@@ -102,13 +102,13 @@ export class PeriodicTasks {
     });
   }
 
-  #beat(): void {
+  #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
     // Write the no-op record just before the next multiple of the idle interval. The Raft followers' idle fetches
     // complete at that multiple (see `nextAlignedTickMs`), so the no-op record travels in those fetch responses.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
-      this.#beat();
+      this.#scheduleNoOp();
     });
   }
 }

@@ -6,14 +6,14 @@ import type {
   AllocateProducerIdsResponse,
 } from '../../wire/protocol/messages/allocate-producer-ids.ts';
 import { checkBrokerEpoch } from './cluster-control.ts';
-import { ApiError, type ControllerView, type Decision } from './decision.ts';
+import { ApiError, type ControllerView, type ControllerResult } from './decision.ts';
 
 export const producerIdBlockSize = 1000;
 
 export function allocateProducerIds(
   view: ControllerView,
   request: AllocateProducerIdsRequest,
-): Decision<AllocateProducerIdsResponse> {
+): ControllerResult<AllocateProducerIdsResponse> {
   const { brokerId, brokerEpoch } = request;
   checkBrokerEpoch(view, brokerId, brokerEpoch);
   const producerIdStart = Math.max(0, view.image.nextProducerId);

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { incrementalAlterConfigs } from './configuration-control.ts';
-import { ControllerWorld } from './controller.test-kit.ts';
+import { ControllerHarness } from './controller.test-kit.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { PartitionRegistration } from '../metadata/topics-image.ts';
 import { createTopics, deleteTopics } from './topic-control.ts';
@@ -28,7 +28,7 @@ function topicRequest(
 }
 
 async function threeBrokers(seed = 1, properties: Readonly<Record<string, string>> = {}) {
-  const cluster = new ControllerWorld(seed, properties);
+  const cluster = new ControllerHarness(seed, properties);
   await cluster.start();
   const epochs = [];
   for (const id of [1, 2, 3]) epochs.push(await cluster.startBroker(id));
@@ -44,7 +44,7 @@ async function threeBrokers(seed = 1, properties: Readonly<Record<string, string
 
 describe('a new cluster', () => {
   it('starts with the feature levels of Kafka 4.3 and a cluster-level min.insync.replicas', async () => {
-    const cluster = new ControllerWorld(1);
+    const cluster = new ControllerHarness(1);
     await cluster.start();
     const { features, configs } = cluster.loader.image;
     expect(features.metadataVersion).toBe(30);
@@ -69,7 +69,7 @@ describe('a new cluster', () => {
 
 describe('an idle cluster', () => {
   it('commits exactly one no-op record every 500 ms', async () => {
-    const cluster = new ControllerWorld(1);
+    const cluster = new ControllerHarness(1);
     await cluster.start();
     const before = cluster.loader.lastOffset;
     await cluster.world.runFor(10_000);
@@ -91,8 +91,8 @@ describe('controller journal', () => {
     };
     await set('first-secret');
     await set('second-secret');
-    const told = cluster.events.filter(({ entry }) => entry.kind === 'config.changed' && entry.name === name);
-    expect(told.map(({ entry }) => entry)).toEqual([
+    const reported = cluster.events.filter(({ entry }) => entry.kind === 'config.changed' && entry.name === name);
+    expect(reported.map(({ entry }) => entry)).toEqual([
       { kind: 'config.changed', resource: 'broker 1', name, value: '[hidden]' },
       { kind: 'config.changed', resource: 'broker 1', name, value: '[hidden]' },
     ]);
@@ -228,10 +228,10 @@ describe('a broker that stops heartbeating', () => {
         },
       ],
     };
-    const answer = await cluster.settle(
+    const response = await cluster.settle(
       cluster.controller.perform('AlterPartition', (view) => alterPartition(view, request, 3)),
     );
-    expect(answer.topics[0]?.partitions[0]).toMatchObject({
+    expect(response.topics[0]?.partitions[0]).toMatchObject({
       errorCode: 0,
       isr: [1, 2, 3],
       partitionEpoch: now.partitionEpoch + 1,
@@ -286,18 +286,18 @@ describe('controlled shutdown', () => {
 
 describe('kraft.version', () => {
   it('is raised by UpdateFeatures, is unchanged by validateOnly, and cannot be downgraded', async () => {
-    const cluster = new ControllerWorld(1);
+    const cluster = new ControllerHarness(1);
     await cluster.start();
     const update = (maxVersionLevel: number, upgradeType: number, validateOnly = false) => {
       const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel, upgradeType, allowDowngrade: false }];
       const request = { timeoutMs: 1000, featureUpdates, validateOnly };
       return cluster.settle(cluster.controller.perform('UpdateFeatures', (view) => updateFeatures(view, request, 2)));
     };
-    const fine = { errorCode: ErrorCode.NONE, errorMessage: null };
-    expect(await update(1, 1, true)).toMatchObject(fine);
+    const noError = { errorCode: ErrorCode.NONE, errorMessage: null };
+    expect(await update(1, 1, true)).toMatchObject(noError);
     expect(cluster.raft.kraftVersion).toBe(0);
     const before = cluster.raft.logEndOffset;
-    expect(await update(1, 1)).toMatchObject(fine);
+    expect(await update(1, 1)).toMatchObject(noError);
     expect(cluster.raft.kraftVersion).toBe(1);
     // The upgrade appended three records: kraft.version, the voter set, and the no-op record that the UpdateFeatures
     // response waited for.
@@ -347,10 +347,10 @@ describe('controller requests', () => {
     await create(topicRequest('brief', 1, 1, { 'retention.ms': '1000' }));
     expect(cluster.loader.image.configs.has('2:brief')).toBe(true);
     const request = { topics: [{ name: 'brief', topicId: 'AAAAAAAAAAAAAAAAAAAAAA' }], topicNames: [], timeoutMs: 1000 };
-    const answer = await cluster.settle(
+    const response = await cluster.settle(
       cluster.controller.perform('DeleteTopics', (view) => deleteTopics(view, request, 6)),
     );
-    expect(answer.responses[0]?.errorCode).toBe(ErrorCode.NONE);
+    expect(response.responses[0]?.errorCode).toBe(ErrorCode.NONE);
     expect(cluster.loader.image.topics.byName.has('brief')).toBe(false);
     expect(cluster.loader.image.configs.has('2:brief')).toBe(false);
   });

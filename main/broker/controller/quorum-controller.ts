@@ -28,13 +28,13 @@ import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
 import { processBrokerHeartbeat, registerBroker, type BrokerState } from './cluster-control.ts';
 import { generateClusterMinIsrRecords } from './configuration-control.ts';
-import { journalChange, type CommittedChange } from './controller-journal.ts';
+import { journalMetadataChange, type CommittedMetadataChange } from './controller-journal.ts';
 import {
   ApiError,
   notControllerError,
   recordsPerPeriodicTaskMax,
   type ControllerView,
-  type Decision,
+  type ControllerResult,
 } from './decision.ts';
 import { BrokerFencingQueue } from './departing-brokers.ts';
 import { removeExpiredTokens } from './delegation-token-control.ts';
@@ -119,7 +119,7 @@ export class QuorumController {
     const { journal } = this.#options;
     this.#pending.committed(
       batch,
-      (change) => journalChange(journal, change),
+      (change) => journalMetadataChange(journal, change),
       () => this.#notController(),
     );
   }
@@ -154,7 +154,7 @@ export class QuorumController {
    */
   perform<Response>(
     cause: string,
-    decide: (view: ControllerView) => Decision<Response>,
+    decide: (view: ControllerView) => ControllerResult<Response>,
     afterAppend?: AfterAppend,
   ): Promise<Response> {
     return new Promise((resolve, reject) => {
@@ -181,7 +181,7 @@ export class QuorumController {
   registerBroker(request: BrokerRegistrationRequest): Promise<BrokerRegistrationResponse> {
     const { brokerId, incarnationId } = request;
     let isNewIncarnation = false;
-    const decide = (view: ControllerView): Decision<BrokerRegistrationResponse> => {
+    const decide = (view: ControllerView): ControllerResult<BrokerRegistrationResponse> => {
       isNewIncarnation = view.image.cluster.brokers.get(brokerId)?.incarnationId !== incarnationId;
       return registerBroker(view, request);
     };
@@ -199,7 +199,7 @@ export class QuorumController {
   async performWithinQuota<Response extends { readonly throttleTimeMs: number }>(
     cause: string,
     client: { readonly quota: QuotaClient; readonly isStrict: boolean },
-    decide: (view: ControllerView) => Decision<Response>,
+    decide: (view: ControllerView) => ControllerResult<Response>,
   ): Promise<Response> {
     let throttleMs = (): number => 0;
     const response = await this.perform(cause, (view) => {
@@ -214,7 +214,7 @@ export class QuorumController {
     const { brokerId, currentMetadataOffset } = request;
     let next: BrokerState = 'fenced';
     let isStopping = false;
-    const decide = (view: ControllerView): Decision<BrokerHeartbeatResponse> => {
+    const decide = (view: ControllerView): ControllerResult<BrokerHeartbeatResponse> => {
       const decision = processBrokerHeartbeat(view, request);
       next = decision.next;
       isStopping = view.heartbeats.contact(brokerId)?.controlledShutdownOffset !== null;
@@ -247,7 +247,10 @@ export class QuorumController {
     };
   }
 
-  #decide<Response>(active: Active, decide: (view: ControllerView) => Decision<Response>): Decision<Response> {
+  #decide<Response>(
+    active: Active,
+    decide: (view: ControllerView) => ControllerResult<Response>,
+  ): ControllerResult<Response> {
     try {
       return decide(this.#view(active));
     } catch (error) {
@@ -256,7 +259,7 @@ export class QuorumController {
     }
   }
 
-  #append(active: Active, records: readonly MetadataRecord[], cause: string): CommittedChange {
+  #append(active: Active, records: readonly MetadataRecord[], cause: string): CommittedMetadataChange {
     const { raft, clock } = this.#options;
     const delta = new MetadataDelta(active.image).replayAll(records);
     const lastOffset = this.#write(active, records);

@@ -13,7 +13,13 @@ import type {
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { isReassigning, type PartitionRegistration, type TopicImage } from '../metadata/topics-image.ts';
 import { isUncleanElectionEnabled } from './metadata-queries.ts';
-import { ApiError, captureItemError, checkRecordLimit, type ControllerView, type Decision } from './decision.ts';
+import {
+  ApiError,
+  captureItemError,
+  checkRecordLimit,
+  type ControllerView,
+  type ControllerResult,
+} from './decision.ts';
 import { basePartitionChangeOptions } from './leadership-control.ts';
 import { buildPartitionChangeRecord } from './partition-change.ts';
 import { validateManualReplicaAssignment } from './topic-control.ts';
@@ -32,7 +38,7 @@ const emptyRequestResponse: AlterPartitionReassignmentsResponse = {
 export function alterPartitionReassignments(
   view: ControllerView,
   request: AlterPartitionReassignmentsRequest,
-): Decision<AlterPartitionReassignmentsResponse> {
+): ControllerResult<AlterPartitionReassignmentsResponse> {
   if (request.topics.length === 0) return { records: [], response: emptyRequestResponse };
   const records: MetadataRecord[] = [];
   const responses = request.topics.map(({ name, partitions }) => ({
@@ -126,7 +132,7 @@ function cancel(
 export function listPartitionReassignments(
   view: ControllerView,
   request: ListPartitionReassignmentsRequest,
-): Decision<ListPartitionReassignmentsResponse> {
+): ControllerResult<ListPartitionReassignmentsResponse> {
   const wanted =
     request.topics ??
     [...view.image.topics.byName.values()].map((topic) => ({

@@ -12,7 +12,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
 import { alterConfigs, incrementalAlterConfigs } from './configuration-control.ts';
 import { registerBroker } from './cluster-control.ts';
-import type { ControllerView, Decision } from './decision.ts';
+import type { ControllerView, ControllerResult } from './decision.ts';
 import { updateFeatures } from './feature-control.ts';
 import { electLeaders } from './leadership-control.ts';
 import { alterPartitionReassignments, listPartitionReassignments } from './reassignment-control.ts';
@@ -74,7 +74,7 @@ class Cluster {
     };
   }
 
-  run<Response>(decide: (view: ControllerView) => Decision<Response>): Response {
+  run<Response>(decide: (view: ControllerView) => ControllerResult<Response>): Response {
     const { records, response } = decide(this.view);
     this.replay(records);
     return response;
@@ -169,8 +169,8 @@ describe('CreateTopics', () => {
     ],
   ])('rejects %j with error code %i', (topic, code, message) => {
     const cluster = new Cluster();
-    const answer = cluster.create(topic);
-    expect([answer.code, answer.message]).toEqual([code, message]);
+    const reply = cluster.create(topic);
+    expect([reply.code, reply.message]).toEqual([code, message]);
     expect(cluster.image.topics.byName.size).toBe(0);
   });
 

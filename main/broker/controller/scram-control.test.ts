@@ -58,13 +58,13 @@ class Controller {
   }
 }
 
-const fine = (user: string) => [user, ErrorCode.NONE, null];
+const noError = (user: string) => [user, ErrorCode.NONE, null];
 const twice = 'A user credential cannot be altered twice in the same request';
 
 describe('AlterUserScramCredentials', () => {
   it('stores the RFC 5802 stored key and server key, which survive a snapshot round trip', () => {
     const controller = new Controller();
-    expect(controller.alter({ upsertions: [alice] })).toEqual([fine('alice')]);
+    expect(controller.alter({ upsertions: [alice] })).toEqual([noError('alice')]);
     const kept = controller.image.scram.get('1:alice');
     expect(kept).toMatchObject({ name: 'alice', mechanism: 1, iterations: 4096, salt });
     expect(kept?.storedKey.toString('base64')).toBe('WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY=');
@@ -80,7 +80,7 @@ describe('AlterUserScramCredentials', () => {
     controller.alter({ upsertions: [alice] });
     controller.alter({ upsertions: [{ ...alice, mechanism: 2, iterations: 8192 }] });
     expect([...controller.image.scram.keys()]).toEqual(['1:alice', '2:alice']);
-    expect(controller.alter({ deletions: [{ name: 'alice', mechanism: 1 }] })).toEqual([fine('alice')]);
+    expect(controller.alter({ deletions: [{ name: 'alice', mechanism: 1 }] })).toEqual([noError('alice')]);
     expect([...controller.image.scram.keys()]).toEqual(['2:alice']);
   });
 
@@ -102,7 +102,7 @@ describe('AlterUserScramCredentials', () => {
     const missing = 'Attempt to delete a user credential that does not exist';
     expect(controller.alter({ deletions: [{ name: 'bob', mechanism: 1 }], upsertions: [alice] })).toEqual([
       ['bob', ErrorCode.RESOURCE_NOT_FOUND, missing],
-      fine('alice'),
+      noError('alice'),
     ]);
     expect(controller.image.scram.has('1:alice')).toBe(true);
   });
@@ -124,6 +124,6 @@ describe('AlterUserScramCredentials', () => {
     expect(new Controller(10).alter({ upsertions: [alice] })).toEqual([
       ['alice', ErrorCode.UNSUPPORTED_VERSION, message],
     ]);
-    expect(new Controller(11).alter({ upsertions: [alice] })).toEqual([fine('alice')]);
+    expect(new Controller(11).alter({ upsertions: [alice] })).toEqual([noError('alice')]);
   });
 });

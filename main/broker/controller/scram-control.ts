@@ -16,7 +16,13 @@ import type {
   AlterUserScramCredentialsResponse,
 } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { ApiError, captureItemError, checkRecordLimit, type ControllerView, type Decision } from './decision.ts';
+import {
+  ApiError,
+  captureItemError,
+  checkRecordLimit,
+  type ControllerView,
+  type ControllerResult,
+} from './decision.ts';
 
 type Upsertion = AlterUserScramCredentialsRequest['upsertions'][number];
 type Deletion = AlterUserScramCredentialsRequest['deletions'][number];
@@ -28,7 +34,7 @@ const metadataVersionMin = 11;
 export function alterUserScramCredentials(
   { image }: ControllerView,
   request: AlterUserScramCredentialsRequest,
-): Decision<AlterUserScramCredentialsResponse> {
+): ControllerResult<AlterUserScramCredentialsResponse> {
   const isSupported = (image.features.metadataVersion ?? 0) >= metadataVersionMin;
   const outcomes = new Map<string, Result & { readonly record: MetadataRecord | null }>();
   const alter = (user: string, decide: () => MetadataRecord): void => {

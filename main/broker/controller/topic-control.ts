@@ -14,7 +14,7 @@ import { metadataTopicName, toLeaderEpoch, toTopicId } from '../../core/ids.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 import { describeTopicConfigs } from '../metadata/configs/described-configs.ts';
 import { partitionToRecord, type PartitionRegistration } from '../metadata/topics-image.ts';
-import { defaultDirectory, isActiveBroker } from './metadata-queries.ts';
+import { chooseDefaultLogDirectory, isActiveBroker } from './metadata-queries.ts';
 import { configRecordsForNewResource } from './configuration-control.ts';
 import {
   ApiError,
@@ -22,11 +22,11 @@ import {
   recordsPerRequestMax,
   checkRecordLimit,
   type ControllerView,
-  type Decision,
+  type ControllerResult,
 } from './decision.ts';
 import { checkReplicaMemoryLimit, countNewReplicas } from './replica-limit.ts';
 import { placeReplicas, type UsableBroker } from './replica-placement.ts';
-import { normalizeForCollisionCheck, hasCollisionChars, topicNameError } from './topic-names.ts';
+import { normalizeForCollisionCheck, hasCollisionChars, findTopicNameError } from './topic-names.ts';
 
 type CreatableTopic = CreateTopicsRequest['topics'][number];
 type TopicResult = CreateTopicsResponse['topics'][number];
@@ -43,30 +43,33 @@ function duplicates(names: readonly string[]): Set<string> {
   return twice;
 }
 
-export function createTopics(view: ControllerView, request: CreateTopicsRequest): Decision<CreateTopicsResponse> {
+export function createTopics(
+  view: ControllerView,
+  request: CreateTopicsRequest,
+): ControllerResult<CreateTopicsResponse> {
   const records: MetadataRecord[] = [];
   const repeated = duplicates(request.topics.map((topic) => topic.name));
   refuseTooManyPartitions(partitionsWanted(view, request));
   const results: TopicResult[] = [];
-  const answered = new Set<string>();
+  const handledNames = new Set<string>();
   /** Topics created earlier in the same request also count when checking for names that differ only in '.' and '_'. */
-  const made: string[] = [];
+  const createdNames: string[] = [];
   let replicas = 0;
   for (const topic of request.topics) {
-    if (answered.has(topic.name)) continue;
-    answered.add(topic.name);
+    if (handledNames.has(topic.name)) continue;
+    handledNames.add(topic.name);
     if (repeated.has(topic.name)) {
       results.push(failedTopic(topic.name, ErrorCode.INVALID_REQUEST, 'Duplicate topic name.'));
       continue;
     }
     const error = captureItemError(() => {
-      const created = createTopic(view, topic, made);
+      const created = createTopic(view, topic, createdNames);
       const own = countNewReplicas(created.records);
       checkReplicaMemoryLimit(view, replicas + own);
       replicas += own;
       records.push(...created.records);
       results.push(created.result);
-      made.push(topic.name);
+      createdNames.push(topic.name);
     });
     if (error.errorCode !== ErrorCode.NONE) results.push(failedTopic(topic.name, error.errorCode, error.errorMessage));
   }
@@ -99,18 +102,18 @@ function failedTopic(name: string, errorCode: number, errorMessage: string | nul
   };
 }
 
-function checkNewName(view: ControllerView, name: string, made: readonly string[]): void {
+function checkNewName(view: ControllerView, name: string, createdNames: readonly string[]): void {
   if (name === metadataTopicName) {
     throw new ApiError(ErrorCode.INVALID_REQUEST, `Creation of internal topic ${metadataTopicName} is prohibited.`);
   }
-  const error = topicNameError(name);
+  const error = findTopicNameError(name);
   if (error !== null) throw new ApiError(ErrorCode.INVALID_TOPIC_EXCEPTION, error);
   if (view.image.topics.byName.has(name)) {
     throw new ApiError(ErrorCode.TOPIC_ALREADY_EXISTS, `Topic '${name}' already exists.`);
   }
   if (!hasCollisionChars(name)) return;
   const wanted = normalizeForCollisionCheck(name);
-  for (const other of [...view.image.topics.byName.keys(), ...made]) {
+  for (const other of [...view.image.topics.byName.keys(), ...createdNames]) {
     if (hasCollisionChars(other) && normalizeForCollisionCheck(other) === wanted) {
       throw new ApiError(ErrorCode.INVALID_TOPIC_EXCEPTION, `Topic '${name}' collides with existing topic: ${other}`);
     }
@@ -120,9 +123,9 @@ function checkNewName(view: ControllerView, name: string, made: readonly string[
 function createTopic(
   view: ControllerView,
   topic: CreatableTopic,
-  made: readonly string[],
+  createdNames: readonly string[],
 ): { readonly records: MetadataRecord[]; readonly result: TopicResult } {
-  checkNewName(view, topic.name, made);
+  checkNewName(view, topic.name, createdNames);
   const configs = new Map<string, string>();
   const withoutValue: string[] = [];
   for (const { name, value } of topic.configs) {
@@ -174,7 +177,7 @@ function newPartition(
   if (leader === undefined) throw new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, 'A new partition needs a leader.');
   return {
     replicas,
-    directories: replicas.map((brokerId) => defaultDirectory(view, brokerId)),
+    directories: replicas.map((brokerId) => chooseDefaultLogDirectory(view, brokerId)),
     inSyncReplicas: isr,
     eligibleLeaderReplicas: [],
     lastKnownEligibleLeaders: [],
@@ -331,7 +334,7 @@ export function deleteTopics(
   view: ControllerView,
   request: DeleteTopicsRequest,
   apiVersion: number,
-): Decision<DeleteTopicsResponse> {
+): ControllerResult<DeleteTopicsResponse> {
   if (!view.settings.boolean('delete.topic.enable')) {
     throw new ApiError(apiVersion < 3 ? ErrorCode.INVALID_REQUEST : ErrorCode.TOPIC_DELETION_DISABLED, null);
   }
@@ -388,7 +391,7 @@ function unknownTopic(name: string | null, topicId: string): DeletionResult {
 export function createPartitions(
   view: ControllerView,
   request: CreatePartitionsRequest,
-): Decision<CreatePartitionsResponse> {
+): ControllerResult<CreatePartitionsResponse> {
   const records: MetadataRecord[] = [];
   const repeated = duplicates(request.topics.map((topic) => topic.name));
   const names = new Set<string>();

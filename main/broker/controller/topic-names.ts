@@ -3,7 +3,7 @@
 const topicNameLengthMax = 249;
 
 /** Returns the reason why a name is invalid, or null if it is valid. */
-export function topicNameError(name: string): string | null {
+export function findTopicNameError(name: string): string | null {
   if (name === '') return 'Topic name is invalid: the empty string is not allowed';
   if (name === '.') return "Topic name is invalid: '.' is not allowed";
   if (name === '..') return "Topic name is invalid: '..' is not allowed";

@@ -37,7 +37,7 @@ import { GroupCoordinator, type FetchedOffsets } from './group/group-coordinator
 type Waiting = { readonly endOffset: number; resolve(): void; reject(error: unknown): void };
 
 /** The log of one partition, shared by all its successive leaders. Each append stores one batch. */
-export class MemoryPartition {
+export class InMemoryPartition {
   readonly #batches: Buffer[] = [];
   #listeners = new Set<(highWatermark: Offset) => void>();
   #waiting: Waiting[] = [];
@@ -123,19 +123,19 @@ export class MemoryPartition {
   }
 }
 
-export class MemoryHost implements PartitionHost {
-  readonly #partitions = new Map<number, MemoryPartition>();
+export class InMemoryPartitionHost implements PartitionHost {
+  readonly #partitions = new Map<number, InMemoryPartition>();
 
-  partition(index: number): MemoryPartition {
+  partition(index: number): InMemoryPartition {
     let partition = this.#partitions.get(index);
     if (partition === undefined) {
-      partition = new MemoryPartition();
+      partition = new InMemoryPartition();
       this.#partitions.set(index, partition);
     }
     return partition;
   }
 
-  #led(index: number): MemoryPartition {
+  #led(index: number): InMemoryPartition {
     const partition = this.partition(index);
     if (partition.leaderEpoch === null) throw new ReplicationError(ErrorCode.NOT_LEADER_OR_FOLLOWER, 'not the leader');
     return partition;
@@ -172,7 +172,7 @@ export type SyncResult = Writable<SyncGroupResponse>;
 /** A group coordinator with a single offsets partition, so that it owns every group. */
 export class GroupHarness {
   readonly world: SimulatedWorld;
-  readonly host = new MemoryHost();
+  readonly host = new InMemoryPartitionHost();
   readonly events: JournalEntry[] = [];
   readonly loadErrors: unknown[] = [];
   isLeadershipCertain = true;
@@ -197,7 +197,7 @@ export class GroupHarness {
     return harness;
   }
 
-  get log(): MemoryPartition {
+  get log(): InMemoryPartition {
     return this.host.partition(0);
   }
 
@@ -243,8 +243,8 @@ export class GroupHarness {
   }
 
   /** Advances simulated time until the response is available. */
-  settle<T>(answer: T | Promise<T>): Promise<T> {
-    return this.world.settle(Promise.resolve(answer));
+  settle<T>(pending: T | Promise<T>): Promise<T> {
+    return this.world.settle(Promise.resolve(pending));
   }
 
   kinds(): JournalKind[] {
@@ -253,8 +253,8 @@ export class GroupHarness {
 
   join(request: Partial<JoinGroupRequest> = {}, apiVersion = 9): Promise<JoinResult> {
     const client = { clientId: 'client', clientHost: '/127.0.0.1', apiVersion, mayDescribe: null };
-    const answer = this.coordinator.joinGroup(client, joinRequest(request));
-    return Promise.resolve(answer);
+    const pending = this.coordinator.joinGroup(client, buildJoinRequest(request));
+    return Promise.resolve(pending);
   }
 
   /** Obtains a member id with a first JoinGroup and then joins with it, as clients do. */
@@ -310,7 +310,7 @@ export class GroupHarness {
 
   /** Sends a ConsumerGroupHeartbeat. Omitted fields mean "unchanged". */
   beat(request: Partial<ConsumerGroupHeartbeatRequest>, clientId = 'client'): Promise<HeartbeatResult> {
-    const answer = this.coordinator.consumerGroupHeartbeat(
+    const pending = this.coordinator.consumerGroupHeartbeat(
       { clientId, clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: this.mayDescribe },
       {
         groupId: 'group',
@@ -326,7 +326,7 @@ export class GroupHarness {
         ...request,
       },
     );
-    return this.settle(Promise.resolve(answer));
+    return this.settle(Promise.resolve(pending));
   }
 
   /** Sends a member's first heartbeat, which joins the group. */
@@ -342,8 +342,8 @@ export class GroupHarness {
   }
 
   async leave(memberId: string, groupInstanceId: string | null = null): Promise<number | undefined> {
-    const answer = this.coordinator.leaveGroup('group', [{ memberId, groupInstanceId, reason: null }]);
-    return (await this.settle(answer)).members?.[0]?.errorCode;
+    const pending = this.coordinator.leaveGroup('group', [{ memberId, groupInstanceId, reason: null }]);
+    return (await this.settle(pending)).members?.[0]?.errorCode;
   }
 
   /** Commits an offset for partition 0 of `orders`. Resolves to the error code. */
@@ -367,8 +367,8 @@ export class GroupHarness {
       topics,
       ...request,
     };
-    const answer = Promise.resolve(this.coordinator.commitOffsets(whole, whole.topics, apiVersion));
-    return answer.then((response) => response.topics?.[0]?.partitions?.[0]?.errorCode ?? -99);
+    const pending = Promise.resolve(this.coordinator.commitOffsets(whole, whole.topics, apiVersion));
+    return pending.then((response) => response.topics?.[0]?.partitions?.[0]?.errorCode ?? -99);
   }
 
   fetch(requireStable = false, groupId = 'group'): Promise<FetchedOffsets> {
@@ -409,7 +409,7 @@ export class GroupHarness {
   }
 }
 
-export function joinRequest(request: Partial<JoinGroupRequest> = {}): JoinGroupRequest {
+export function buildJoinRequest(request: Partial<JoinGroupRequest> = {}): JoinGroupRequest {
   return {
     groupId: 'group',
     sessionTimeoutMs: 10_000,
@@ -417,7 +417,7 @@ export function joinRequest(request: Partial<JoinGroupRequest> = {}): JoinGroupR
     memberId: '',
     groupInstanceId: null,
     protocolType: 'consumer',
-    protocols: [{ name: 'range', metadata: subscription('orders') }],
+    protocols: [{ name: 'range', metadata: encodeSubscription('orders') }],
     reason: null,
     ...request,
   };
@@ -450,7 +450,7 @@ export function topicIdOf(name: string): string {
 }
 
 /** Encodes a version 0 consumer subscription, including the version prefix. */
-export function subscription(...topics: string[]): Buffer {
+export function encodeSubscription(...topics: string[]): Buffer {
   const names = topics.map((topic) => {
     const length = Buffer.alloc(2);
     length.writeInt16BE(topic.length);
@@ -466,10 +466,10 @@ const emptyResults = () => Promise.resolve({ results: [] });
 /** A stub that stores nothing and reports every initialization as successful. */
 const noShareState: ShareStateStore = {
   initialize: ({ topics }) => {
-    const fine = { errorCode: ErrorCode.NONE, errorMessage: null };
+    const noError = { errorCode: ErrorCode.NONE, errorMessage: null };
     const results = topics.map(({ topicId, partitions }) => ({
       topicId,
-      partitions: partitions.map(({ partition }) => ({ partition, ...fine })),
+      partitions: partitions.map(({ partition }) => ({ partition, ...noError })),
     }));
     return Promise.resolve({ results });
   },

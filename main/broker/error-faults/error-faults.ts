@@ -10,7 +10,7 @@ const reportIntervalMs = 100;
 /** The client with which a drill creates its topics and checks its results. */
 const drillClientId = 'highwater-drill';
 
-export class ErrorFaults {
+export class ErrorFaultRegistry {
   readonly #clock: Clock;
   readonly #report: (faultId: string, failedRequests: number) => void;
   #faults: readonly BrokerErrorFault[] = [];

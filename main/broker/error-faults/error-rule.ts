@@ -20,7 +20,7 @@ export type TopicReference = {
 export type FetchSessionPartition = { readonly topicId: string; readonly topic: string; readonly index: number };
 
 /** One request, and the `error` fault that matches its API and sender. */
-export type Injection<Request, Response> = {
+export type ErrorInjection<Request, Response> = {
   readonly context: RequestContext;
   readonly request: Request;
   readonly error: InjectedError;
@@ -40,17 +40,20 @@ export type Injection<Request, Response> = {
 };
 
 export type ErrorRule<Request = unknown, Response = unknown> = (
-  injection: Injection<Request, Response>,
+  injection: ErrorInjection<Request, Response>,
 ) => HandlerResult<Response>;
 
 /** Erases a rule's types, so that one table can hold all rules. A rule only receives requests of its own API. */
-export function rule<Request, Response>(_api: Api<Request, Response>, apply: ErrorRule<Request, Response>): ErrorRule {
+export function defineErrorRule<Request, Response>(
+  _api: Api<Request, Response>,
+  apply: ErrorRule<Request, Response>,
+): ErrorRule {
   return apply as unknown as ErrorRule;
 }
 
 /** Replaces the whole response. */
-export function failWhole<Request, Response>(
-  { request, isCarriedOut, claim, serve }: Injection<Request, Response>,
+export function failWholeRequest<Request, Response>(
+  { request, isCarriedOut, claim, serve }: ErrorInjection<Request, Response>,
   response: Writable<Response>,
 ): HandlerResult<Response> {
   if (!claim()) return serve(request);
@@ -58,19 +61,19 @@ export function failWhole<Request, Response>(
 }
 
 /** The rule for an API whose response has one error code. */
-export const topLevelRule: ErrorRule = (injection) => failWhole(injection, injection.error);
+export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(injection, injection.error);
 
 /** Builds the rule for an API whose response repeats the error for each item of the request, such as each group. */
-export function itemsRule<Request, Response>(
+export function createPerItemErrorRule<Request, Response>(
   api: Api<Request, Response>,
   respond: (request: Request, error: InjectedError, version: number) => Writable<Response>,
 ): ErrorRule {
-  return rule(api, (injection) => {
+  return defineErrorRule(api, (injection) => {
     const { request, error, context, serve } = injection;
     const response = respond(request, error, context.apiVersion);
     // The response to a request without items has no place for the error.
     const isEmpty = Object.values(response as object).every((each) => Array.isArray(each) && each.length === 0);
-    return isEmpty ? serve(request) : failWhole(injection, response);
+    return isEmpty ? serve(request) : failWholeRequest(injection, response);
   });
 }
 
@@ -82,7 +85,7 @@ type ElementOf<List> = List extends readonly (infer Element)[] ? Element : never
  * topics, and `fail` builds the response entry for one failed topic.
  */
 export function failTopics<Request, Response, Q extends ListKey<Request>, P extends ListKey<Response>>(
-  injection: Injection<Request, Response>,
+  injection: ErrorInjection<Request, Response>,
   [requestKey, responseKey]: readonly [Q, P],
   fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Writable<ElementOf<Response[P]>>,
 ): HandlerResult<Response> {
@@ -102,12 +105,17 @@ export function failTopics<Request, Response, Q extends ListKey<Request>, P exte
 }
 
 /** Builds the rule for an API whose request and response each have one list of topics. */
-export function topicsRule<Request, Response, const Q extends ListKey<Request>, const P extends ListKey<Response>>(
+export function createPerTopicErrorRule<
+  Request,
+  Response,
+  const Q extends ListKey<Request>,
+  const P extends ListKey<Response>,
+>(
   api: Api<Request, Response>,
   keys: readonly [Q, P],
   fail: (topic: ElementOf<Request[Q]>, error: InjectedError) => Writable<ElementOf<Response[P]>>,
 ): ErrorRule {
-  return rule(api, (injection) => failTopics(injection, keys, fail));
+  return defineErrorRule(api, (injection) => failTopics(injection, keys, fail));
 }
 
 /**
@@ -115,7 +123,7 @@ export function topicsRule<Request, Response, const Q extends ListKey<Request>, 
  * only way for those that do not list their topics.
  */
 export function replaceTopics<Topic extends TopicReference>(
-  { selects, claim }: Pick<Injection<unknown, unknown>, 'selects' | 'claim'>,
+  { selects, claim }: Pick<ErrorInjection<unknown, unknown>, 'selects' | 'claim'>,
   topics: readonly Topic[] | undefined,
   fail: (topic: Topic) => Topic,
 ): Topic[] {

@@ -9,19 +9,19 @@ import type { Fields } from '../../wire/protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
 import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
 import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
-import type { ErrorFaults } from './error-faults.ts';
-import type { ErrorRule, Injection, TopicReference } from './error-rule.ts';
-import { topicRules } from './topic-rules.ts';
-import { wholeRules } from './whole-rules.ts';
+import type { ErrorFaultRegistry } from './error-faults.ts';
+import type { ErrorRule, ErrorInjection, TopicReference } from './error-rule.ts';
+import { perTopicErrorRules } from './topic-rules.ts';
+import { wholeRequestErrorRules } from './whole-rules.ts';
 
 export type FailingRoutesOptions = {
-  readonly faults: ErrorFaults;
+  readonly faults: ErrorFaultRegistry;
   /** Returns null if no topic has this id. */
   readonly topicName: (topicId: string) => string | null;
-  readonly fetchSession: Injection<unknown, unknown>['fetchSession'];
+  readonly fetchSession: ErrorInjection<unknown, unknown>['fetchSession'];
 };
 
-const rules: Readonly<Record<string, ErrorRule | undefined>> = { ...topicRules, ...wholeRules };
+const rules: Readonly<Record<string, ErrorRule | undefined>> = { ...perTopicErrorRules, ...wholeRequestErrorRules };
 const topicResourceType = 2;
 /** Only brokers send these versions of AddPartitionsToTxn. */
 const brokerAddPartitionsFrom = 4;

@@ -9,14 +9,14 @@ import { shareFetchApi } from '../../wire/protocol/messages/share-fetch.ts';
 import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
 import {
   failTopics,
-  failWhole,
+  failWholeRequest,
   replaceTopics,
-  rule,
+  defineErrorRule,
   type FetchSessionPartition,
-  type Injection,
+  type ErrorInjection,
 } from './error-rule.ts';
 
-export const produceRule = rule(produceApi, (injection) => {
+export const produceErrorRule = defineErrorRule(produceApi, (injection) => {
   let isFailed = false;
   const claim = (): boolean => (isFailed = injection.claim());
   const result = failTopics({ ...injection, claim }, ['topicData', 'responses'], (topic, error) => ({
@@ -42,11 +42,11 @@ const fetchSessionsFrom = 7;
 
 // A fetch changes nothing but its session, which must stay in step with the client. It is therefore always served, and
 // the selected partitions are replaced in the response.
-export const fetchRule = rule(fetchApi, (injection) => {
+export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
   const { request, context, error, isWhole, selects, claim, serve } = injection;
   const { errorCode } = error;
   if (isWhole && fetchSessionErrors.has(errorCode) && context.apiVersion >= fetchSessionsFrom) {
-    return failWhole(injection, { errorCode });
+    return failWholeRequest(injection, { errorCode });
   }
   const failed = listFetchedTopics(request, injection.fetchSession).filter(selects);
   if (failed.length === 0 || !claim()) return serve(request);
@@ -74,7 +74,7 @@ type FetchedTopic = { readonly topic: string; readonly topicId: string; readonly
 /** Lists the partitions that a fetch reads, including those that only its session remembers. */
 function listFetchedTopics(
   { sessionId, sessionEpoch, topics, forgottenTopicsData }: FetchRequest,
-  fetchSession: Injection<unknown, unknown>['fetchSession'],
+  fetchSession: ErrorInjection<unknown, unknown>['fetchSession'],
 ): FetchedTopic[] {
   const remembered = sessionEpoch === 0 || sessionEpoch === -1 ? [] : fetchSession(sessionId, sessionEpoch);
   // The handler rejects a request whose session is invalid.
@@ -106,16 +106,16 @@ const shareSessionErrors: ReadonlySet<number> = new Set([
  * Fails a share request before it is carried out. The handler must still run to advance the share session, so it is
  * given the topics to refuse. It neither acquires nor acknowledges their records.
  */
-function refuseShareTopics<Request, Response>(injection: Injection<Request, Response>): HandlerResult<Response> {
+function refuseShareTopics<Request, Response>(injection: ErrorInjection<Request, Response>): HandlerResult<Response> {
   const { request, context, error, selects, claim, serve } = injection;
   const injectedTopicError = (name: string): number =>
     context.injectedTopicError?.(name) || (selects({ name }) && claim() ? error.errorCode : ErrorCode.NONE);
   return serve(request, { ...context, injectedTopicError });
 }
 
-export const shareFetchRule = rule(shareFetchApi, (injection) => {
+export const shareFetchErrorRule = defineErrorRule(shareFetchApi, (injection) => {
   const { request, error, isWhole, isCarriedOut, serve } = injection;
-  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWhole(injection, error);
+  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
   if (!isCarriedOut) return refuseShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,
@@ -131,9 +131,9 @@ export const shareFetchRule = rule(shareFetchApi, (injection) => {
   }));
 });
 
-export const shareAcknowledgeRule = rule(shareAcknowledgeApi, (injection) => {
+export const shareAcknowledgeErrorRule = defineErrorRule(shareAcknowledgeApi, (injection) => {
   const { request, error, isWhole, isCarriedOut, serve } = injection;
-  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWhole(injection, error);
+  if (isWhole && shareSessionErrors.has(error.errorCode)) return failWholeRequest(injection, error);
   if (!isCarriedOut) return refuseShareTopics(injection);
   return mapResponse(serve(request), (response) => ({
     ...response,

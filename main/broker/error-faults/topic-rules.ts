@@ -29,14 +29,14 @@ import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { mapResponse } from '../access/guards/guard.ts';
 import {
   failTopics,
-  failWhole,
+  failWholeRequest,
   replaceTopics,
-  rule,
-  topicsRule,
+  defineErrorRule,
+  createPerTopicErrorRule,
   type ErrorRule,
   type InjectedError,
 } from './error-rule.ts';
-import { fetchRule, produceRule, shareAcknowledgeRule, shareFetchRule } from './record-rules.ts';
+import { fetchErrorRule, produceErrorRule, shareAcknowledgeErrorRule, shareFetchErrorRule } from './record-rules.ts';
 
 type Partitions = readonly { readonly partitionIndex?: number | undefined }[];
 
@@ -55,11 +55,11 @@ function failResource(resource: { resourceType: number; resourceName: string }, 
 const metadataTopLevelErrorFrom = 13;
 
 // The response keeps its list of brokers, without which a client could not continue.
-const metadataRule = rule(metadataApi, (injection) => {
+const metadataRule = defineErrorRule(metadataApi, (injection) => {
   const { request, context, error, isWhole, isCarriedOut, selects, claim, serve } = injection;
   const { errorCode } = error;
   if (isWhole && errorCode === ErrorCode.REBOOTSTRAP_REQUIRED && context.apiVersion >= metadataTopLevelErrorFrom) {
-    return failWhole(injection, { errorCode });
+    return failWholeRequest(injection, { errorCode });
   }
   const named = request.topics ?? [];
   const failed = named.filter(selects).map(({ name, topicId }) => ({ name, topicId, errorCode }));
@@ -88,11 +88,14 @@ const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
 ]);
 const offsetFetchGroupErrorFrom = 2;
 
-const offsetFetchRule = rule(offsetFetchApi, (injection) => {
+const offsetFetchRule = defineErrorRule(offsetFetchApi, (injection) => {
   const { request, context, error, isWhole, serve } = injection;
   const { errorCode } = error;
   if (isWhole && !offsetFetchPartitionErrors.has(errorCode) && context.apiVersion >= offsetFetchGroupErrorFrom) {
-    return failWhole(injection, { errorCode, groups: request.groups.map(({ groupId }) => ({ groupId, errorCode })) });
+    return failWholeRequest(injection, {
+      errorCode,
+      groups: request.groups.map(({ groupId }) => ({ groupId, errorCode })),
+    });
   }
   const fail = <Topic extends { readonly partitions?: Partitions | undefined }>(topic: Topic): Topic => ({
     ...topic,
@@ -107,7 +110,7 @@ const offsetFetchRule = rule(offsetFetchApi, (injection) => {
 
 const deleteTopicsByIdFrom = 6;
 
-const deleteTopicsRule = rule(deleteTopicsApi, (injection) => {
+const deleteTopicsRule = defineErrorRule(deleteTopicsApi, (injection) => {
   const { request, context, serve } = injection;
   // Older versions list only names. They are converted to the newer form here, and back for the handler.
   const byName: typeof injection = {
@@ -119,7 +122,7 @@ const deleteTopicsRule = rule(deleteTopicsApi, (injection) => {
   return failTopics(current, ['topics', 'responses'], ({ name, topicId }, error) => ({ name, topicId, ...error }));
 });
 
-const alterReplicaLogDirsRule = rule(alterReplicaLogDirsApi, (injection) => {
+const alterReplicaLogDirsRule = defineErrorRule(alterReplicaLogDirsApi, (injection) => {
   const { request, error, isCarriedOut, selects, claim, serve } = injection;
   const failed = request.dirs.flatMap(({ topics }) => topics).filter(selects);
   if (failed.length === 0 || !claim()) return serve(request);
@@ -135,10 +138,10 @@ const alterReplicaLogDirsRule = rule(alterReplicaLogDirsApi, (injection) => {
   }));
 });
 
-const describeShareGroupOffsetsRule = rule(describeShareGroupOffsetsApi, (injection) => {
+const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsApi, (injection) => {
   const { request, error, isWhole, serve } = injection;
   if (isWhole && request.groups.length > 0) {
-    return failWhole(injection, { groups: request.groups.map(({ groupId }) => ({ groupId, ...error })) });
+    return failWholeRequest(injection, { groups: request.groups.map(({ groupId }) => ({ groupId, ...error })) });
   }
   return mapResponse(serve(request), (response) => ({
     ...response,
@@ -152,36 +155,40 @@ const describeShareGroupOffsetsRule = rule(describeShareGroupOffsetsApi, (inject
   }));
 });
 
-const electLeadersRule = rule(electLeadersApi, (injection) => {
+const electLeadersRule = defineErrorRule(electLeadersApi, (injection) => {
   const { request, context, error, isWhole } = injection;
   // A request for all partitions lists none. Version 0 has no top-level error code for that case.
-  if (isWhole && request.topicPartitions === null && context.apiVersion > 0) return failWhole(injection, error);
+  if (isWhole && request.topicPartitions === null && context.apiVersion > 0) return failWholeRequest(injection, error);
   return failTopics(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({
     topic,
     partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })),
   }));
 });
 
-export const topicRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>> = {
-  Produce: produceRule,
-  Fetch: fetchRule,
-  ShareFetch: shareFetchRule,
-  ShareAcknowledge: shareAcknowledgeRule,
+export const perTopicErrorRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>> = {
+  Produce: produceErrorRule,
+  Fetch: fetchErrorRule,
+  ShareFetch: shareFetchErrorRule,
+  ShareAcknowledge: shareAcknowledgeErrorRule,
   Metadata: metadataRule,
   OffsetFetch: offsetFetchRule,
   DeleteTopics: deleteTopicsRule,
   AlterReplicaLogDirs: alterReplicaLogDirsRule,
   DescribeShareGroupOffsets: describeShareGroupOffsetsRule,
   ElectLeaders: electLeadersRule,
-  ListOffsets: topicsRule(listOffsetsApi, ['topics', 'topics'], failNamedTopic),
-  TxnOffsetCommit: topicsRule(txnOffsetCommitApi, ['topics', 'topics'], failNamedTopic),
-  OffsetDelete: topicsRule(offsetDeleteApi, ['topics', 'topics'], failNamedTopic),
-  AlterPartitionReassignments: topicsRule(alterPartitionReassignmentsApi, ['topics', 'responses'], failNamedTopic),
-  OffsetCommit: topicsRule(offsetCommitApi, ['topics', 'topics'], (topic, error) => ({
+  ListOffsets: createPerTopicErrorRule(listOffsetsApi, ['topics', 'topics'], failNamedTopic),
+  TxnOffsetCommit: createPerTopicErrorRule(txnOffsetCommitApi, ['topics', 'topics'], failNamedTopic),
+  OffsetDelete: createPerTopicErrorRule(offsetDeleteApi, ['topics', 'topics'], failNamedTopic),
+  AlterPartitionReassignments: createPerTopicErrorRule(
+    alterPartitionReassignmentsApi,
+    ['topics', 'responses'],
+    failNamedTopic,
+  ),
+  OffsetCommit: createPerTopicErrorRule(offsetCommitApi, ['topics', 'topics'], (topic, error) => ({
     ...failNamedTopic(topic, error),
     topicId: topic.topicId,
   })),
-  AddPartitionsToTxn: topicsRule(
+  AddPartitionsToTxn: createPerTopicErrorRule(
     addPartitionsToTxnApi,
     ['v3AndBelowTopics', 'resultsByTopicV3AndBelow'],
     ({ name, partitions }, { errorCode }) => ({
@@ -189,35 +196,61 @@ export const topicRules: Readonly<Record<ApiWithTopicErrors, ErrorRule>> = {
       resultsByPartition: partitions.map((partitionIndex) => ({ partitionIndex, partitionErrorCode: errorCode })),
     }),
   ),
-  OffsetForLeaderEpoch: topicsRule(offsetForLeaderEpochApi, ['topics', 'topics'], ({ topic, partitions }, error) => ({
-    topic,
-    partitions: partitions.map(({ partition }) => ({ partition, ...error })),
-  })),
-  DeleteRecords: topicsRule(deleteRecordsApi, ['topics', 'topics'], ({ name, partitions }, error) => ({
+  OffsetForLeaderEpoch: createPerTopicErrorRule(
+    offsetForLeaderEpochApi,
+    ['topics', 'topics'],
+    ({ topic, partitions }, error) => ({
+      topic,
+      partitions: partitions.map(({ partition }) => ({ partition, ...error })),
+    }),
+  ),
+  DeleteRecords: createPerTopicErrorRule(deleteRecordsApi, ['topics', 'topics'], ({ name, partitions }, error) => ({
     name,
     partitions: failPartitions(partitions, { ...error, lowWatermark: -1 }),
   })),
-  DescribeProducers: topicsRule(describeProducersApi, ['topics', 'topics'], ({ name, partitionIndexes }, error) => ({
-    name,
-    partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...error })),
-  })),
-  DescribeTopicPartitions: rule(describeTopicPartitionsApi, (injection) =>
+  DescribeProducers: createPerTopicErrorRule(
+    describeProducersApi,
+    ['topics', 'topics'],
+    ({ name, partitionIndexes }, error) => ({
+      name,
+      partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...error })),
+    }),
+  ),
+  DescribeTopicPartitions: defineErrorRule(describeTopicPartitionsApi, (injection) =>
     mapResponse(injection.serve(injection.request), (response) => ({
       ...response,
       topics: replaceTopics(injection, response.topics, ({ name, topicId }) => ({ name, topicId, ...injection.error })),
     })),
   ),
-  CreateTopics: topicsRule(createTopicsApi, ['topics', 'topics'], ({ name }, error) => ({ name, ...error })),
-  CreatePartitions: topicsRule(createPartitionsApi, ['topics', 'results'], ({ name }, error) => ({ name, ...error })),
-  DescribeConfigs: topicsRule(describeConfigsApi, ['resources', 'results'], failResource),
-  AlterConfigs: topicsRule(alterConfigsApi, ['resources', 'responses'], failResource),
-  IncrementalAlterConfigs: topicsRule(incrementalAlterConfigsApi, ['resources', 'responses'], failResource),
-  AlterShareGroupOffsets: topicsRule(alterShareGroupOffsetsApi, ['topics', 'responses'], (topic, error) => ({
-    topicName: topic.topicName,
-    partitions: failPartitions(topic.partitions, error),
-  })),
-  DeleteShareGroupOffsets: topicsRule(deleteShareGroupOffsetsApi, ['topics', 'responses'], ({ topicName }, error) => ({
-    topicName,
+  CreateTopics: createPerTopicErrorRule(createTopicsApi, ['topics', 'topics'], ({ name }, error) => ({
+    name,
     ...error,
   })),
+  CreatePartitions: createPerTopicErrorRule(createPartitionsApi, ['topics', 'results'], ({ name }, error) => ({
+    name,
+    ...error,
+  })),
+  DescribeConfigs: createPerTopicErrorRule(describeConfigsApi, ['resources', 'results'], failResource),
+  AlterConfigs: createPerTopicErrorRule(alterConfigsApi, ['resources', 'responses'], failResource),
+  IncrementalAlterConfigs: createPerTopicErrorRule(
+    incrementalAlterConfigsApi,
+    ['resources', 'responses'],
+    failResource,
+  ),
+  AlterShareGroupOffsets: createPerTopicErrorRule(
+    alterShareGroupOffsetsApi,
+    ['topics', 'responses'],
+    (topic, error) => ({
+      topicName: topic.topicName,
+      partitions: failPartitions(topic.partitions, error),
+    }),
+  ),
+  DeleteShareGroupOffsets: createPerTopicErrorRule(
+    deleteShareGroupOffsetsApi,
+    ['topics', 'responses'],
+    ({ topicName }, error) => ({
+      topicName,
+      ...error,
+    }),
+  ),
 };

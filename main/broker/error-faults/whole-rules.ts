@@ -19,7 +19,13 @@ import { shareGroupDescribeApi } from '../../wire/protocol/messages/share-group-
 import { streamsGroupDescribeApi } from '../../wire/protocol/messages/streams-group-describe.ts';
 import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-markers.ts';
 import { mapResponse } from '../access/guards/guard.ts';
-import { itemsRule, rule, topLevelRule, type ErrorRule, type InjectedError } from './error-rule.ts';
+import {
+  createPerItemErrorRule,
+  defineErrorRule,
+  topLevelErrorRule,
+  type ErrorRule,
+  type InjectedError,
+} from './error-rule.ts';
 
 const noNode = { nodeId: -1, host: '', port: -1 };
 const nullProtocolNameFrom = 7;
@@ -29,79 +35,90 @@ function failGroups(groupIds: readonly string[], error: InjectedError) {
   return groupIds.map((groupId) => ({ groupId, ...error }));
 }
 
-export const wholeRules: Readonly<Record<ApiWithRequestErrorOnly, ErrorRule>> = {
-  Heartbeat: topLevelRule,
-  SyncGroup: topLevelRule,
-  LeaveGroup: topLevelRule,
-  ConsumerGroupHeartbeat: topLevelRule,
-  ShareGroupHeartbeat: topLevelRule,
-  StreamsGroupHeartbeat: topLevelRule,
-  AddOffsetsToTxn: topLevelRule,
-  EndTxn: topLevelRule,
-  AddRaftVoter: topLevelRule,
-  RemoveRaftVoter: topLevelRule,
-  CreateDelegationToken: topLevelRule,
-  RenewDelegationToken: topLevelRule,
-  ExpireDelegationToken: topLevelRule,
-  DescribeDelegationToken: topLevelRule,
-  DescribeAcls: topLevelRule,
-  DescribeClientQuotas: topLevelRule,
-  DescribeCluster: topLevelRule,
-  DescribeQuorum: topLevelRule,
-  GetTelemetrySubscriptions: topLevelRule,
-  PushTelemetry: topLevelRule,
-  ListConfigResources: topLevelRule,
-  ListGroups: topLevelRule,
-  ListPartitionReassignments: topLevelRule,
-  ListTransactions: topLevelRule,
-  UnregisterBroker: topLevelRule,
-  UpdateFeatures: topLevelRule,
+export const wholeRequestErrorRules: Readonly<Record<ApiWithRequestErrorOnly, ErrorRule>> = {
+  Heartbeat: topLevelErrorRule,
+  SyncGroup: topLevelErrorRule,
+  LeaveGroup: topLevelErrorRule,
+  ConsumerGroupHeartbeat: topLevelErrorRule,
+  ShareGroupHeartbeat: topLevelErrorRule,
+  StreamsGroupHeartbeat: topLevelErrorRule,
+  AddOffsetsToTxn: topLevelErrorRule,
+  EndTxn: topLevelErrorRule,
+  AddRaftVoter: topLevelErrorRule,
+  RemoveRaftVoter: topLevelErrorRule,
+  CreateDelegationToken: topLevelErrorRule,
+  RenewDelegationToken: topLevelErrorRule,
+  ExpireDelegationToken: topLevelErrorRule,
+  DescribeDelegationToken: topLevelErrorRule,
+  DescribeAcls: topLevelErrorRule,
+  DescribeClientQuotas: topLevelErrorRule,
+  DescribeCluster: topLevelErrorRule,
+  DescribeQuorum: topLevelErrorRule,
+  GetTelemetrySubscriptions: topLevelErrorRule,
+  PushTelemetry: topLevelErrorRule,
+  ListConfigResources: topLevelErrorRule,
+  ListGroups: topLevelErrorRule,
+  ListPartitionReassignments: topLevelErrorRule,
+  ListTransactions: topLevelErrorRule,
+  UnregisterBroker: topLevelErrorRule,
+  UpdateFeatures: topLevelErrorRule,
   // The response keeps its version ranges, which a client reads after UNSUPPORTED_VERSION to choose another version.
-  ApiVersions: rule(apiVersionsApi, ({ request, error, claim, serve }) =>
+  ApiVersions: defineErrorRule(apiVersionsApi, ({ request, error, claim, serve }) =>
     mapResponse(serve(request), (response) => (claim() ? { ...response, ...error } : response)),
   ),
-  FindCoordinator: itemsRule(findCoordinatorApi, ({ coordinatorKeys }, error) => ({
+  FindCoordinator: createPerItemErrorRule(findCoordinatorApi, ({ coordinatorKeys }, error) => ({
     ...error,
     ...noNode,
     coordinators: coordinatorKeys.map((key) => ({ key, ...error, ...noNode })),
   })),
-  JoinGroup: itemsRule(joinGroupApi, ({ memberId }, error, version) => ({
+  JoinGroup: createPerItemErrorRule(joinGroupApi, ({ memberId }, error, version) => ({
     ...error,
     memberId,
     protocolName: version >= nullProtocolNameFrom ? null : '',
   })),
-  InitProducerId: itemsRule(initProducerIdApi, (_, error) => ({ ...error, producerEpoch: -1 })),
-  DescribeGroups: itemsRule(describeGroupsApi, ({ groups }, error) => ({ groups: failGroups(groups, error) })),
-  DeleteGroups: itemsRule(deleteGroupsApi, ({ groupsNames }, error) => ({ results: failGroups(groupsNames, error) })),
-  ConsumerGroupDescribe: itemsRule(consumerGroupDescribeApi, ({ groupIds }, error) => ({
+  InitProducerId: createPerItemErrorRule(initProducerIdApi, (_, error) => ({ ...error, producerEpoch: -1 })),
+  DescribeGroups: createPerItemErrorRule(describeGroupsApi, ({ groups }, error) => ({
+    groups: failGroups(groups, error),
+  })),
+  DeleteGroups: createPerItemErrorRule(deleteGroupsApi, ({ groupsNames }, error) => ({
+    results: failGroups(groupsNames, error),
+  })),
+  ConsumerGroupDescribe: createPerItemErrorRule(consumerGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  ShareGroupDescribe: itemsRule(shareGroupDescribeApi, ({ groupIds }, error) => ({
+  ShareGroupDescribe: createPerItemErrorRule(shareGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  StreamsGroupDescribe: itemsRule(streamsGroupDescribeApi, ({ groupIds }, error) => ({
+  StreamsGroupDescribe: createPerItemErrorRule(streamsGroupDescribeApi, ({ groupIds }, error) => ({
     groups: failGroups(groupIds, error),
   })),
-  DescribeTransactions: itemsRule(describeTransactionsApi, ({ transactionalIds }, error) => ({
+  DescribeTransactions: createPerItemErrorRule(describeTransactionsApi, ({ transactionalIds }, error) => ({
     transactionStates: transactionalIds.map((transactionalId) => ({ transactionalId, ...error })),
   })),
-  CreateAcls: itemsRule(createAclsApi, ({ creations }, error) => ({ results: creations.map(() => error) })),
-  DeleteAcls: itemsRule(deleteAclsApi, ({ filters }, error) => ({ filterResults: filters.map(() => error) })),
-  AlterClientQuotas: itemsRule(alterClientQuotasApi, ({ entries }, error) => ({
+  CreateAcls: createPerItemErrorRule(createAclsApi, ({ creations }, error) => ({
+    results: creations.map(() => error),
+  })),
+  DeleteAcls: createPerItemErrorRule(deleteAclsApi, ({ filters }, error) => ({
+    filterResults: filters.map(() => error),
+  })),
+  AlterClientQuotas: createPerItemErrorRule(alterClientQuotasApi, ({ entries }, error) => ({
     entries: entries.map(({ entity }) => ({ entity, ...error })),
   })),
-  DescribeUserScramCredentials: itemsRule(describeUserScramCredentialsApi, ({ users }, error) => ({
+  DescribeUserScramCredentials: createPerItemErrorRule(describeUserScramCredentialsApi, ({ users }, error) => ({
     ...error,
     results: (users ?? []).map(({ name }) => ({ user: name, ...error })),
   })),
-  AlterUserScramCredentials: itemsRule(alterUserScramCredentialsApi, ({ deletions, upsertions }, error) => ({
-    results: [...new Set([...deletions, ...upsertions].map(({ name }) => name))].map((user) => ({ user, ...error })),
-  })),
-  DescribeLogDirs: itemsRule(describeLogDirsApi, (_, error, version) =>
+  AlterUserScramCredentials: createPerItemErrorRule(
+    alterUserScramCredentialsApi,
+    ({ deletions, upsertions }, error) => ({
+      results: [...new Set([...deletions, ...upsertions].map(({ name }) => name))].map((user) => ({ user, ...error })),
+    }),
+  ),
+  DescribeLogDirs: createPerItemErrorRule(describeLogDirsApi, (_, error, version) =>
     version >= logDirsTopLevelErrorFrom ? error : { results: [error] },
   ),
   // An admin client sends this request to abort a hanging transaction.
-  WriteTxnMarkers: itemsRule(writeTxnMarkersApi, ({ markers }, error) => ({
+  WriteTxnMarkers: createPerItemErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
     markers: markers.map(({ producerId, topics }) => ({
       producerId,
       topics: topics.map(({ name, partitionIndexes }) => ({

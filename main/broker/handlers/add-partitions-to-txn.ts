@@ -76,12 +76,12 @@ async function serve(
  * partition's error: UNKNOWN_TOPIC_OR_PARTITION if it is missing, or else OPERATION_NOT_ATTEMPTED.
  */
 function missingCodes(partitions: TransactionPartitions, { topics }: MetadataImage): CodeOf | null {
-  const isThere = (topic: string, partition: number): boolean =>
+  const exists = (topic: string, partition: number): boolean =>
     topics.byName.get(topic)?.partitions.has(partition) === true;
-  const areAllThere = [...partitions].every(([topic, ids]) => [...ids].every((id) => isThere(topic, id)));
-  if (areAllThere) return null;
+  const allExist = [...partitions].every(([topic, ids]) => [...ids].every((id) => exists(topic, id)));
+  if (allExist) return null;
   return (topic, partition) =>
-    isThere(topic, partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    exists(topic, partition) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
 function results(partitions: TransactionPartitions, codeOf: CodeOf): TopicResult[] {

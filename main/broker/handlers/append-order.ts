@@ -22,16 +22,16 @@ export class ProduceAppendSequencer<Response> {
     return response;
   }
 
-  #queue(connectionId: string, turn: Promise<void>): void {
+  #queue(connectionId: string, queued: Promise<void>): void {
     // Ignore a failed append here, because its error already reaches the caller through the response promise.
-    const over = turn.catch(() => undefined);
-    this.#unfinished.set(connectionId, over);
-    void over.then(() => {
-      if (this.#unfinished.get(connectionId) === over) this.#unfinished.delete(connectionId);
+    const finished = queued.catch(() => undefined);
+    this.#unfinished.set(connectionId, finished);
+    void finished.then(() => {
+      if (this.#unfinished.get(connectionId) === finished) this.#unfinished.delete(connectionId);
     });
   }
 }
 
-export function flattenStartedAppend<Response>(turn: Promise<StartedAppend<Response>>): StartedAppend<Response> {
-  return { response: turn.then(({ response }) => response), appended: turn.then(({ appended }) => appended) };
+export function flattenStartedAppend<Response>(queued: Promise<StartedAppend<Response>>): StartedAppend<Response> {
+  return { response: queued.then(({ response }) => response), appended: queued.then(({ appended }) => appended) };
 }

@@ -58,20 +58,20 @@ async function change(
   request: Request,
 ): Promise<Writable<Response>> {
   const replaces = api.key === alterConfigsApi.key;
-  const { here, rest } = splitLocalResults(request, (resource) =>
+  const { localResults: localResults, rest } = splitLocalResults(request, (resource) =>
     replaces
       ? validateLocally(options, resource, replaces)
       : (loggerOutcome(options, context, resource, request.validateOnly) ??
         validateLocally(options, resource, replaces)),
   );
-  if (here.length === 0) return forwardToController(options.controllerChannel, api, context, request);
-  if (rest.resources.length === 0) return { responses: here };
+  if (localResults.length === 0) return forwardToController(options.controllerChannel, api, context, request);
+  if (rest.resources.length === 0) return { responses: localResults };
   const { apiVersion, correlationId, clientId } = context;
   const { chunks } = encodeRequest(api, apiVersion, { correlationId, clientId }, rest);
   // An Envelope carries the request without its length prefix.
   const requestFrame = Buffer.concat(chunks).subarray(4);
   const response = await forwardToController(options.controllerChannel, api, { ...context, requestFrame }, rest);
-  return { ...response, responses: inRequestOrder(request, [...(response.responses ?? []), ...here]) };
+  return { ...response, responses: inRequestOrder(request, [...(response.responses ?? []), ...localResults]) };
 }
 
 type Named = Writable<Pick<Resource, 'resourceType' | 'resourceName'>>;
@@ -79,9 +79,9 @@ type Named = Writable<Pick<Resource, 'resourceType' | 'resourceName'>>;
 /** Sorts local and forwarded results back into request order. */
 function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonly Row[]): Row[] {
   const keyOf = ({ resourceType, resourceName }: Named): string => `${resourceType ?? 0}/${resourceName ?? ''}`;
-  const places = new Map(resources.map((resource, index) => [keyOf(resource), index]));
-  const place = (row: Named): number => places.get(keyOf(row)) ?? -1;
-  return [...rows].sort((one, other) => place(one) - place(other));
+  const positions = new Map(resources.map((resource, index) => [keyOf(resource), index]));
+  const positionOf = (row: Named): number => positions.get(keyOf(row)) ?? -1;
+  return [...rows].sort((one, other) => positionOf(one) - positionOf(other));
 }
 
 /**
@@ -95,12 +95,12 @@ export function wrapRoutesForLoggerLevels(
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
   const handler = async (context: RequestContext, body: unknown): Promise<Writable<Response> | null> => {
     const request = body as Request;
-    const { here, rest } = splitLocalResults(request, (each) =>
+    const { localResults: localResults, rest } = splitLocalResults(request, (each) =>
       loggerOutcome(options, context, each, request.validateOnly),
     );
-    if (rest.resources.length === 0 && here.length > 0) return { responses: here };
+    if (rest.resources.length === 0 && localResults.length > 0) return { responses: localResults };
     const response = (await served.handler(context, rest)) as Writable<Response> | null;
-    return response === null ? null : { ...response, responses: [...(response.responses ?? []), ...here] };
+    return response === null ? null : { ...response, responses: [...(response.responses ?? []), ...localResults] };
   };
   return { ...served, handler };
 }
@@ -112,15 +112,15 @@ export function wrapRoutesForLoggerLevels(
 function splitLocalResults(
   request: Request,
   outcomeOf: (resource: Resource) => Outcome | null,
-): { readonly here: Response['responses']; readonly rest: Request } {
-  const here: Response['responses'][number][] = [];
+): { readonly localResults: Response['responses']; readonly rest: Request } {
+  const localResults: Response['responses'][number][] = [];
   const resources = request.resources.filter((resource) => {
     const { resourceType, resourceName } = resource;
     const outcome = outcomeOf(resource);
-    if (outcome !== null) here.push({ ...outcome, resourceType, resourceName });
+    if (outcome !== null) localResults.push({ ...outcome, resourceType, resourceName });
     return outcome === null;
   });
-  return { here, rest: { ...request, resources } };
+  return { localResults: localResults, rest: { ...request, resources } };
 }
 
 /** Applies a BROKER_LOGGER change. Returns null for other resource types. */

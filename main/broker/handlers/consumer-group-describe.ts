@@ -30,8 +30,8 @@ export function createConsumerGroupDescribeHandler({
     );
     return {
       groups: described.map((group) => {
-        const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-        const includesOperations = isFine && request.includeAuthorizedOperations;
+        const isSuccess = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
+        const includesOperations = isSuccess && request.includeAuthorizedOperations;
         return {
           ...group,
           authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,

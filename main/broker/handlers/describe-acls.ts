@@ -1,7 +1,14 @@
 // DescribeAcls, versions 1 to 3 (KIP-11, KIP-290), on both listeners. Reads the metadata image and groups the ACLs by
 // resource pattern.
 
-import { AclOperation, isKnownCode, matchesFilter, PatternType, PermissionType, ResourceType } from '../access/acl.ts';
+import {
+  AclOperation,
+  isKnownEnumCode,
+  matchesAclFilter,
+  PatternType,
+  PermissionType,
+  ResourceType,
+} from '../access/acl.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -27,10 +34,10 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
     // Detect unknown resource type, pattern type, operation or permission codes in the filter. Kafka closes the
     // connection in that case, since its own clients never send unknown codes.
     const isUnknown =
-      !isKnownCode(ResourceType, request.resourceTypeFilter) ||
-      !isKnownCode(PatternType, request.patternTypeFilter) ||
-      !isKnownCode(AclOperation, request.operation) ||
-      !isKnownCode(PermissionType, request.permissionType);
+      !isKnownEnumCode(ResourceType, request.resourceTypeFilter) ||
+      !isKnownEnumCode(PatternType, request.patternTypeFilter) ||
+      !isKnownEnumCode(AclOperation, request.operation) ||
+      !isKnownEnumCode(PermissionType, request.permissionType);
     if (isUnknown) {
       const errorMessage = 'DescribeAclsRequest contains UNKNOWN elements';
       return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage, resources: [] };
@@ -51,7 +58,7 @@ function matching(image: MetadataImage, request: DescribeAclsRequest): Resource[
   };
   const byPattern = new Map<string, Resource & { acls: Resource['acls'][number][] }>();
   for (const acl of image.acls.values()) {
-    if (!matchesFilter(filter, acl)) continue;
+    if (!matchesAclFilter(filter, acl)) continue;
     const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
     const key = JSON.stringify([resourceType, resourceName, patternType]);
     const resource = byPattern.get(key) ?? { resourceType, resourceName, patternType, acls: [] };

@@ -21,7 +21,7 @@ import {
 import { settingDescription } from '../metadata/configs/setting-texts.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../metadata/settings-image.ts';
-import { topicNameError } from '../controller/topic-names.ts';
+import { findTopicNameError } from '../controller/topic-names.ts';
 import { describeLoggers } from './logger-levels.ts';
 
 type Resource = DescribeConfigsRequest['resources'][number];
@@ -101,7 +101,7 @@ function configsOf({ image: newest, settings, loggers }: DescribeConfigsOptions,
   const invalid = (errorMessage: string): Outcome => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
   switch (type) {
     case ConfigResourceType.TOPIC: {
-      const nameError = topicNameError(name);
+      const nameError = findTopicNameError(name);
       if (nameError !== null) return { errorCode: ErrorCode.INVALID_TOPIC_EXCEPTION, errorMessage: nameError };
       if (!image.topics.byName.has(name)) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: '' };
       return describeTopicConfigs(set, layers).map(normalizeDescribedConfig);

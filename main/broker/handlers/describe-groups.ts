@@ -13,7 +13,7 @@ import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized
 import { limitRepeatedNames } from './repeated-names.ts';
 
 /** A request may list a million groups, so the handler yields to other requests after this many. */
-const groupsPerTurn = 5000;
+const groupsPerIteration = 5000;
 
 export function createDescribeGroupsHandler({
   groups,
@@ -25,15 +25,15 @@ export function createDescribeGroupsHandler({
   return async (context, request) => {
     const requested = limitRepeatedNames(request.groups);
     const described: DescribedGroup[] = [];
-    for (let from = 0; from < requested.length; from += groupsPerTurn) {
+    for (let from = 0; from < requested.length; from += groupsPerIteration) {
       if (from > 0) await new Promise<void>((resolve) => void clock.soon(resolve));
-      const some = requested.slice(from, from + groupsPerTurn);
-      described.push(...(await Promise.all(some.map((groupId) => groups.describeGroup(groupId, context.apiVersion)))));
+      const chunk = requested.slice(from, from + groupsPerIteration);
+      described.push(...(await Promise.all(chunk.map((groupId) => groups.describeGroup(groupId, context.apiVersion)))));
     }
     return {
       groups: described.map((group) => {
-        const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-        const includesOperations = isFine && request.includeAuthorizedOperations;
+        const isSuccess = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
+        const includesOperations = isSuccess && request.includeAuthorizedOperations;
         return {
           ...group,
           authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,

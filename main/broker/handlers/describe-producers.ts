@@ -8,7 +8,7 @@ import type {
   DescribeProducersResponse,
 } from '../../wire/protocol/messages/describe-producers.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { topicNameError } from '../controller/topic-names.ts';
+import { findTopicNameError } from '../controller/topic-names.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
 export type DescribeProducersDependencies = {
@@ -39,7 +39,7 @@ export function createDescribeProducersHandler(
  * and otherwise UNKNOWN_TOPIC_OR_PARTITION.
  */
 function topicRefusal(name: string): { readonly errorCode: number; readonly errorMessage: string } {
-  const nameError = topicNameError(name);
+  const nameError = findTopicNameError(name);
   return nameError === null
     ? {
         errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,

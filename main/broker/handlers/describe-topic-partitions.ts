@@ -10,7 +10,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { TopicImage } from '../metadata/topics-image.ts';
-import { topicNameError } from '../controller/topic-names.ts';
+import { findTopicNameError } from '../controller/topic-names.ts';
 import { allTopicOperationBits } from './authorized-operations.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { buildPartitionMetadata } from './partition-views.ts';
@@ -53,7 +53,7 @@ function page(
     if (left <= 0) return { topics, nextCursor: { topicName: name, partitionIndex: 0 } };
     const topic = image.topics.byName.get(name);
     if (topic === undefined) {
-      const isValid = topicNameError(name) === null;
+      const isValid = findTopicNameError(name) === null;
       const errorCode = isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
       topics.push({
         errorCode,

@@ -25,13 +25,13 @@ export function createDescribeUserScramCredentialsHandler({ image }: { readonly 
     const known = groupBy(credentials, ({ name }) => name);
     const results = [...groupBy(names, (name) => name)].map(([user, occurrences]): Result => {
       if (occurrences.length > 1) {
-        const words = 'Cannot describe SCRAM credentials for the same user twice in a single request: ';
-        return { user, errorCode: ErrorCode.DUPLICATE_RESOURCE, errorMessage: words + user };
+        const prefix = 'Cannot describe SCRAM credentials for the same user twice in a single request: ';
+        return { user, errorCode: ErrorCode.DUPLICATE_RESOURCE, errorMessage: prefix + user };
       }
       const credentialInfos = (known.get(user) ?? []).map(({ mechanism, iterations }) => ({ mechanism, iterations }));
       if (credentialInfos.length > 0) return { user, credentialInfos };
-      const words = 'Attempt to describe a user credential that does not exist: ';
-      return { user, errorCode: ErrorCode.RESOURCE_NOT_FOUND, errorMessage: words + user };
+      const prefix = 'Attempt to describe a user credential that does not exist: ';
+      return { user, errorCode: ErrorCode.RESOURCE_NOT_FOUND, errorMessage: prefix + user };
     });
     return { results };
   };

@@ -105,8 +105,8 @@ class Handlers {
       receivedMs: 0,
       requestFrame: Buffer.alloc(0),
     };
-    const answer = await this.harness.settle(Promise.resolve(found?.handler(context, decoded)));
-    return api.response.decodeFrom(api.response.encodeToBuffer(apiVersion, answer as Writable<P>), apiVersion);
+    const response = await this.harness.settle(Promise.resolve(found?.handler(context, decoded)));
+    return api.response.decodeFrom(api.response.encodeToBuffer(apiVersion, response as Writable<P>), apiVersion);
   }
 }
 
@@ -327,14 +327,14 @@ describe('consumer groups (KIP-848)', () => {
   it('validate the member of an OffsetFetch even if it requests no topics', async () => {
     const handlers = await create();
     expect(await handlers.ask(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({ errorCode: ErrorCode.NONE });
-    const asked = async (memberId: string) => {
+    const sendRequest = async (memberId: string) => {
       const { groups } = await handlers.ask(offsetFetchApi, 9, {
         groups: [{ groupId: 'group', memberId, memberEpoch: 2, topics: [] }],
       });
       return groups[0]?.errorCode;
     };
-    expect(await asked('member')).toBe(ErrorCode.NONE);
-    expect(await asked('')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
+    expect(await sendRequest('member')).toBe(ErrorCode.NONE);
+    expect(await sendRequest('')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
   it('reject a classic member with a different protocol type, without assigning a member id', async () => {

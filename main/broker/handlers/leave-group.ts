@@ -23,6 +23,6 @@ export function createLeaveGroupHandler({
 
 /** Before version 3, the single member's error is reported as the top-level error. */
 function ofOneMember({ errorCode, members }: Writable<LeaveGroupResponse>): Writable<LeaveGroupResponse> {
-  const isFine = errorCode === undefined || errorCode === ErrorCode.NONE;
-  return { errorCode: isFine ? (members?.[0]?.errorCode ?? ErrorCode.NONE) : errorCode };
+  const isSuccess = errorCode === undefined || errorCode === ErrorCode.NONE;
+  return { errorCode: isSuccess ? (members?.[0]?.errorCode ?? ErrorCode.NONE) : errorCode };
 }

@@ -144,8 +144,8 @@ function search(
     return isBehind ? refused(notAvailable) : { ...nothingFound, offset: end, leaderEpoch };
   }
   const found = lookUp(partition, timestamp);
-  const isStartQuestion = timestamp === earliest || timestamp === earliestLocal;
-  if (found !== null && (isStartQuestion || !isClient || found.offset < end)) {
+  const isEarliestQuery = timestamp === earliest || timestamp === earliestLocal;
+  if (found !== null && (isEarliestQuery || !isClient || found.offset < end)) {
     return {
       errorCode: ErrorCode.NONE,
       timestamp: found.timestamp,
@@ -153,7 +153,7 @@ function search(
       leaderEpoch: found.leaderEpoch ?? -1,
     };
   }
-  return isBehind && !isStartQuestion ? refused(notAvailable) : nothingFound;
+  return isBehind && !isEarliestQuery ? refused(notAvailable) : nothingFound;
 }
 
 function lookUp({ log }: Partition, timestamp: number): TimestampAndOffset | null {

@@ -169,11 +169,11 @@ describe('Metadata', () => {
   });
 
   it('reports missing topics and invalid names, whether or not auto-creation is enabled', () => {
-    const answer = (properties: Readonly<Record<string, string>>, more = {}) =>
+    const requestMetadata = (properties: Readonly<Record<string, string>>, more = {}) =>
       handler(properties)(13, [{ name: 'new' }, { name: 'a b' }], more).topics.map((each) => each.errorCode);
     const expected = [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.INVALID_TOPIC_EXCEPTION];
-    expect(answer({})).toEqual(expected);
-    expect(answer({ 'auto.create.topics.enable': 'false' })).toEqual(expected);
+    expect(requestMetadata({})).toEqual(expected);
+    expect(requestMetadata({ 'auto.create.topics.enable': 'false' })).toEqual(expected);
   });
 
   it('includes authorized operations only on request', () => {

@@ -12,7 +12,7 @@ import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { TopicImage } from '../metadata/topics-image.ts';
-import { topicNameError } from '../controller/topic-names.ts';
+import { findTopicNameError } from '../controller/topic-names.ts';
 import type { AutoTopicCreation } from '../topic-creation/auto-topic-creation.ts';
 import {
   allClusterOperationBits,
@@ -120,7 +120,7 @@ function missingTopics(options: MetadataHandlerOptions, request: MetadataRequest
     ? allTopicOperationBits
     : authorizedOperationsOmitted;
   return names.map((name) => {
-    const isValid = topicNameError(name) === null;
+    const isValid = findTopicNameError(name) === null;
     const refusal = isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
     const errorCode = errors?.get(name) ?? refusal;
     return { errorCode, name, isInternal: isInternalTopic(name), topicAuthorizedOperations };

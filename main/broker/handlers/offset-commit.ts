@@ -54,10 +54,10 @@ function splitByExistence(
   const topicId = found?.id ?? (usesIds ? topic.topicId : zeroUuid);
   const missingCode =
     found === undefined && usesIds ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
-  const isThere = (index: number): boolean => found?.partitions.has(index) === true;
-  const there = topic.partitions.filter(({ partitionIndex }) => isThere(partitionIndex));
-  const missing = topic.partitions.filter(({ partitionIndex }) => !isThere(partitionIndex));
-  if (there.length > 0) known.push({ ...topic, name, topicId, partitions: there });
+  const exists = (index: number): boolean => found?.partitions.has(index) === true;
+  const existing = topic.partitions.filter(({ partitionIndex }) => exists(partitionIndex));
+  const missing = topic.partitions.filter(({ partitionIndex }) => !exists(partitionIndex));
+  if (existing.length > 0) known.push({ ...topic, name, topicId, partitions: existing });
   if (missing.length === 0 && topic.partitions.length > 0) return;
   const partitions = missing.map(({ partitionIndex }) => ({ partitionIndex, errorCode: missingCode }));
   refused.push({ name, topicId, partitions });

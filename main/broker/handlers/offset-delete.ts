@@ -19,22 +19,22 @@ export function createOffsetDeleteHandler({
 }): Handler<OffsetDeleteRequest, Writable<OffsetDeleteResponse>> {
   return async (_context, request) => {
     const { byName } = image().topics;
-    const isThere = (topic: string, index: number): boolean => byName.get(topic)?.partitions.has(index) === true;
+    const exists = (topic: string, index: number): boolean => byName.get(topic)?.partitions.has(index) === true;
     const known = request.topics.flatMap(({ name, partitions }) => {
-      const there = partitions.filter(({ partitionIndex }) => isThere(name, partitionIndex));
-      return there.length === 0 ? [] : [{ name, partitions: there }];
+      const existing = partitions.filter(({ partitionIndex }) => exists(name, partitionIndex));
+      return existing.length === 0 ? [] : [{ name, partitions: existing }];
     });
     // Call the coordinator even if no partitions remain, because it must check that the group exists.
     const { errorCode, topics: deleted } = await groups.deleteOffsets({ ...request, topics: known });
     if (errorCode !== undefined && errorCode !== ErrorCode.NONE) return { errorCode };
-    return { errorCode: ErrorCode.NONE, topics: inOrder(request, deleted ?? [], isThere) };
+    return { errorCode: ErrorCode.NONE, topics: inOrder(request, deleted ?? [], exists) };
   };
 }
 
 function inOrder(
   request: OffsetDeleteRequest,
   deleted: TopicResponses,
-  isThere: (topic: string, index: number) => boolean,
+  exists: (topic: string, index: number) => boolean,
 ): TopicResponses {
   const byName = groupBy(deleted, ({ name }) => name);
   return request.topics.map(({ name, partitions }) => {
@@ -47,7 +47,7 @@ function inOrder(
       name,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        errorCode: isThere(name, partitionIndex)
+        errorCode: exists(name, partitionIndex)
           ? (errors.get(partitionIndex) ?? ErrorCode.NONE)
           : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
       })),

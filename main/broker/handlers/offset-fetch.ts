@@ -89,8 +89,8 @@ async function fetchById(
     else known.push({ ...topic, name });
   }
   const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics: known }, requireStable);
-  const isFine = fetched.errorCode === ErrorCode.NONE;
-  return groupResponse(groupId, fetched, isFine ? [...fetched.topics, ...unknown] : []);
+  const isSuccess = fetched.errorCode === ErrorCode.NONE;
+  return groupResponse(groupId, fetched, isSuccess ? [...fetched.topics, ...unknown] : []);
 }
 
 function groupResponse(

@@ -20,22 +20,22 @@ import { isCompressionReady } from '../../wire/records/compression/compression.t
 import { NetworkError } from '../../runtime/runtime.ts';
 import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
 
-type Asked = Writable<ListOffsetsRequest['topics'][number]['partitions'][number]>;
+type RequestedPartition = Writable<ListOffsetsRequest['topics'][number]['partitions'][number]>;
 type Row = ListOffsetsResponse['topics'][number]['partitions'][number];
 
 async function cluster(nodeCount: number, seed = 1): Promise<ReplicaCluster> {
-  const made = new ReplicaCluster({ seed, nodeCount });
-  await made.createTopic();
-  return made;
+  const created = new ReplicaCluster({ seed, nodeCount });
+  await created.createTopic();
+  return created;
 }
 
 async function list(
   on: ReplicaCluster,
-  asked: Asked,
+  requested: RequestedPartition,
   more: Writable<ListOffsetsRequest> & { readonly version?: number; readonly nodeId?: number } = {},
 ): Promise<Row | undefined> {
   const { version = 11, nodeId = 1, ...rest } = more;
-  const topics = [{ name: testTopic, partitions: [{ partitionIndex: 0, ...asked }] }];
+  const topics = [{ name: testTopic, partitions: [{ partitionIndex: 0, ...requested }] }];
   const response = await on.world.settle(on.send(nodeId, listOffsetsApi, { replicaId: -1, topics, ...rest }, version));
   return response.topics[0]?.partitions[0];
 }
@@ -148,8 +148,8 @@ describe('ListOffsets', () => {
 
   test('rejects unknown epochs, non-leaders, unknown partitions and duplicate partitions', async () => {
     const three = await cluster(3);
-    const code = async (asked: Asked, nodeId = 1): Promise<number | undefined> =>
-      (await list(three, { timestamp: latest, ...asked }, { nodeId }))?.errorCode;
+    const code = async (requested: RequestedPartition, nodeId = 1): Promise<number | undefined> =>
+      (await list(three, { timestamp: latest, ...requested }, { nodeId }))?.errorCode;
     expect(await code({ currentLeaderEpoch: 3 })).toBe(ErrorCode.UNKNOWN_LEADER_EPOCH);
     expect(await code({}, 2)).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     expect(await code({ partitionIndex: 4 })).toBe(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -171,15 +171,15 @@ describe('OffsetForLeaderEpoch', () => {
     three.controller.elect(three.key, toBrokerId(2));
     await three.world.runFor(100);
     await three.world.settle(three.produce(2, ['c']));
-    const ask = async (leaderEpoch: number, currentLeaderEpoch = 1): Promise<unknown> => {
+    const send = async (leaderEpoch: number, currentLeaderEpoch = 1): Promise<unknown> => {
       const topics = [{ topic: testTopic, partitions: [{ partition: 0, currentLeaderEpoch, leaderEpoch }] }];
       return (await three.world.settle(three.send(2, offsetForLeaderEpochApi, { replicaId: -1, topics }))).topics[0]
         ?.partitions[0];
     };
-    expect(await ask(0)).toMatchObject({ errorCode: 0, leaderEpoch: 0, endOffset: 2 });
-    expect(await ask(1)).toMatchObject({ errorCode: 0, leaderEpoch: 1, endOffset: 3 });
-    expect(await ask(9)).toMatchObject({ errorCode: 0, leaderEpoch: -1, endOffset: -1 });
-    expect(await ask(0, 0)).toMatchObject({ errorCode: ErrorCode.FENCED_LEADER_EPOCH });
+    expect(await send(0)).toMatchObject({ errorCode: 0, leaderEpoch: 0, endOffset: 2 });
+    expect(await send(1)).toMatchObject({ errorCode: 0, leaderEpoch: 1, endOffset: 3 });
+    expect(await send(9)).toMatchObject({ errorCode: 0, leaderEpoch: -1, endOffset: -1 });
+    expect(await send(0, 0)).toMatchObject({ errorCode: ErrorCode.FENCED_LEADER_EPOCH });
   });
 });
 

@@ -42,7 +42,7 @@ const leaderHintVersionMin = 10;
  * append to a partition opens a file, so a thousand partitions at once would block other requests for about 200 ms.
  */
 const partitionsPerStep = 16;
-const stepsPerTurn = 16;
+const stepsPerIteration = 16;
 
 export function createProduceHandler(
   dependencies: ProduceDependencies,
@@ -89,9 +89,10 @@ class ProduceRequests {
   #append(context: RequestContext, request: ProduceRequest, topics: TopicAppends[]): StartedAppend<Response> {
     const targets: AppendTarget[] = [];
     for (const topic of topics) for (const part of topic.parts) if (part.target !== null) targets.push(part.target);
-    const terms = { acks: request.acks, timeoutMs: Math.max(0, request.timeoutMs), origin: 'client' } as const;
-    if (targets.length > partitionsPerStep) return this.#appendInParts(context, request, topics, targets, terms);
-    const outcomes = this.#dependencies.replicas.appendRecords(targets, terms);
+    const appendOptions = { acks: request.acks, timeoutMs: Math.max(0, request.timeoutMs), origin: 'client' } as const;
+    if (targets.length > partitionsPerStep)
+      return this.#appendInParts(context, request, topics, targets, appendOptions);
+    const outcomes = this.#dependencies.replicas.appendRecords(targets, appendOptions);
     const response =
       outcomes instanceof Promise
         ? outcomes.then((settled) => this.#respond(context, request, topics, settled))
@@ -104,16 +105,16 @@ class ProduceRequests {
     request: ProduceRequest,
     topics: TopicAppends[],
     targets: readonly AppendTarget[],
-    terms: AppendOptions,
+    appendOptions: AppendOptions,
   ): StartedAppend<Response> {
     const { clock, replicas } = this.#dependencies;
     const parts: ReturnType<ReplicaManager['appendRecords']>[] = [];
     const steps = function* (): Generator {
       for (let from = 0; from < targets.length; from += partitionsPerStep) {
-        yield parts.push(replicas.appendRecords(targets.slice(from, from + partitionsPerStep), terms));
+        yield parts.push(replicas.appendRecords(targets.slice(from, from + partitionsPerStep), appendOptions));
       }
     };
-    const appended = runInTimeSlices(clock, steps(), stepsPerTurn);
+    const appended = runInTimeSlices(clock, steps(), stepsPerIteration);
     const response = Promise.resolve(appended)
       .then(() => Promise.all(parts))
       .then((outcomes) => this.#respond(context, request, topics, outcomes.flat()));

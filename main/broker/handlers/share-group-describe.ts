@@ -21,8 +21,8 @@ export function createShareGroupDescribeHandler(
       if ('errorCode' in shares) return { groupId, ...shares };
       if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID as number };
       const group = await shares.describe(groupId);
-      const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-      const includesOperations = isFine && includeAuthorizedOperations;
+      const isSuccess = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
+      const includesOperations = isSuccess && includeAuthorizedOperations;
       return {
         ...group,
         authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,

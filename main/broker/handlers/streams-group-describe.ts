@@ -27,8 +27,8 @@ export function createStreamsGroupDescribeHandler({
     if (streams === null) return refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     const described = limitRepeatedNames(groupIds).map(async (groupId) => {
       const group = await streams.describe(groupId);
-      const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-      const includesOperations = isFine && includeAuthorizedOperations;
+      const isSuccess = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
+      const includesOperations = isSuccess && includeAuthorizedOperations;
       return {
         ...group,
         authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,

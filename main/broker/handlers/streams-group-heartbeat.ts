@@ -5,8 +5,8 @@ import type { AccessControl } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { StreamsHeartbeatOutcome } from '../coordinators/group/streams/streams-heartbeat.ts';
-import { StreamsStatus } from '../coordinators/group/streams/topology.ts';
-import { topicNameError } from '../controller/topic-names.ts';
+import { StreamsStatusCode } from '../coordinators/group/streams/topology.ts';
+import { findTopicNameError } from '../controller/topic-names.ts';
 import type { Handler, RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -41,8 +41,8 @@ export function createStreamsGroupHeartbeatHandler({
 }: StreamsGroupHeartbeatDependencies): Handler<StreamsGroupHeartbeatRequest, Response> {
   return async (context, request) => {
     if (!servesStreamsGroups(offered)) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };
-    const mistake = request.topology === null ? null : topicNamesError(request.topology);
-    if (mistake !== null) return { errorCode: ErrorCode.STREAMS_INVALID_TOPOLOGY, errorMessage: mistake };
+    const topologyError = request.topology === null ? null : topicNamesError(request.topology);
+    if (topologyError !== null) return { errorCode: ErrorCode.STREAMS_INVALID_TOPOLOGY, errorMessage: topologyError };
     const { streams } = groups;
     if (streams === null) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     const outcome = await streams.heartbeat(getClientIdentity(context), request);
@@ -64,7 +64,7 @@ function topicNamesError({ subtopologies }: Topology): string | null {
   if (prohibited.length > 0) {
     return `Use of Kafka internal topics ${prohibited.join(',')} in a Kafka Streams topology is prohibited.`;
   }
-  const invalid = [...names].filter((name) => topicNameError(name) !== null);
+  const invalid = [...names].filter((name) => findTopicNameError(name) !== null);
   return invalid.length === 0 ? null : `Topic names ${invalid.join(',')} are not valid topic names.`;
 }
 
@@ -83,7 +83,7 @@ function notCreatable(
  */
 function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
   const detail = `Unauthorized to CREATE on topics ${refused.join(', ')}.`;
-  const statusCode = StreamsStatus.MISSING_INTERNAL_TOPICS;
+  const statusCode = StreamsStatusCode.MISSING_INTERNAL_TOPICS;
   const hasStatus = (response.status ?? []).some((each) => each.statusCode === statusCode);
   const status = (response.status ?? []).map((each) =>
     each.statusCode === statusCode ? { ...each, statusDetail: `${each.statusDetail ?? ''}; ${detail}` } : each,
@@ -103,7 +103,7 @@ function withFailures(
   const rest = failures.length - reported.length;
   const why = `; Creation failed: ${reported.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
   const status = (response.status ?? []).map((each) =>
-    each.statusCode === StreamsStatus.MISSING_INTERNAL_TOPICS
+    each.statusCode === StreamsStatusCode.MISSING_INTERNAL_TOPICS
       ? { ...each, statusDetail: `${each.statusDetail ?? ''}${why}` }
       : each,
   );

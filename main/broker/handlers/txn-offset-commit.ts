@@ -97,9 +97,9 @@ function splitByExistence(
   const missing: Topic[] = [];
   for (const topic of topics) {
     const found = image.topics.byName.get(topic.name)?.partitions;
-    const there = topic.partitions.filter(({ partitionIndex }) => found?.has(partitionIndex) === true);
+    const existing = topic.partitions.filter(({ partitionIndex }) => found?.has(partitionIndex) === true);
     const gone = topic.partitions.filter(({ partitionIndex }) => found?.has(partitionIndex) !== true);
-    if (there.length > 0) known.push({ ...topic, partitions: there });
+    if (existing.length > 0) known.push({ ...topic, partitions: existing });
     if (gone.length > 0) missing.push({ ...topic, partitions: gone });
   }
   return { known, missing };

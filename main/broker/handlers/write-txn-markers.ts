@@ -48,7 +48,7 @@ async function write(dependencies: WriteTxnMarkersDependencies, marker: Marker):
   }
   const rows = await Promise.all([
     writeData(dependencies, marker, data),
-    ...offsets.map((place) => writeOffsets(dependencies, marker, place)),
+    ...offsets.map((markerPartition) => writeOffsets(dependencies, marker, markerPartition)),
   ]);
   return rows.flat();
 }
@@ -56,12 +56,12 @@ async function write(dependencies: WriteTxnMarkersDependencies, marker: Marker):
 async function writeData(
   { replicas, clock, requestTimeoutMs }: WriteTxnMarkersDependencies,
   marker: Marker,
-  places: readonly MarkerPartition[],
+  markerPartitions: readonly MarkerPartition[],
 ): Promise<Row[]> {
-  if (places.length === 0) return [];
+  if (markerPartitions.length === 0) return [];
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const type = typeOf(marker);
-  const targets = places.map(({ topic, partitionIndex }): AppendTarget => {
+  const targets = markerPartitions.map(({ topic, partitionIndex }): AppendTarget => {
     const found = replicas.findByName(topic, partitionIndex);
     // The log writes the offset and leader epoch into the buffer, so each partition needs its own copy.
     const records = buildEndTransactionMarker({
@@ -77,10 +77,10 @@ async function writeData(
     // coordinator looks up the leader again.
     return { partition: typeof found === 'number' ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : found, records };
   });
-  const terms = { acks: -1, timeoutMs: requestTimeoutMs, origin: 'coordinator', transactionVersion } as const;
-  const outcomes = await replicas.appendRecords(targets, terms);
-  return places.map((place, index) => ({
-    ...place,
+  const appendOptions = { acks: -1, timeoutMs: requestTimeoutMs, origin: 'coordinator', transactionVersion } as const;
+  const outcomes = await replicas.appendRecords(targets, appendOptions);
+  return markerPartitions.map((markerPartition, index) => ({
+    ...markerPartition,
     errorCode: outcomes[index]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR,
   }));
 }
@@ -88,18 +88,18 @@ async function writeData(
 async function writeOffsets(
   { groups }: WriteTxnMarkersDependencies,
   marker: Marker,
-  place: MarkerPartition,
+  markerPartition: MarkerPartition,
 ): Promise<Row[]> {
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const end = { producerId, producerEpoch, type: typeOf(marker), coordinatorEpoch, transactionVersion };
-  const code = await groups.endTransaction(place.partitionIndex, end);
+  const code = await groups.endTransaction(markerPartition.partitionIndex, end);
   // Convert the group coordinator's "not available here" errors to NOT_LEADER_OR_FOLLOWER, because the transaction
   // coordinator that sent this request expects partition errors.
   const isElsewhere =
     code === ErrorCode.NOT_COORDINATOR ||
     code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||
     code === ErrorCode.COORDINATOR_NOT_AVAILABLE;
-  return [{ ...place, errorCode: isElsewhere ? ErrorCode.NOT_LEADER_OR_FOLLOWER : code }];
+  return [{ ...markerPartition, errorCode: isElsewhere ? ErrorCode.NOT_LEADER_OR_FOLLOWER : code }];
 }
 
 function typeOf({ transactionResult }: Marker): 'COMMIT' | 'ABORT' {

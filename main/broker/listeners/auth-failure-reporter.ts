@@ -46,8 +46,8 @@ export class AuthFailureReporter {
 
   #shouldReport(what: string): boolean {
     const nowMs = this.#options.clock.monotonicMs();
-    const toldMs = this.#reportedMs.get(what);
-    if (toldMs !== undefined && nowMs - toldMs < repeatAfterMs) return false;
+    const lastReportedMs = this.#reportedMs.get(what);
+    if (lastReportedMs !== undefined && nowMs - lastReportedMs < repeatAfterMs) return false;
     if (this.#reportedMs.size >= rememberedMax) this.#reportedMs.clear();
     this.#reportedMs.set(what, nowMs);
     return true;

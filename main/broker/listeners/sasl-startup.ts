@@ -133,9 +133,9 @@ export function readPeerCredentials(
     throw new StartupError(`${mechanism} is not supported between nodes`, advice);
   }
   if (!enabledMechanisms(startup).includes(mechanism)) {
-    const whose = setting === 'sasl.mechanism.controller.protocol' ? 'controller' : 'inter-broker';
+    const connectionKind = setting === 'sasl.mechanism.controller.protocol' ? 'controller' : 'inter-broker';
     throw new StartupError(
-      `${setting} must be included in sasl.enabled.mechanisms when SASL is used for ${whose} communication`,
+      `${setting} must be included in sasl.enabled.mechanisms when SASL is used for ${connectionKind} communication`,
       `add ${mechanism} there, for listener ${listener.name}`,
     );
   }

@@ -16,16 +16,16 @@ import { createNodeTls } from './tls-startup.ts';
 
 const runtime = nodeRuntime();
 let directory: string;
-let made: TestCertificates;
+let certificates: TestCertificates;
 let pem: Record<string, string>;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'highwater-tls-'));
-  made = await getTestCertificates();
+  certificates = await getTestCertificates();
   pem = {
     'ssl.keystore.type': 'PEM',
-    'ssl.keystore.key': made.broker.privateKey,
-    'ssl.keystore.certificate.chain': made.broker.certificate,
+    'ssl.keystore.key': certificates.broker.privateKey,
+    'ssl.keystore.certificate.chain': certificates.broker.certificate,
   };
 });
 
@@ -73,7 +73,7 @@ describe('starting a TLS listener', () => {
   });
 
   it('succeeds with the key and certificate in one PEM file, preferring listener-specific settings', () => {
-    const location = file('both.pem', made.broker.privateKey + made.broker.certificate);
+    const location = file('both.pem', certificates.broker.privateKey + certificates.broker.certificate);
     start({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.location': location });
     const own = {
       'listener.name.outside.ssl.keystore.type': 'PEM',
@@ -83,7 +83,7 @@ describe('starting a TLS listener', () => {
   });
 
   it('succeeds with an encrypted key and its password', () => {
-    start({ ...pem, 'ssl.keystore.key': encrypted(made.broker.privateKey), 'ssl.key.password': 'secret' });
+    start({ ...pem, 'ssl.keystore.key': encrypted(certificates.broker.privateKey), 'ssl.key.password': 'secret' });
   });
 
   it.each([
@@ -103,7 +103,7 @@ describe('starting a TLS listener', () => {
 
   it('succeeds with an expired certificate, and logs a warning', () => {
     const log: string[] = [];
-    const { certificate, privateKey } = made.expiredBroker;
+    const { certificate, privateKey } = certificates.expiredBroker;
     start({ ...pem, 'ssl.keystore.key': privateKey, 'ssl.keystore.certificate.chain': certificate }, {}, log);
     expect(log).toEqual([expect.stringMatching(/certificate of listener OUTSIDE expired \d+ days ago/)]);
   });
@@ -161,27 +161,30 @@ describe('starting a TLS listener with invalid settings', () => {
     ],
     [
       'with a file without a key',
-      () => ({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.location': file('only.pem', made.broker.certificate) }),
+      () => ({
+        'ssl.keystore.type': 'PEM',
+        'ssl.keystore.location': file('only.pem', certificates.broker.certificate),
+      }),
       /^ssl.keystore.location: No matching PRIVATE KEY entries/,
     ],
     [
       'with a key and no certificate',
-      () => ({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.key': made.broker.privateKey }),
+      () => ({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.key': certificates.broker.privateKey }),
       /^ssl.keystore.certificate.chain: is missing/,
     ],
     [
       'with the key of another certificate',
-      () => ({ ...pem, 'ssl.keystore.key': made.client.privateKey }),
+      () => ({ ...pem, 'ssl.keystore.key': certificates.client.privateKey }),
       /^ssl.keystore.certificate.chain: the first certificate of the chain does not belong to the private key/,
     ],
     [
       'with an encrypted key and no password',
-      () => ({ ...pem, 'ssl.keystore.key': encrypted(made.broker.privateKey) }),
+      () => ({ ...pem, 'ssl.keystore.key': encrypted(certificates.broker.privateKey) }),
       /^ssl.key.password: is missing, and the private key is encrypted/,
     ],
     [
       'with an encrypted key and the wrong password',
-      () => ({ ...pem, 'ssl.keystore.key': encrypted(made.broker.privateKey), 'ssl.key.password': 'guess' }),
+      () => ({ ...pem, 'ssl.keystore.key': encrypted(certificates.broker.privateKey), 'ssl.key.password': 'guess' }),
       /^ssl.keystore.key: .*; see ssl.key.password, too/,
     ],
     [
@@ -193,7 +196,9 @@ describe('starting a TLS listener with invalid settings', () => {
       'with a key in OpenSSL’s old form',
       () => ({
         ...pem,
-        'ssl.keystore.key': createPrivateKey(made.broker.privateKey).export({ type: 'sec1', format: 'pem' }).toString(),
+        'ssl.keystore.key': createPrivateKey(certificates.broker.privateKey)
+          .export({ type: 'sec1', format: 'pem' })
+          .toString(),
       }),
       /^ssl.keystore.key: EC PRIVATE KEY is not PKCS #8.*; convert it: openssl pkcs8/,
     ],

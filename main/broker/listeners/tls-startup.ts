@@ -25,18 +25,18 @@ export function createNodeTls(
   log: (text: string) => void,
 ): NodeTls {
   const reader = new ListenerSettingReader(settings, listener, disk);
-  const both = readTlsSettings(reader);
+  const tlsSettings = readTlsSettings(reader);
   const principalOf = createCertificatePrincipalMapper(mappingOf(reader));
   const checksHost = reader.text('ssl.endpoint.identification.algorithm')?.toLowerCase() === 'https';
-  const context = checked(reader, both, () =>
-    network.tlsContext({ ...both, clientAuth: clientAuthOf(reader, listener) }),
+  const context = checked(reader, tlsSettings, () =>
+    network.tlsContext({ ...tlsSettings, clientAuth: clientAuthOf(reader, listener) }),
   );
   const { certificateEndsMs } = context;
   if (certificateEndsMs < clock.wallMs()) {
     const days = Math.floor((clock.wallMs() - certificateEndsMs) / dayMs);
     log(`the certificate of listener ${listener.name} expired ${days} days ago: clients refuse it`);
   }
-  const client = checked(reader, both, () => network.clientTlsContext({ ...both, checksHost }));
+  const client = checked(reader, tlsSettings, () => network.clientTlsContext({ ...tlsSettings, checksHost }));
   return { server: { context, principalOf }, client };
 }
 

@@ -14,11 +14,11 @@ import { TlsStores } from './tls-stores.ts';
 const dayMs = 86_400_000;
 const hosts = ['localhost', '127.0.0.1'];
 let directory: string;
-let made: TestCertificates;
+let certificates: TestCertificates;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'highwater-stores-'));
-  made = await getTestCertificates();
+  certificates = await getTestCertificates();
 });
 
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -34,9 +34,9 @@ function stores(own: Record<string, string> = {}): TlsStores {
     'inter.broker.listener.name': 'INSIDE',
     'listener.security.protocol.map': 'OUTSIDE:SSL,INSIDE:SSL,CONTROLLER:PLAINTEXT',
     'ssl.keystore.type': 'PEM',
-    'ssl.keystore.location': file('broker.pem', made.broker),
+    'ssl.keystore.location': file('broker.pem', certificates.broker),
     'ssl.truststore.type': 'PEM',
-    'ssl.truststore.certificates': made.authority.certificate,
+    'ssl.truststore.certificates': certificates.authority.certificate,
     ...own,
   });
   return new TlsStores({
@@ -56,7 +56,7 @@ function file(name: string, { privateKey, certificate }: Certificate): string {
 async function renewed(
   subject: string,
   names: readonly string[] = hosts,
-  authority = made.authority,
+  authority = certificates.authority,
 ): Promise<Certificate> {
   const now = Date.now();
   return issueCertificate(authority, { subject, hosts: names, startsMs: now - dayMs, endsMs: now + 90 * dayMs });
@@ -77,7 +77,7 @@ describe('TlsStores', () => {
     const [after, untouched] = endOf(at('outside', path));
     expect(after).toBeGreaterThan(before ?? Infinity);
     expect(untouched).toBe(inside);
-    const later = await issueCertificate(made.authority, {
+    const later = await issueCertificate(certificates.authority, {
       subject: 'CN=broker',
       hosts,
       startsMs: Date.now() - dayMs,
@@ -121,7 +121,7 @@ describe('TlsStores', () => {
     const trust = new Map([['listener.name.inside.ssl.truststore.certificates', authority.certificate]]);
     expect(stores().validate(trust)).toBe('the other nodes would not be trusted any more');
     const both = [
-      ['listener.name.inside.ssl.truststore.certificates', made.authority.certificate + authority.certificate],
+      ['listener.name.inside.ssl.truststore.certificates', certificates.authority.certificate + authority.certificate],
     ];
     expect(stores().validate(new Map(both as [string, string][]))).toBeNull();
   });

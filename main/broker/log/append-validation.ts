@@ -10,7 +10,7 @@ import {
   type ValidatedAppend,
 } from '../../wire/records/validation.ts';
 import type { LogConfig } from './log-config.ts';
-import { LogError, UnexpectedAppendOffset } from './log-error.ts';
+import { LogError, UnexpectedAppendOffsetError } from './log-error.ts';
 import type { AppendAsLeaderOptions, AppendResult } from './log-types.ts';
 import type { BatchMetadata } from './producer-entry.ts';
 
@@ -112,7 +112,7 @@ function accepted(validation: AppendValidationResult): ValidatedAppend {
 function checkFollows(validated: ValidatedAppend, { name, logEndOffset }: AppendContext): void {
   const first = validated.firstOffset >= 0 ? validated.firstOffset : validated.lastOffsetOfFirstBatch;
   if (first >= logEndOffset) return;
-  throw new UnexpectedAppendOffset(
+  throw new UnexpectedAppendOffsetError(
     `Unexpected offset in append to ${name}. First offset ${first} is less than the next offset ${logEndOffset}. ` +
       `Last offset in append: ${validated.lastOffset}`,
     first,

@@ -8,7 +8,7 @@ import { readBatchRecords } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, movableClock, openTestLog, record, startMs, type MovableClock } from './log.test-kit.ts';
+import { append, batchOf, createManualClock, openTestLog, record, startMs, type ManualClock } from './log.test-kit.ts';
 import type { PartitionLog } from './partition-log.ts';
 
 const settings = {
@@ -26,7 +26,7 @@ function newDisk(): Disk {
   return disk;
 }
 
-function open(disk: Disk, clock: MovableClock = movableClock(), tailCacheBytesMax = 0): PartitionLog {
+function open(disk: Disk, clock: ManualClock = createManualClock(), tailCacheBytesMax = 0): PartitionLog {
   return openTestLog({ disk, clock, settings, tailCacheBytesMax });
 }
 
@@ -123,7 +123,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
   });
 
   test('does not serve superseded or aborted records from the tail cache after compaction', () => {
-    const log = open(newDisk(), movableClock(), 1_000_000);
+    const log = open(newDisk(), createManualClock(), 1_000_000);
     fill(log, 80, seed);
     const before = values(log);
     cleanAll(log, startMs);
@@ -168,7 +168,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
 });
 
 test('tombstones are removed delete.retention.ms after the first compaction that saw them', () => {
-  const clock = movableClock();
+  const clock = createManualClock();
   const log = open(newDisk(), clock);
   append(log, [record('old', startMs, 'a')]);
   append(log, [{ key: Buffer.from('a'), value: null, timestamp: startMs }, record('b', startMs, 'b')]);

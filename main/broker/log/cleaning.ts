@@ -16,7 +16,7 @@ import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { CleaningRange } from './cleaning-range.ts';
 import { CompactionTransactionTracker } from './cleaned-transactions.ts';
-import { filterBatch, type BatchDecision, type RecordFilter } from './compaction.ts';
+import { filterBatch, type BatchCompactionDecision, type RecordFilter } from './compaction.ts';
 import { forEachStoredBatch } from './log-file.ts';
 import type { LogConfig } from './log-config.ts';
 import type { AbortedTransaction } from './log-types.ts';
@@ -178,7 +178,7 @@ class CleanerFilter implements RecordFilter {
     this.#cleaning = cleaning;
   }
 
-  decide(batch: RecordBatch): BatchDecision {
+  decide(batch: RecordBatch): BatchCompactionDecision {
     if (!isCompressionReady(batch.compression)) throw new CodecNotLoaded(batch.compression);
     const canDiscard = this.#cleaning.followed.canDiscard(batch);
     const horizonMs = batch.deleteHorizonMs;
@@ -197,7 +197,7 @@ class CleanerFilter implements RecordFilter {
     return horizonMs === null || this.nowMs < horizonMs;
   }
 
-  #retention(batch: RecordBatch): BatchDecision['retention'] {
+  #retention(batch: RecordBatch): BatchCompactionDecision['retention'] {
     if (batch.hasProducerId && this.#isLastOfProducer(batch)) return 'retain-empty';
     // Keep the last batch of the range being compacted, even if all its records are removed, so that the range's last
     // offset is preserved.

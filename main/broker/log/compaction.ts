@@ -10,7 +10,7 @@ import { RecordCursor } from '../../wire/records/record.ts';
 /** The action for a whole batch: delete it, delete it if no record is kept, or keep it even without records. */
 export type BatchRetention = 'delete' | 'delete-empty' | 'retain-empty';
 
-export type BatchDecision = {
+export type BatchCompactionDecision = {
   readonly retention: BatchRetention;
   /** True for the marker of a transaction with no data left. Such a marker is removed after delete.retention.ms. */
   readonly isMarkerOfEmptyTransaction: boolean;
@@ -19,7 +19,7 @@ export type BatchDecision = {
 export type RecordFilter = {
   readonly nowMs: number;
   readonly deleteRetentionMs: number;
-  decide(batch: RecordBatch): BatchDecision;
+  decide(batch: RecordBatch): BatchCompactionDecision;
   /** Called for each record after `decide`, with the cursor positioned on the record. */
   keeps(batch: RecordBatch, record: RecordCursor): boolean;
 };

@@ -42,10 +42,10 @@ test('a log killed before its index files exist recovers without journaling a re
   const { world, disk, clock } = newWorld();
   append(openTestLog({ disk, clock }), ['a'], {}, 1);
   world.kill(1);
-  const told: unknown[] = [];
-  const journal = { record: (entry: unknown) => `broker-1:${told.push(entry)}` as const };
+  const reported: unknown[] = [];
+  const journal = { record: (entry: unknown) => `broker-1:${reported.push(entry)}` as const };
   const again = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false, journal });
-  expect([again.logEndOffset, told]).toEqual([1, []]);
+  expect([again.logEndOffset, reported]).toEqual([1, []]);
   append(again, ['b'], {}, 1);
   expect(again.read(0, 1000, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });

@@ -30,11 +30,11 @@ export function lockDirectory(options: {
     holder = disk.lock(options.lockFile ?? joinPath(path, holderName));
   } catch (error) {
     if (!(error instanceof DiskError)) throw error;
-    const wayOut =
+    const advice =
       error.code === 'busy'
         ? 'Stop that process, or use another data directory.'
         : 'Make the directory writable for this user.';
-    throw new LogDirectoryError(`${path} can't be locked: ${error.message}. ${wayOut}`, { cause: error });
+    throw new LogDirectoryError(`${path} can't be locked: ${error.message}. ${advice}`, { cause: error });
   }
   try {
     file = disk.open(joinPath(path, lockName), 'create');

@@ -176,9 +176,8 @@ export class RecoveryPointTracker {
   }
 
   #noteFailure(error: unknown): DiskError {
-    const place = this.#options.directory.path;
-    const failure =
-      error instanceof DiskError ? error : new DiskError('io', place, `${place}: ${String(error)}`, error);
+    const path = this.#options.directory.path;
+    const failure = error instanceof DiskError ? error : new DiskError('io', path, `${path}: ${String(error)}`, error);
     this.#failure ??= failure;
     return failure;
   }

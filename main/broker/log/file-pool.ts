@@ -78,7 +78,7 @@ export class PooledFile {
   #opening: OpenHandle | null = null;
   #isRemoved = false;
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
-  #isSeen: boolean;
+  #isKnownToExist: boolean;
   /**
    * The number of changes to the file. The file needs a sync while this count differs from `#syncedChangeCount`. The
    * count starts at 1, because an earlier process may have left unsynced writes.
@@ -87,11 +87,11 @@ export class PooledFile {
   #syncedChangeCount = 0;
   wasUsed = false;
 
-  constructor(pool: FilePool, directory: string, name: string, isSeen = false) {
+  constructor(pool: FilePool, directory: string, name: string, isKnownToExist = false) {
     this.#pool = pool;
     this.#directory = directory;
     this.#name = name;
-    this.#isSeen = isSeen;
+    this.#isKnownToExist = isKnownToExist;
   }
 
   get path(): string {
@@ -116,7 +116,7 @@ export class PooledFile {
   }
 
   exists(): boolean {
-    return this.#opening !== null || this.#isSeen || this.#pool.disk.exists(this.path);
+    return this.#opening !== null || this.#isKnownToExist || this.#pool.disk.exists(this.path);
   }
 
   /** Returns 0 if the file does not exist. */
@@ -161,7 +161,7 @@ export class PooledFile {
   /** Renames the file after closing it, because Windows cannot rename open files. A missing file is not an error. */
   rename(to: string): void {
     this.close();
-    this.#isSeen = false;
+    this.#isKnownToExist = false;
     if (this.#pool.disk.exists(this.path)) this.#pool.disk.rename(this.path, to);
     const end = to.lastIndexOf('/');
     this.#directory = to.slice(0, end);
@@ -176,8 +176,8 @@ export class PooledFile {
 
   #open(): OpenHandle {
     assert(!this.#isRemoved, `${this.path} is used after it was removed`);
-    const file = this.#pool.disk.open(this.path, this.#isSeen ? 'write' : 'create');
-    this.#isSeen = false;
+    const file = this.#pool.disk.open(this.path, this.#isKnownToExist ? 'write' : 'create');
+    this.#isKnownToExist = false;
     const opening = { file, syncs: 0, isReleased: false };
     this.#opening = opening;
     this.#pool.opened(this);

@@ -7,7 +7,7 @@ import { buildEndTransactionMarker } from '../../wire/records/control-records.ts
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, readLogContents, movableClock, openTestLog, startMs } from './log.test-kit.ts';
+import { append, readLogContents, createManualClock, openTestLog, startMs } from './log.test-kit.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -67,11 +67,11 @@ function work(disk: Disk, seed: number): string[] {
   let firstProducerId = 0;
   try {
     for (let step = 0; step < 60; step++) {
-      const dice = random.below(14);
+      const roll = random.below(14);
       // Flush occasionally, so that leader-epoch-checkpoint is written. In a real broker, a timer triggers that write.
       if (step % 7 === seed % 7) log.flush();
-      if (dice === 0) log.assignEpoch(toLeaderEpoch(++epoch), log.logEndOffset);
-      else if (dice === 1 && log.logEndOffset > 0) {
+      if (roll === 0) log.assignEpoch(toLeaderEpoch(++epoch), log.logEndOffset);
+      else if (roll === 1 && log.logEndOffset > 0) {
         // Each batch holds one record, so every offset is a batch boundary.
         const cut = Math.max(0, log.logEndOffset - random.below(6));
         acknowledged.length = Math.min(acknowledged.length, cut);
@@ -79,7 +79,7 @@ function work(disk: Disk, seed: number): string[] {
         sequences.clear();
         firstProducerId += 3;
         epoch++;
-      } else if (dice < 5) {
+      } else if (roll < 5) {
         const producerId = firstProducerId + 1 + random.below(2);
         const marker = buildEndTransactionMarker({
           baseOffset: 0,
@@ -177,7 +177,7 @@ function countedDirectory(settings: Record<string, string> = {}) {
       return { ...file, read };
     };
     const configFor = () => logConfigFromSettings({ 'segment.index.bytes': '4096', ...settings });
-    const clock = movableClock();
+    const clock = createManualClock();
     return LogDirectory.open({
       disk,
       clock,

@@ -5,14 +5,14 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { cleanerDefaults, type CleanerSettings } from './log-cleaner.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
-import { append, movableClock, record, startMs } from './log.test-kit.ts';
+import { append, createManualClock, record, startMs } from './log.test-kit.ts';
 
 const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
 
 function openWith(settings: () => CleanerSettings, topicConfig: Record<string, string>) {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
-  const clock = movableClock();
+  const clock = createManualClock();
   const identity = { clusterId: 'a-cluster-of-tests-xyz', directoryId: 'DDDDDDDDDDDDDDDDDDDDDD', nodeId: 3 };
   formatLogDirectory({ disk, path: '/node-3', ...identity });
   const open = () =>

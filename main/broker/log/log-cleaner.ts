@@ -134,8 +134,8 @@ export class LogCleaner {
    */
   #deleteOldSegments(logs: readonly PartitionLog[], nowMs: number): void {
     for (const log of logs) {
-      const isLeftAlone = log === this.#work?.log || this.#uncleanable.has(log.name);
-      if (log.config.isCompacted && !isLeftAlone) log.deleteOldSegments(nowMs);
+      const isSkipped = log === this.#work?.log || this.#uncleanable.has(log.name);
+      if (log.config.isCompacted && !isSkipped) log.deleteOldSegments(nowMs);
     }
   }
 

@@ -45,7 +45,7 @@ export type LogConfig = {
 };
 
 /** Replaces Java's Long.MAX_VALUE, which Kafka uses to mean "never". */
-export const neverMs = Number.MAX_SAFE_INTEGER;
+export const infiniteDurationMs = Number.MAX_SAFE_INTEGER;
 const weekMs = 7 * 24 * 3600 * 1000;
 const dayMs = 24 * 3600 * 1000;
 
@@ -58,14 +58,14 @@ export const defaultLogConfig: LogConfig = {
   retentionBytes: -1,
   retentionMs: weekMs,
   fileDeleteDelayMs: 60_000,
-  flushMessages: neverMs,
-  flushMs: neverMs,
+  flushMessages: infiniteDurationMs,
+  flushMs: infiniteDurationMs,
   isCompacted: false,
   isDeleted: true,
   minCleanableDirtyRatio: 0.5,
   deleteRetentionMs: dayMs,
   minCompactionLagMs: 0,
-  maxCompactionLagMs: neverMs,
+  maxCompactionLagMs: infiniteDurationMs,
   maxMessageBytes: 1024 * 1024 + 12,
   compressionType: 'producer',
   compressionGzipLevel: -1,
@@ -142,12 +142,12 @@ export function logConfigFromSettings(
 }
 
 /**
- * Parses a setting and clamps it to the safe integer range, so Long.MAX_VALUE becomes `neverMs`. Timestamp limits are
+ * Parses a setting and clamps it to the safe integer range, so Long.MAX_VALUE becomes `infiniteDurationMs`. Timestamp limits are
  * not clamped, because producers can send any 64-bit timestamp.
  */
 function numberOf(name: string, value: string): number {
   const number = Number(value);
   if (!Number.isFinite(number)) throw new AssertionFailure(`${name} is not a number: ${value}`);
   if (name.startsWith('message.timestamp.')) return number;
-  return Math.max(-neverMs, Math.min(neverMs, number));
+  return Math.max(-infiniteDurationMs, Math.min(infiniteDurationMs, number));
 }

@@ -5,7 +5,7 @@ import { toOffset, toPartitionId, toTopicId } from '../../core/ids.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, readLogContents, movableClock, record, startMs, type MovableClock } from './log.test-kit.ts';
+import { append, readLogContents, createManualClock, record, startMs, type ManualClock } from './log.test-kit.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory, readMetaProperties } from './log-directory.ts';
 import { LogDirectoryError } from './log-error.ts';
@@ -17,14 +17,14 @@ function newDisk(): Disk {
   return new SimulatedWorld({ seed: 1 }).runtimeFor(3).disk;
 }
 
-function format(disk: Disk, clock?: MovableClock): void {
+function format(disk: Disk, clock?: ManualClock): void {
   formatLogDirectory({ disk, path: '/node-3', ...identity, ...(clock === undefined ? {} : { clock }) });
 }
 
-function open(disk: Disk, changes: { nodeId?: number; clusterId?: string; clock?: MovableClock } = {}): LogDirectory {
+function open(disk: Disk, changes: { nodeId?: number; clusterId?: string; clock?: ManualClock } = {}): LogDirectory {
   return LogDirectory.open({
     disk,
-    clock: changes.clock ?? movableClock(),
+    clock: changes.clock ?? createManualClock(),
     random: seededRandom(1),
     path: '/node-3',
     nodeId: changes.nodeId ?? 3,
@@ -39,7 +39,7 @@ function text(disk: Disk, name: string): string {
 
 test("meta.properties is written and read in Kafka's format", () => {
   const disk = newDisk();
-  format(disk, movableClock(Date.UTC(2026, 10, 22, 14, 52, 44)));
+  format(disk, createManualClock(Date.UTC(2026, 10, 22, 14, 52, 44)));
   expect(text(disk, 'meta.properties')).toBe(
     '#\n#Sun Nov 22 14:52:44 UTC 2026\ncluster.id=a-cluster-of-tests-xyz\ndirectory.id=DDDDDDDDDDDDDDDDDDDDDD\nnode.id=3\nversion=1\n',
   );
@@ -109,7 +109,7 @@ test("logs, high watermarks and log start offsets survive a restart through Kafk
 test('removal of a busy deleted directory is retried and does not count as a disk failure', async () => {
   const disk = newDisk();
   format(disk);
-  const clock = movableClock();
+  const clock = createManualClock();
   const directory = open(disk, { clock });
   vi.spyOn(disk, 'discard').mockRejectedValueOnce(new DiskError('busy', '/node-3', 'in use'));
   directory.createLog('t', toPartitionId(0), topicId);
@@ -128,7 +128,7 @@ test('removal of a busy deleted directory is retried and does not count as a dis
 test('a deleted partition is renamed immediately and removed after the delay, even across a restart', () => {
   const disk = newDisk();
   format(disk);
-  const clock = movableClock();
+  const clock = createManualClock();
   const directory = open(disk, { clock });
   append(directory.createLog('t', toPartitionId(0), topicId), ['a']);
   append(directory.createLog('t', toPartitionId(1), topicId), ['a']);
@@ -222,7 +222,7 @@ test('truncating below the recovery point rewrites its checkpoint immediately', 
 test('maintain deletes expired segments and returns the time of its next run', () => {
   const disk = newDisk();
   format(disk);
-  const clock = movableClock();
+  const clock = createManualClock();
   const directory = LogDirectory.open({
     disk,
     clock,
@@ -247,7 +247,7 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(3);
   format(disk);
-  const clock = movableClock();
+  const clock = createManualClock();
   const directory = LogDirectory.open({
     disk,
     clock,

@@ -499,7 +499,7 @@ export class LogDirectory {
         directory: joinPath(this.path, directory),
         topic,
         partition,
-        isThere: true,
+        directoryExists: true,
         topicId: null,
         config: this.#options.configFor(topic),
         recoveryPoint: toOffset(recoveryPoints.get(name) ?? 0),

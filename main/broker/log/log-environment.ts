@@ -25,7 +25,7 @@ export type PartitionLogOptions = {
   /** The partition's directory, such as `…/topic-3`. Created if missing. */
   readonly directory: string;
   /** True if the caller knows that the directory exists, which saves a system call. */
-  readonly isThere?: boolean;
+  readonly directoryExists?: boolean;
   readonly topic: string;
   readonly partition: PartitionId;
   /** The expected topic id, or null to accept the one in partition.metadata. */

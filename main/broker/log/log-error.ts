@@ -17,7 +17,7 @@ export class LogError extends Error {
 }
 
 /** A read below the log start offset or beyond the log end offset. */
-export class OffsetOutOfRange extends Error {
+export class OffsetOutOfRangeError extends Error {
   override readonly name = 'OffsetOutOfRange';
   readonly offset: number;
   readonly logStartOffset: Offset;
@@ -31,7 +31,7 @@ export class OffsetOutOfRange extends Error {
 }
 
 /** A follower append whose first offset is below the log end offset. */
-export class UnexpectedAppendOffset extends Error {
+export class UnexpectedAppendOffsetError extends Error {
   override readonly name = 'UnexpectedAppendOffset';
   readonly firstOffset: number;
   readonly lastOffset: number;

@@ -20,7 +20,7 @@ const wholeChunkBytes = 256 * 1024;
  * read only the batch's header fields. The scan stops at a partial batch, at a malformed header, or when `visit`
  * returns false. Returns the position at which the scan stopped, which is `end` if every batch was visited.
  */
-export function forEachHeader(
+export function forEachBatchHeader(
   log: PooledFile,
   start: number,
   end: number,
@@ -86,9 +86,9 @@ export function forEachStoredBatch(
       const size = wholeBatchSize(chunk, at, length);
       if (size === 0) break;
       batch.moveTo(chunk, at);
-      const goOn = visit(batch, position + at);
+      const shouldContinue = visit(batch, position + at);
       at += size;
-      if (goOn === false) return position + at;
+      if (shouldContinue === false) return position + at;
     }
     position += at;
     if (at > 0) continue;
@@ -100,7 +100,7 @@ export function forEachStoredBatch(
 }
 
 /** Reads `length` bytes at `position`, or fewer at the end of the file. */
-export function readRange(file: ReadableFile, position: number, length: number): Buffer {
+export function readFileRange(file: ReadableFile, position: number, length: number): Buffer {
   const buffer = Buffer.allocUnsafe(length);
   const read = file.read(buffer, 0, length, position);
   return read === length ? buffer : buffer.subarray(0, read);

@@ -16,9 +16,9 @@ import { TailCache } from './tail-cache.ts';
 
 export const startMs = 1_750_000_000_000;
 
-export type MovableClock = Clock & { nowMs: number };
+export type ManualClock = Clock & { nowMs: number };
 
-export function movableClock(nowMs: number = startMs): MovableClock {
+export function createManualClock(nowMs: number = startMs): ManualClock {
   const never = { cancel: (): undefined => undefined };
   return {
     nowMs,
@@ -49,11 +49,11 @@ export type TestLogOptions = {
 export function testLogEnvironment(options: TestLogOptions): LogEnvironment {
   return {
     pool: new FilePool(options.disk, options.openFilesMax ?? 16),
-    clock: options.clock ?? movableClock(),
+    clock: options.clock ?? createManualClock(),
     jitter: () => 0,
     preallocateIndexes: false,
     tailCache: new TailCache(options.tailCacheBytesMax),
-    deferredWrites: new DeferredWriteQueue(options.clock ?? movableClock()),
+    deferredWrites: new DeferredWriteQueue(options.clock ?? createManualClock()),
     ...(options.journal && { journal: options.journal }),
   };
 }

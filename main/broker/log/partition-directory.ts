@@ -76,7 +76,7 @@ export class PartitionDirectory implements DeferredWriter {
   /** Which of partition.metadata and leader-epoch-checkpoint existed when the log was opened. */
   #found: readonly MetadataFileName[] = none;
 
-  constructor({ environment, directory: path, isThere }: PartitionLogOptions, owner: FailureListener) {
+  constructor({ environment, directory: path, directoryExists: isThere }: PartitionLogOptions, owner: FailureListener) {
     const { pool, deferredWrites: laterWrites, topicIds } = environment;
     const { disk } = pool;
     this.#disk = disk;
@@ -132,7 +132,7 @@ export class PartitionDirectory implements DeferredWriter {
    */
   syncTopicId(name: string): void {
     if (!this.#isTopicIdUnsynced) return;
-    if (this.#topicIds !== null) this.#topicIds.secure(name);
+    if (this.#topicIds !== null) this.#topicIds.syncIfQueued(name);
     else {
       this.#syncFileNow(partitionMetadataName);
       this.#disk.syncDirectory(this.path);

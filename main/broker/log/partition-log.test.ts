@@ -8,8 +8,8 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, readLogContents, movableClock, openTestLog, record, startMs } from './log.test-kit.ts';
-import { LogError, OffsetOutOfRange, UnexpectedAppendOffset } from './log-error.ts';
+import { append, batchOf, readLogContents, createManualClock, openTestLog, record, startMs } from './log.test-kit.ts';
+import { LogError, OffsetOutOfRangeError, UnexpectedAppendOffsetError } from './log-error.ts';
 import type { PartitionLog } from './partition-log.ts';
 
 function newDisk(): Disk {
@@ -79,7 +79,7 @@ describe('reading', () => {
       expect(readLogContents(log, 0, 1000, 'high-watermark')).toEqual(['0:a', '1:b', '2:open']);
       expect(readLogContents(log, 0, 1000, 'last-stable')).toEqual(['0:a', '1:b']);
       expect(log.read(4, 1000, 'log-end', true).records).toEqual([]);
-      expect(() => log.read(5, 1000, 'log-end', true)).toThrow(OffsetOutOfRange);
+      expect(() => log.read(5, 1000, 'log-end', true)).toThrow(OffsetOutOfRangeError);
     }
   });
 
@@ -188,7 +188,7 @@ describe('appendAsFollower', () => {
     const log = openTestLog({ disk: newDisk() });
     log.appendAsFollower(batchOf(['a', 'b'], { baseOffset: 0, partitionLeaderEpoch: 1 }));
     const stale = batchOf(['b'], { baseOffset: 1, partitionLeaderEpoch: 1 });
-    expect(() => log.appendAsFollower(stale)).toThrow(UnexpectedAppendOffset);
+    expect(() => log.appendAsFollower(stale)).toThrow(UnexpectedAppendOffsetError);
     const newer = batchOf(['c'], { baseOffset: 2, partitionLeaderEpoch: 2 });
     expect(log.appendAsFollower(newer, toLeaderEpoch(1))).toBe(null);
     expect(log.logEndOffset).toBe(2);
@@ -197,7 +197,7 @@ describe('appendAsFollower', () => {
 
 describe('retention', () => {
   test('deletes whole segments older than retention.ms, and removes their files after file.delete.delay.ms', () => {
-    const clock = movableClock(startMs);
+    const clock = createManualClock(startMs);
     const disk = newDisk();
     const settings = { ...smallSegments, 'retention.ms': '1000', 'file.delete.delay.ms': '500' };
     const log = openTestLog({ disk, clock, settings });
@@ -214,11 +214,11 @@ describe('retention', () => {
     expect(log.maintain(clock.nowMs)).toBe(clock.nowMs + 500);
     log.maintain(clock.nowMs + 500);
     expect(deleted()).toBe(0);
-    expect(() => log.read(0, 100, 'log-end', true)).toThrow(OffsetOutOfRange);
+    expect(() => log.read(0, 100, 'log-end', true)).toThrow(OffsetOutOfRangeError);
   });
 
   test('rolls before deleting the last segment, so offsets continue', () => {
-    const clock = movableClock(startMs);
+    const clock = createManualClock(startMs);
     const log = openTestLog({ disk: newDisk(), clock, settings: { 'retention.ms': '1000' } });
     append(log, ['a', 'b']);
     clock.nowMs += 5000;
@@ -272,7 +272,7 @@ describe('timestamps', () => {
   });
 
   test('idle producers expire unless they have an open transaction', () => {
-    const clock = movableClock(startMs);
+    const clock = createManualClock(startMs);
     const log = openTestLog({ disk: newDisk(), clock, settings: { 'producer.id.expiration.ms': '1000' } });
     append(log, ['a'], { producerId: 1, producerEpoch: 0, baseSequence: 0 });
     append(log, ['b'], { producerId: 2, producerEpoch: 0, baseSequence: 0, isTransactional: true });
@@ -386,11 +386,11 @@ describe('reopening a log', () => {
         expect(lives).toEqual([...lives].sort((a, b) => a - b));
         written = found;
         for (let step = random.below(40); step > 0; step--) {
-          const dice = random.below(20);
-          if (dice === 0) {
+          const roll = random.below(20);
+          if (roll === 0) {
             log.flush();
             recoveryPoint = log.recoveryPoint;
-          } else if (dice === 1 && log.logEndOffset > recoveryPoint) {
+          } else if (roll === 1 && log.logEndOffset > recoveryPoint) {
             const batches = log
               .read(recoveryPoint, 1 << 20, 'log-end', true)
               .records.flatMap((chunk) => [...iterateBatches(chunk)]);

@@ -40,9 +40,9 @@ import { compactLog, type CleanableLog, type CleaningPass } from './cleaning.ts'
 import { computeCleaningRange, type CleaningRange } from './cleaning-range.ts';
 import { RecoveryPointTracker } from './durability.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
-import { neverMs, type LogConfig } from './log-config.ts';
+import { infiniteDurationMs, type LogConfig } from './log-config.ts';
 import type { LogEnvironment, PartitionLogOptions } from './log-environment.ts';
-import { LogError, OffsetOutOfRange, UnexpectedAppendOffset } from './log-error.ts';
+import { LogError, OffsetOutOfRangeError, UnexpectedAppendOffsetError } from './log-error.ts';
 import type {
   AbortedTransaction,
   ActiveProducer,
@@ -237,7 +237,7 @@ export class PartitionLog implements FailureListener {
     try {
       return this.#appendAsFollower(records, leaderEpoch);
     } catch (error) {
-      if (!(error instanceof UnexpectedAppendOffset) || !this.#beginsWithin(error)) throw error;
+      if (!(error instanceof UnexpectedAppendOffsetError) || !this.#beginsWithin(error)) throw error;
       // DeleteRecords moved the leader's log start offset into the middle of a batch, and this follower's log is empty.
       // As in Kafka, restart the log at that batch's base offset. Otherwise the follower could never append the batch.
       this.truncateFullyAndStartAt(error.firstOffset, this.#logStartOffset);
@@ -245,7 +245,7 @@ export class PartitionLog implements FailureListener {
     }
   }
 
-  #beginsWithin({ firstOffset, lastOffset }: UnexpectedAppendOffset): boolean {
+  #beginsWithin({ firstOffset, lastOffset }: UnexpectedAppendOffsetError): boolean {
     const isEmpty = this.#logEndOffset === this.#logStartOffset;
     return isEmpty && firstOffset < this.#logEndOffset && lastOffset >= this.#logEndOffset;
   }
@@ -267,7 +267,7 @@ export class PartitionLog implements FailureListener {
   read(startOffset: number, maxBytes: number, limit: ReadLimit, minOneBatch: boolean): ReadResult {
     assert(!this.#isClosed, `${this.name} is closed`);
     if (startOffset > this.#logEndOffset || startOffset < this.#logStartOffset) {
-      throw new OffsetOutOfRange(this.name, startOffset, this.#logStartOffset, this.#logEndOffset);
+      throw new OffsetOutOfRangeError(this.name, startOffset, this.#logStartOffset, this.#logEndOffset);
     }
     const limitOffset = this.#limitOffset(limit);
     const records: Buffer[] = [];
@@ -463,7 +463,7 @@ export class PartitionLog implements FailureListener {
    */
   maintain(nowMs: number): number {
     let nextMs = this.#directory.removeDue(nowMs);
-    if (this.recoveryPoint < this.#logEndOffset && this.#config.flushMs < neverMs) {
+    if (this.recoveryPoint < this.#logEndOffset && this.#config.flushMs < infiniteDurationMs) {
       const dueMs = this.#durability.lastFlushMs + this.#config.flushMs;
       if (nowMs >= dueMs) this.flush();
       else nextMs = Math.min(nextMs, dueMs);

@@ -7,7 +7,7 @@ import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.
 import { LogError } from './log-error.ts';
 import type { VerificationGuard } from './log-types.ts';
 import {
-  findDuplicate,
+  findDuplicateBatch,
   type BatchMetadata,
   type CompletedTransaction,
   type ProducerAppendValidator,
@@ -49,7 +49,7 @@ export function validateProducerBatches(
     const { producerId } = batch;
     if (options.origin === 'client') {
       const known = state.entry(producerId);
-      duplicate = known === null ? null : findDuplicate(known, batch);
+      duplicate = known === null ? null : findDuplicateBatch(known, batch);
       if (duplicate !== null) return false;
     }
     if (options.origin === 'client' || options.origin === 'coordinator') checkVerified(state, batch, options);

@@ -55,7 +55,7 @@ export function lastSequenceOf(entry: ProducerEntry): number {
 }
 
 /** Returns the recent batch with the same producer epoch and sequence range, or null. */
-export function findDuplicate(entry: ProducerEntry, batch: RecordBatch): BatchMetadata | null {
+export function findDuplicateBatch(entry: ProducerEntry, batch: RecordBatch): BatchMetadata | null {
   if (batch.producerEpoch !== entry.producerEpoch) return null;
   const first = batch.baseSequence;
   const last = batch.lastSequence;
@@ -199,17 +199,17 @@ export class ProducerAppendValidator {
   #checkSequence(producerEpoch: number, sequence: number, offset: number): void {
     const { producerId, producerEpoch: known } = this.updated;
     const verification = this.#verification;
-    const place = `producer ${producerId} at offset ${offset} in partition ${this.#options.partitionName}`;
+    const location = `producer ${producerId} at offset ${offset} in partition ${this.#options.partitionName}`;
     const outOfOrder = (message: string): LogError => new LogError(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, message);
     if (verification?.supportsEpochBump === true && sequence !== 0 && this.#current.batches.length === 0) {
       throw outOfOrder(
-        `Invalid sequence number for ${place}: ${sequence} (incoming seq. number). ` +
+        `Invalid sequence number for ${location}: ${sequence} (incoming seq. number). ` +
           'Expected sequence 0 for transactions v2 idempotent producer with no existing state.',
       );
     }
     if (verification !== null && sequence > verification.lowestSequence) {
       throw outOfOrder(
-        `Out of order sequence number for ${place}: ${sequence} (incoming seq. number), ` +
+        `Out of order sequence number for ${location}: ${sequence} (incoming seq. number), ` +
           `${verification.lowestSequence} (earliest seen sequence)`,
       );
     }
@@ -219,14 +219,14 @@ export class ProducerAppendValidator {
       if (sequence === 0 || known === -1) return;
       // Kafka's message verbatim, including the missing space, because client libraries and runbooks match on it.
       throw outOfOrder(
-        `Invalid sequence number for new epoch of ${place.replace(' at', 'at')}: ${producerEpoch} (request epoch), ` +
+        `Invalid sequence number for new epoch of ${location.replace(' at', 'at')}: ${producerEpoch} (request epoch), ` +
           `${sequence} (seq. number), ${known} (current producer epoch)`,
       );
     }
     const last = this.#lastSequence(producerEpoch);
     if (this.#current.producerEpoch === -1 || isNext(last, sequence)) return;
     throw outOfOrder(
-      `Out of order sequence number for ${place}: ${sequence} (incoming seq. number), ${last} (current end sequence number)`,
+      `Out of order sequence number for ${location}: ${sequence} (incoming seq. number), ${last} (current end sequence number)`,
     );
   }
 

@@ -42,14 +42,14 @@ export function countDeletableSegments(segments: readonly Segment[], nowMs: numb
 function countWhile(
   segments: readonly Segment[],
   options: RetentionOptions,
-  mayGo: (segment: Segment, next: Segment | undefined) => boolean,
+  isDeletable: (segment: Segment, next: Segment | undefined) => boolean,
 ): number {
   let count = 0;
   for (const [index, segment] of segments.entries()) {
     const next = segments[index + 1];
     const endOffset = next?.baseOffset ?? options.logEndOffset;
     if (endOffset > options.highWatermark || (next === undefined && segment.sizeBytes === 0)) break;
-    if (!mayGo(segment, next)) break;
+    if (!isDeletable(segment, next)) break;
     count++;
   }
   return count;

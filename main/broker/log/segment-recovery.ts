@@ -3,7 +3,7 @@
 import { corruptRecord, RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
-import { forEachHeader, forEachStoredBatch, readRange } from './log-file.ts';
+import { forEachBatchHeader, forEachStoredBatch, readFileRange } from './log-file.ts';
 import type { Segment } from './segment.ts';
 import type { TimestampOffset } from './time-index.ts';
 
@@ -25,7 +25,7 @@ export type SegmentRecoveryOptions = {
  */
 export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
   let isNamed = false;
-  const end = forEachHeader(segment.log, segment.positionBefore(nextBaseOffset), segment.sizeBytes, (header) => {
+  const end = forEachBatchHeader(segment.log, segment.positionBefore(nextBaseOffset), segment.sizeBytes, (header) => {
     const { lastOffset, partitionLeaderEpoch } = header;
     isNamed = lastOffset < nextBaseOffset && checkpoint.epochForOffset(lastOffset) === partitionLeaderEpoch;
   });
@@ -86,10 +86,13 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
 function scanHeaders(segment: Segment, end: number, visit: (batch: RecordBatch, position: number) => void): number {
   if (end <= 0) return 0;
   const { log, sizeBytes } = segment;
-  return forEachHeader(log, 0, sizeBytes, (header, position) => {
+  return forEachBatchHeader(log, 0, sizeBytes, (header, position) => {
     if (position >= end) return false;
     // Read a control batch in full, because its record holds the outcome of the transaction.
-    visit(header.isControl ? new RecordBatch(readRange(log.get(), position, header.sizeInBytes)) : header, position);
+    visit(
+      header.isControl ? new RecordBatch(readFileRange(log.get(), position, header.sizeInBytes)) : header,
+      position,
+    );
     return true;
   });
 }

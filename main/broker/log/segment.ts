@@ -16,7 +16,7 @@ import {
 } from '../../wire/records/record-batch.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { PooledFile, type FilePool, type ReadableFile } from './file-pool.ts';
-import { forEachHeader, isHeaderPlausible, readRange } from './log-file.ts';
+import { forEachBatchHeader, isHeaderPlausible, readFileRange } from './log-file.ts';
 import type { LogConfig } from './log-config.ts';
 import { LogError } from './log-error.ts';
 import type { AbortedTransaction } from './log-types.ts';
@@ -177,13 +177,13 @@ export class Segment {
   #checkedLastTime(): TimestampOffset {
     const last = this.timeIndex.lastEntry;
     if (last.timestamp < 0 && this.timeIndex.entries.count === 0) return last;
-    let isTrue = false;
+    let matchesBatch = false;
     this.#walk(last.offset, (header) => {
       if (header.lastOffset < last.offset) return true;
-      isTrue = header.maxTimestamp === last.timestamp;
+      matchesBatch = header.maxTimestamp === last.timestamp;
       return false;
     });
-    if (isTrue) return last;
+    if (matchesBatch) return last;
     this.#rebuildIndexes();
     return this.#maxTimestamp ?? this.timeIndex.lastEntry;
   }
@@ -223,7 +223,7 @@ export class Segment {
   read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean): Buffer | null {
     const from = this.positionBefore(startOffset);
     const wanted = Math.min(this.#sizeBytes - from, maxBytes + this.#indexIntervalBytes);
-    let chunk = readRange(this.log.get(), from, wanted);
+    let chunk = readFileRange(this.log.get(), from, wanted);
     let start = positionOf(chunk, startOffset);
     if (start === null) {
       // The requested batch is not fully inside the chunk that was read, so locate it by its header.
@@ -233,7 +233,7 @@ export class Segment {
         return null;
       }
       const bytes = Math.min(this.#sizeBytes - found.position, Math.max(maxBytes, minOneBatch ? found.sizeBytes : 0));
-      chunk = readRange(this.log.get(), found.position, bytes);
+      chunk = readFileRange(this.log.get(), found.position, bytes);
       start = 0;
     }
     return chunk.subarray(start, endOfBatches(chunk, start, limitOffset, maxBytes, minOneBatch));
@@ -282,7 +282,7 @@ export class Segment {
    */
   #walk(offset: number, visit: (header: RecordBatch, position: number) => boolean | void): number {
     let least: number = this.baseOffset;
-    return forEachHeader(this.log, this.positionBefore(offset), this.#sizeBytes, (header, position) => {
+    return forEachBatchHeader(this.log, this.positionBefore(offset), this.#sizeBytes, (header, position) => {
       const { lastOffset } = header;
       if (lastOffset < least || !this.canHold(lastOffset)) return false;
       least = lastOffset + 1;
@@ -532,7 +532,7 @@ export class Segment {
 
   #loadFirstBatchTimestamp(): number | null {
     if (this.#firstBatchTimestamp === null && this.#sizeBytes > 0) {
-      forEachHeader(this.log, 0, this.#sizeBytes, (header) => {
+      forEachBatchHeader(this.log, 0, this.#sizeBytes, (header) => {
         this.#firstBatchTimestamp = header.maxTimestamp;
         return false;
       });
@@ -605,7 +605,9 @@ function isIndexedBatch(
   offset: number,
 ): boolean {
   if (position < 0 || position >= sizeBytes) return false;
-  const header = new RecordBatch(readRange(file, position, Math.min(recordBatchOverheadBytes, sizeBytes - position)));
+  const header = new RecordBatch(
+    readFileRange(file, position, Math.min(recordBatchOverheadBytes, sizeBytes - position)),
+  );
   if (header.buffer.length < headerUpToMagicBytes || !isHeaderPlausible(header)) return false;
   if (!header.isLegacy && header.buffer.length < recordBatchOverheadBytes) return false;
   const { lastOffset } = header;

@@ -19,7 +19,7 @@ test('only the ids added before a sync survive a power loss', () => {
   const notes = new TopicIdFile(world.runtimeFor(1).disk, '/node');
   notes.note('orders-0', first);
   notes.note('orders-1', first);
-  notes.secure('orders-1');
+  notes.syncIfQueued('orders-1');
   notes.note('payments-0', second);
   expect(notes.find('payments-0')).toBe(second);
   world.crash(1);
@@ -32,7 +32,7 @@ test('the last id for a name wins, and a partially written line is ignored', () 
   const notes = new TopicIdFile(disk, '/node');
   for (const id of [first, second]) {
     notes.note('orders-0', id);
-    notes.secure('orders-0');
+    notes.syncIfQueued('orders-0');
   }
   const cut = disk.open(file, 'write');
   cut.write(Buffer.from(`orders-0 ${third.slice(0, 20)}`), cut.size());
@@ -40,7 +40,7 @@ test('the last id for a name wins, and a partially written line is ignored', () 
   const after = new TopicIdFile(disk, '/node');
   expect(after.find('orders-0')).toBe(second);
   after.note('orders-1', third);
-  after.secure('orders-1');
+  after.syncIfQueued('orders-1');
   expect(new TopicIdFile(disk, '/node').find('orders-1')).toBe(third);
 });
 
@@ -48,7 +48,7 @@ test('trim removes the lines of deleted logs once there are many', () => {
   const { disk } = begin().runtimeFor(1);
   const notes = new TopicIdFile(disk, '/node');
   for (let index = 0; index < 10_002; index++) notes.note(`orders-${index}`, first);
-  notes.secure('orders-0');
+  notes.syncIfQueued('orders-0');
   notes.trim((name) => name === 'orders-7');
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);
 });

@@ -37,13 +37,13 @@ export class TopicIdFile {
     return this.#waiting.get(name) ?? this.#synced.get(name) ?? null;
   }
 
-  /** Queues a log's topic id, to be written by the next call to `secure`. */
+  /** Queues a log's topic id, to be written by the next call to `syncIfQueued`. */
   note(name: string, id: TopicId): void {
     if (this.#synced.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }
 
   /** If the id of `name` is queued, writes all queued ids and blocks until they are synced. */
-  secure(name: string): void {
+  syncIfQueued(name: string): void {
     if (!this.#waiting.has(name)) return;
     const isNew = !this.#disk.exists(this.#path);
     const file = this.#disk.open(this.#path, 'create');
@@ -64,9 +64,9 @@ export class TopicIdFile {
    * Rewrites the file without the lines of deleted logs once there are more than `staleLinesMax` such lines. Call this
    * method periodically, or the file grows with every topic ever created.
    */
-  trim(isThere: (name: string) => boolean): void {
+  trim(exists: (name: string) => boolean): void {
     if (this.#lineCount <= staleLinesMax) return;
-    const gone = [...this.#synced.keys()].filter((name) => !isThere(name));
+    const gone = [...this.#synced.keys()].filter((name) => !exists(name));
     const liveCount = this.#synced.size - gone.length;
     if (this.#lineCount - liveCount <= staleLinesMax) return;
     for (const name of gone) this.#synced.delete(name);

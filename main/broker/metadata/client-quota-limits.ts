@@ -17,17 +17,17 @@ export function resolveQuota(image: ClientQuotasImage, key: string, client: Quot
   const clientId = client.clientId ?? '';
   // In a quota entity, a null name represents the default user or default client id. An entity that omits the user or
   // the client id matches any value of it.
-  const both = (userName: string | null, clientName: string | null): QuotaEntity => [
+  const userAndClient = (userName: string | null, clientName: string | null): QuotaEntity => [
     { entityType: 'user', entityName: userName },
     { entityType: 'client-id', entityName: clientName },
   ];
   const one = (entityType: string, entityName: string | null): QuotaEntity => [{ entityType, entityName }];
   const order: readonly (readonly [entity: QuotaEntity, sharedBy: readonly string[]])[] = [
-    [both(user, clientId), [user, clientId]],
-    [both(user, null), [user, clientId]],
+    [userAndClient(user, clientId), [user, clientId]],
+    [userAndClient(user, null), [user, clientId]],
     [one('user', user), [user, '']],
-    [both(null, clientId), [user, clientId]],
-    [both(null, null), [user, clientId]],
+    [userAndClient(null, clientId), [user, clientId]],
+    [userAndClient(null, null), [user, clientId]],
     [one('user', null), [user, '']],
     [one('client-id', clientId), ['', clientId]],
     [one('client-id', null), ['', clientId]],

@@ -54,7 +54,7 @@ export type ClusterImage = {
 export const emptyClusterImage: ClusterImage = { brokers: new Map(), controllers: new Map() };
 
 /** Whether the broker may lead partitions: it is unfenced and not shutting down. */
-export function isActive(broker: BrokerRegistration): boolean {
+export function isBrokerActive(broker: BrokerRegistration): boolean {
   return !broker.isFenced && !broker.inControlledShutdown;
 }
 

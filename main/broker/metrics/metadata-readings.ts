@@ -1,7 +1,7 @@
 // Metrics of the metadata quorum and the metadata image: the KafkaController, raft-metrics and broker-metadata-metrics
 // MBeans. As in Kafka, every node exports them, including standby controllers.
 
-import { isActive } from '../metadata/cluster-image.ts';
+import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { hasPreferredLeader, noLeader } from '../metadata/topics-image.ts';
 import type { QuorumReport } from '../contract.ts';
@@ -43,7 +43,7 @@ function readBrokers(readings: MBeanReadings, { cluster }: MetadataImage): void 
   const brokers = [...cluster.brokers.values()];
   const stopping = brokers.filter((each) => each.inControlledShutdown).length;
   readings.gauge(controller, 'FencedBrokerCount', brokers.filter((each) => each.isFenced).length);
-  readings.gauge(controller, 'ActiveBrokerCount', brokers.filter(isActive).length);
+  readings.gauge(controller, 'ActiveBrokerCount', brokers.filter(isBrokerActive).length);
   readings.gauge(controller, 'ControlledShutdownBrokerCount', stopping);
 }
 

@@ -49,8 +49,8 @@ async function produce(cluster: SimulatedCluster, partition: number, records: Bu
   const leader = partitions.find((each) => each.partitionIndex === partition)?.leaderId ?? -1;
   const { topicId } = await cluster.metadata(1, 'orders');
   const topicData = [{ topicId, name: 'orders', partitionData: [{ index: partition, records }] }];
-  const answer = await cluster.send(leader, produceApi, { acks: -1, timeoutMs: 5000, topicData });
-  expect(answer.responses[0]?.partitionResponses[0]?.errorCode).toBe(ErrorCode.NONE);
+  const response = await cluster.send(leader, produceApi, { acks: -1, timeoutMs: 5000, topicData });
+  expect(response.responses[0]?.partitionResponses[0]?.errorCode).toBe(ErrorCode.NONE);
   return leader;
 }
 

@@ -77,13 +77,13 @@ describe('wrapRoutesWithQuotas', () => {
   it('returns an empty response to a throttled consumer, and never throttles followers', async () => {
     const { clock, quotas } = withQuotas([[client('app')], 'consumer_byte_rate', 1000]);
     const partitions = [{ partitionIndex: 0, records: Buffer.alloc(20_000) }];
-    const answer = { responses: [{ topic: 't', partitions }], sessionId: 7 };
-    const [fetch] = wrapRoutesWithQuotas([route(fetchApi, {}, () => answer)], quotas, clock);
+    const response = { responses: [{ topic: 't', partitions }], sessionId: 7 };
+    const [fetch] = wrapRoutesWithQuotas([route(fetchApi, {}, () => response)], quotas, clock);
     const request = { replicaId: -1, replicaState: { replicaId: -1 }, maxBytes: 1e6, minBytes: 1, sessionEpoch: 3 };
     const throttled = { errorCode: 0, sessionId: 7, responses: [], throttleTimeMs: 10_000 };
     expect(await fetch?.handler(context, request)).toEqual(throttled);
     expect(await fetch?.handler(context, request)).toEqual(throttled);
     const follower = { ...request, replicaState: { replicaId: 2 } };
-    expect(await fetch?.handler(context, follower)).toEqual(answer);
+    expect(await fetch?.handler(context, follower)).toEqual(response);
   });
 });

@@ -73,11 +73,11 @@ describe('connection creation rate limits', () => {
     const cluster = await start({ 'max.connection.creation.rate': '2' });
     await cluster.world.runFor(20_000);
     // With eleven one-second samples, up to 22 connections fit within the rate at once.
-    const answers = await visits(cluster, 26);
-    expect(answers.every((each) => each.answeredMs !== null)).toBe(true);
-    expect(answers.filter(quick).length).toBeGreaterThanOrEqual(20);
-    expect(answers.filter(quick).length).toBeLessThanOrEqual(22);
-    const waits = answers.filter((each) => !quick(each)).map((each) => each.answeredMs ?? 0);
+    const replies = await visits(cluster, 26);
+    expect(replies.every((each) => each.answeredMs !== null)).toBe(true);
+    expect(replies.filter(quick).length).toBeGreaterThanOrEqual(20);
+    expect(replies.filter(quick).length).toBeLessThanOrEqual(22);
+    const waits = replies.filter((each) => !quick(each)).map((each) => each.answeredMs ?? 0);
     expect(Math.min(...waits)).toBeGreaterThan(300);
     // The delays are sequential, and each one is at most a second.
     expect(Math.max(...waits)).toBeLessThan(waits.length * 1100);
@@ -86,9 +86,9 @@ describe('connection creation rate limits', () => {
   it("connections over an IP's creation rate quota are closed unread after the throttle time", async () => {
     const cluster = await start();
     expect(await setQuota(cluster, loopback, 1)).toBe(ErrorCode.NONE);
-    const answers = await visits(cluster, 14);
-    const served = answers.filter((each) => each.answeredMs !== null);
-    const closed = answers.filter((each) => each.answeredMs === null);
+    const replies = await visits(cluster, 14);
+    const served = replies.filter((each) => each.answeredMs !== null);
+    const closed = replies.filter((each) => each.answeredMs === null);
     expect(served.length).toBe(10);
     expect(closed.every((each) => each.endedMs >= 900 && each.endedMs <= 1200)).toBe(true);
     // After the quota is removed, no connection is throttled.
@@ -119,18 +119,18 @@ describe('connection creation rate limits', () => {
 describe('connection count limits', () => {
   it('excess connections wait until max.connections is raised dynamically', async () => {
     const cluster = await start({ 'max.connections': '3' });
-    const answered: Visit[] = [];
-    const all = Array.from({ length: 4 }, () => visit(cluster).then((each) => void answered.push(each)));
+    const completed: Visit[] = [];
+    const all = Array.from({ length: 4 }, () => visit(cluster).then((each) => void completed.push(each)));
     await cluster.world.runFor(3000);
     // Only two of the three allowed connections are available, because the test's admin client already has one.
-    expect(answered.filter(quick).length).toBe(2);
-    expect(answered.length).toBe(2);
+    expect(completed.filter(quick).length).toBe(2);
+    expect(completed.length).toBe(2);
     const configs = [{ name: 'max.connections', configOperation: 0, value: '10' }];
     const resources = [{ resourceType: 4, resourceName: '', configs }];
     const { responses } = await cluster.send(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
     expect(responses[0]?.errorCode).toBe(ErrorCode.NONE);
     await cluster.world.settle(Promise.all(all));
-    expect(answered.every((each) => each.answeredMs !== null)).toBe(true);
+    expect(completed.every((each) => each.answeredMs !== null)).toBe(true);
   });
 
   it('max.connections.per.ip closes excess connections, subject to max.connections.per.ip.overrides', async () => {
@@ -160,11 +160,11 @@ describe('a client listener other than the inter-broker listener', () => {
     const cluster = await start({ ...two, 'listener.name.other.max.connections': '1' });
     expect(await cluster.world.settle(visit(cluster, otherPort))).toSatisfy(quick);
     const second = visit(cluster, otherPort);
-    let isAnswered = false;
-    void second.then(() => (isAnswered = true));
+    let hasResponse = false;
+    void second.then(() => (hasResponse = true));
     expect((await visits(cluster, 5)).every(quick)).toBe(true);
     await cluster.world.runFor(2000);
-    expect(isAnswered).toBe(false);
+    expect(hasResponse).toBe(false);
     const configs = [{ name: 'listener.name.other.max.connections', configOperation: 0, value: '2' }];
     const resources = [{ resourceType: 4, resourceName: '', configs }];
     const { responses } = await cluster.send(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
@@ -176,11 +176,11 @@ describe('a client listener other than the inter-broker listener', () => {
     const cluster = await start({ ...two, 'max.connections': '4' });
     // The test's own admin connection already counts towards the limit.
     expect((await visits(cluster, 1)).every(quick)).toBe(true);
-    const answered: Visit[] = [];
-    for (let count = 0; count < 4; count++) void visit(cluster, otherPort).then((each) => void answered.push(each));
+    const completed: Visit[] = [];
+    for (let count = 0; count < 4; count++) void visit(cluster, otherPort).then((each) => void completed.push(each));
     await cluster.world.runFor(2000);
-    expect(answered.length).toBeLessThan(4);
-    expect(answered.length).toBeGreaterThan(0);
+    expect(completed.length).toBeLessThan(4);
+    expect(completed.length).toBeGreaterThan(0);
     expect(await cluster.world.settle(visit(cluster))).toSatisfy(quick);
   });
 });

@@ -54,8 +54,11 @@ function throttled(
   const finish = (response: HandlerResult): HandlerResult => {
     // A forwarded response may already contain a throttle time from the controller's mutation quota. The longer
     // throttle time applies.
-    const saidMs = (response as { readonly throttleTimeMs?: number } | null)?.throttleTimeMs ?? 0;
-    let throttleMs = Math.max(saidMs, quotas.use('request_percentage', context, threadMs * percentOfThread));
+    const responseThrottleMs = (response as { readonly throttleTimeMs?: number } | null)?.throttleTimeMs ?? 0;
+    let throttleMs = Math.max(
+      responseThrottleMs,
+      quotas.use('request_percentage', context, threadMs * percentOfThread),
+    );
     let finished = response;
     if (route.api.key === produceApi.key) {
       throttleMs = Math.max(throttleMs, quotas.use('producer_byte_rate', context, context.requestFrame.length));

@@ -114,8 +114,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   #changeToReport(): TimeoutChange | null {
     const { fetchTimeoutMs } = this;
     const change = fetchTimeoutMs / this.#announcedMs;
-    const isBack = fetchTimeoutMs === this.#configured.fetchTimeoutMs && change !== 1;
-    if (!isBack && change < announcedChange && change > 1 / announcedChange) return null;
+    const isRestored = fetchTimeoutMs === this.#configured.fetchTimeoutMs && change !== 1;
+    if (!isRestored && change < announcedChange && change > 1 / announcedChange) return null;
     this.#announcedMs = fetchTimeoutMs;
     return { syncMs: Math.round(this.#syncMs), waitMs: Math.round(this.#waitMs), fetchTimeoutMs };
   }

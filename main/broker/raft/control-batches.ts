@@ -29,8 +29,8 @@ function keyOf(type: ControlRecordType): Buffer {
   return Buffer.concat([version, controlRecordTypeSchema.encodeToBuffer(0, { type })]);
 }
 
-function controlBatch(place: ControlBatchHeaderFields, records: readonly ControlRow[]): Buffer {
-  const { baseOffset, epoch: partitionLeaderEpoch, timestampMs: timestamp } = place;
+function controlBatch(headerFields: ControlBatchHeaderFields, records: readonly ControlRow[]): Buffer {
+  const { baseOffset, epoch: partitionLeaderEpoch, timestampMs: timestamp } = headerFields;
   const rows: NewRecord[] = records.map(({ type, value }) => ({ key: keyOf(type), value, timestamp }));
   return buildBatch({ baseOffset, partitionLeaderEpoch, isControl: true }, rows);
 }
@@ -48,7 +48,7 @@ export type LeaderChange = {
  * voters.
  */
 export function buildLeaderChangeBatch(
-  place: ControlBatchHeaderFields,
+  headerFields: ControlBatchHeaderFields,
   change: LeaderChange,
   dynamicVoters: DynamicVoters | null,
 ): Buffer {
@@ -59,17 +59,17 @@ export function buildLeaderChangeBatch(
     voters: change.voters.map((voterId) => ({ voterId })),
     grantingVoters: change.grantingVoters.map((voterId) => ({ voterId })),
   });
-  return controlBatch(place, [{ type: ControlRecordType.LEADER_CHANGE, value }, ...voterRows(dynamicVoters)]);
+  return controlBatch(headerFields, [{ type: ControlRecordType.LEADER_CHANGE, value }, ...voterRows(dynamicVoters)]);
 }
 
 /** Builds the batch that records a new voter set. */
-export function buildVotersBatch(place: ControlBatchHeaderFields, voters: VotersRecord): Buffer {
-  return controlBatch(place, [votersRow(voters)]);
+export function buildVotersBatch(headerFields: ControlBatchHeaderFields, voters: VotersRecord): Buffer {
+  return controlBatch(headerFields, [votersRow(voters)]);
 }
 
 /** Builds the batch that records a kraft.version upgrade together with the voter set. */
-export function buildKraftUpgradeBatch(place: ControlBatchHeaderFields, dynamicVoters: DynamicVoters): Buffer {
-  return controlBatch(place, voterRows(dynamicVoters));
+export function buildKraftUpgradeBatch(headerFields: ControlBatchHeaderFields, dynamicVoters: DynamicVoters): Buffer {
+  return controlBatch(headerFields, voterRows(dynamicVoters));
 }
 
 function voterRows(dynamicVoters: DynamicVoters | null): ControlRow[] {
@@ -84,17 +84,20 @@ function votersRow(voters: VotersRecord): ControlRow {
 }
 
 export function buildSnapshotHeaderBatch(
-  place: ControlBatchHeaderFields,
+  headerFields: ControlBatchHeaderFields,
   lastContainedLogTimestamp: number,
   dynamicVoters: DynamicVoters | null,
 ): Buffer {
   const header = snapshotHeaderRecord.encodeToBuffer(0, { version: 0, lastContainedLogTimestamp });
-  return controlBatch(place, [{ type: ControlRecordType.SNAPSHOT_HEADER, value: header }, ...voterRows(dynamicVoters)]);
+  return controlBatch(headerFields, [
+    { type: ControlRecordType.SNAPSHOT_HEADER, value: header },
+    ...voterRows(dynamicVoters),
+  ]);
 }
 
-export function buildSnapshotFooterBatch(place: ControlBatchHeaderFields): Buffer {
+export function buildSnapshotFooterBatch(headerFields: ControlBatchHeaderFields): Buffer {
   const value = snapshotFooterRecord.encodeToBuffer(0, { version: 0 });
-  return controlBatch(place, [{ type: ControlRecordType.SNAPSHOT_FOOTER, value }]);
+  return controlBatch(headerFields, [{ type: ControlRecordType.SNAPSHOT_FOOTER, value }]);
 }
 
 type Found<T> = { readonly offset: number; readonly value: T };

@@ -9,7 +9,7 @@
 // before incrementing the epoch and thereby forcing a working leader to step down.
 
 import { assert } from '../../core/assert.ts';
-import { epochLimit } from './response-validator.ts';
+import { raftEpochLimit } from './response-validator.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type {
   BeginEpochRequest,
@@ -29,7 +29,7 @@ import { Unattached } from './roles/unattached.ts';
 /** An identical vote response within this interval is not journaled again. */
 const journalRepeatMs = 1000;
 
-export class Elections {
+export class ElectionHandler {
   readonly #core: QuorumCore;
   /** The voters for which a vote request has been journaled in the current role. */
   #journaledRequests: { readonly role: Prospective | Candidate; readonly voters: Set<number> } | null = null;
@@ -120,11 +120,11 @@ export class Elections {
   onBeginEpoch(token: ReplyToken, request: BeginEpochRequest): void {
     const error = this.#voterRequestError(request.epoch, request.leader, request);
     if (error === null) {
-      const isBack =
+      const isLeaderBack =
         this.#core.role.name === 'prospective' &&
         request.epoch === this.#core.epoch &&
         this.#core.leader === request.leader;
-      if (isBack) this.#core.becomeFollower(request.epoch, request.leader);
+      if (isLeaderBack) this.#core.becomeFollower(request.epoch, request.leader);
       else this.#core.observe(request.epoch, request.leader);
     }
     this.#replyEpoch(token, 'beginQuorumEpoch', error ?? 'NONE');
@@ -174,7 +174,7 @@ export class Elections {
     { voter, voterDirectory }: Pick<QuorumVoteRequest, 'voter' | 'voterDirectory'>,
   ): RaftError | null {
     if (epoch < this.#core.epoch) return 'FENCED_LEADER_EPOCH';
-    if (sender < 0 || sender === this.#core.self || epoch >= epochLimit) return 'INVALID_REQUEST';
+    if (sender < 0 || sender === this.#core.self || epoch >= raftEpochLimit) return 'INVALID_REQUEST';
     const { id, directoryId } = this.#core.selfKey;
     if (voter >= 0 && voter !== id) return 'INVALID_VOTER_KEY';
     if (voter >= 0 && voterDirectory !== null && voterDirectory !== directoryId) return 'INVALID_VOTER_KEY';

@@ -50,14 +50,19 @@ export class LeaderReplication {
     if (error === null && (request.fetchOffset < 0 || request.lastFetchedEpoch < 0)) error = 'INVALID_REQUEST';
     if (error !== null || role.name !== 'leader')
       return this.#core.replyFetchError(token, error ?? 'NOT_LEADER_OR_FOLLOWER');
-    const place = this.#compareLogs(request.fetchOffset, request.lastFetchedEpoch);
+    const logMatch = this.#compareLogs(request.fetchOffset, request.lastFetchedEpoch);
     const replica = { id: request.replica, directoryId: request.replicaDirectory };
-    role.noteFetch(replica, place === 'valid' ? request.fetchOffset : null, this.#core.log.endOffset, this.#core.nowMs);
+    role.noteFetch(
+      replica,
+      logMatch === 'valid' ? request.fetchOffset : null,
+      this.#core.log.endOffset,
+      this.#core.nowMs,
+    );
     // Complete any earlier parked fetch from the same replica. A replica has only one fetch in flight, so a new fetch
     // means that the replica has abandoned the earlier one.
     const replaced = role.takeDue((parked) => parked.request.replica === request.replica && request.replica >= 0);
     for (const fetch of replaced) this.#replyRecords(role, fetch);
-    if (place !== 'valid') return this.#replyMismatch(token, role, place);
+    if (logMatch !== 'valid') return this.#replyMismatch(token, role, logMatch);
     this.advanceCommitOffset(role);
     // This fetch may have committed the leader's own removal from the voters. In that case the leader has just resigned
     // and must reject the fetch.
@@ -131,10 +136,10 @@ export class LeaderReplication {
   #replyMismatch(
     token: ReplyToken,
     role: Leader,
-    place: { diverging: OffsetAndEpoch } | { snapshot: OffsetAndEpoch },
+    logMatch: { diverging: OffsetAndEpoch } | { snapshot: OffsetAndEpoch },
   ): void {
-    const divergingEpoch = 'diverging' in place ? place.diverging : null;
-    const snapshotId = 'snapshot' in place ? place.snapshot : null;
+    const divergingEpoch = 'diverging' in logMatch ? logMatch.diverging : null;
+    const snapshotId = 'snapshot' in logMatch ? logMatch.snapshot : null;
     const head = { api: 'fetch' as const, error: 'NONE' as const, epoch: role.epoch, leader: role.leader };
     const highWatermark = role.highWatermark ?? -1;
     this.#core.emit({

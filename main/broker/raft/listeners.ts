@@ -50,7 +50,7 @@ export class RaftListenerDispatcher<R> {
   }
 
   /** Runs one delivery round. Returns true if another round is needed. */
-  deliver(highWatermark: number | null, news: LeaderStatus): boolean {
+  deliver(highWatermark: number | null, status: LeaderStatus): boolean {
     let hasMore = false;
     for (const subscription of this.#subscriptions) {
       if (highWatermark !== null && subscription.nextOffset < highWatermark) {
@@ -60,7 +60,7 @@ export class RaftListenerDispatcher<R> {
         // instead of looping.
         hasMore ||= subscription.nextOffset > before && subscription.nextOffset < highWatermark;
       }
-      this.#announce(subscription, news);
+      this.#announce(subscription, status);
     }
     this.#decoded.clear();
     this.#lastRead = null;
@@ -123,14 +123,14 @@ export class RaftListenerDispatcher<R> {
     };
   }
 
-  #announce(subscription: Subscription<R>, news: LeaderStatus): void {
+  #announce(subscription: Subscription<R>, status: LeaderStatus): void {
     const { announced } = subscription;
-    if (announced !== null && announced.leaderId === news.leaderId && announced.epoch === news.epoch) return;
+    if (announced !== null && announced.leaderId === status.leaderId && announced.epoch === status.epoch) return;
     // Notify the listener that this node is the leader only after the listener has received the leader-change record,
     // and therefore every record of earlier epochs.
-    if (news.epochStartOffset !== null && subscription.nextOffset <= news.epochStartOffset) return;
-    const leaderId = news.leaderId === null ? null : toBrokerId(news.leaderId);
-    subscription.announced = { leaderId, epoch: toLeaderEpoch(news.epoch) };
+    if (status.epochStartOffset !== null && subscription.nextOffset <= status.epochStartOffset) return;
+    const leaderId = status.leaderId === null ? null : toBrokerId(status.leaderId);
+    subscription.announced = { leaderId, epoch: toLeaderEpoch(status.epoch) };
     subscription.listener.onLeaderChange(subscription.announced);
   }
 }

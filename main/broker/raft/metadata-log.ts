@@ -20,7 +20,7 @@ import { readControlBatch } from './control-batches.ts';
 import type { LogView } from './quorum-types.ts';
 import { snapshotTimestampMs, SnapshotStore } from './snapshots.ts';
 import type { VoterHistory } from './voter-history.ts';
-import { fromVotersRecord } from './voter-set.ts';
+import { voterSetFromRecord } from './voter-set.ts';
 
 const recoveryReadBytes = 1024 * 1024;
 
@@ -286,7 +286,7 @@ export function replayVoterRecords(
     const { kraftVersion, voters } = readControlBatch(batch);
     if (kraftVersion !== null) history.addKraftVersion(offset ?? kraftVersion.offset, kraftVersion.value);
     if (voters === null) continue;
-    history.addVoters(offset ?? voters.offset, fromVotersRecord(voters.value, listenerName));
+    history.addVoters(offset ?? voters.offset, voterSetFromRecord(voters.value, listenerName));
   }
   return nextOffset;
 }

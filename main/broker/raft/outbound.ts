@@ -30,7 +30,7 @@ import {
  * Sends one quorum request and converts its response. Resolves to null if the response has a top-level error or no
  * partition. Rejects if no response arrives or it is malformed.
  */
-export async function sendRequest(
+export async function sendRaftRequest(
   transport: RaftTransport,
   wire: RaftMessageContext,
   to: Voter,

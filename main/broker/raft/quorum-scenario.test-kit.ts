@@ -12,7 +12,7 @@ import type {
   QuorumResponse,
   QuorumRequest,
 } from './quorum-types.ts';
-import { Quorum } from './quorum.ts';
+import { QuorumStateMachine } from './quorum.ts';
 import { VoterHistory } from './voter-history.ts';
 import { VoterSet } from './voter-set.ts';
 
@@ -49,10 +49,10 @@ type Arguments = ReadonlyMap<string, string>;
 
 export class QuorumScenarioRunner {
   readonly #log = new EpochLog();
-  #quorum: Quorum | null = null;
+  #quorum: QuorumStateMachine | null = null;
   #nowMs = 0;
   #lastToken = 0;
-  #dice = 0;
+  #randomFraction = 0;
   /** When false, a flush completes only on the `flushed` command. */
   #isDiskQuick = true;
   #pendingFlush: { flush: number; endOffset: number } | null = null;
@@ -87,7 +87,7 @@ export class QuorumScenarioRunner {
         };
         return [];
       case 'dice':
-        this.#dice = Number(words[0]);
+        this.#randomFraction = Number(words[0]);
         return [];
       case 'slow-disk':
         this.#isDiskQuick = false;
@@ -121,7 +121,7 @@ export class QuorumScenarioRunner {
     }
   }
 
-  get #node(): Quorum {
+  get #node(): QuorumStateMachine {
     return present(this.#quorum, 'the node of the scenario');
   }
 
@@ -133,7 +133,7 @@ export class QuorumScenarioRunner {
 
   #start(): string[] {
     this.#pendingFlush = null;
-    this.#quorum = new Quorum({
+    this.#quorum = new QuorumStateMachine({
       self: this.#self,
       selfDirectory: null,
       voters: new VoterHistory(new VoterSet(this.#voters.map((id) => ({ id: toBrokerId(id), host: '', port: 0 })))),
@@ -149,7 +149,7 @@ export class QuorumScenarioRunner {
         retryBackoffMs: 20,
       },
       log: this.#log,
-      randomBelow: (limit) => Math.min(limit - 1, Math.floor(this.#dice * limit)),
+      randomBelow: (limit) => Math.min(limit - 1, Math.floor(this.#randomFraction * limit)),
       election: this.#persisted,
       nowMs: this.#nowMs,
     });

@@ -12,8 +12,8 @@
 
 import { unreachable } from '../../core/assert.ts';
 import { VoterChangeHandler } from './voter-changes.ts';
-import { ResponseValidator } from './response-validator.ts';
-import { Elections } from './elections.ts';
+import { RaftResponseValidator } from './response-validator.ts';
+import { ElectionHandler } from './elections.ts';
 import { FollowerReplication } from './follower-replication.ts';
 import { LeaderReplication } from './leader-replication.ts';
 import { QuorumCore, type QuorumOptions } from './quorum-core.ts';
@@ -21,21 +21,21 @@ import type { QuorumEffect, QuorumInput, QuorumResponse, QuorumRequest, ReplyTok
 import type { Prospective } from './roles/nominee.ts';
 import type { QuorumRole } from './roles/role.ts';
 
-export class Quorum {
+export class QuorumStateMachine {
   readonly #core: QuorumCore;
-  readonly #elections: Elections;
+  readonly #elections: ElectionHandler;
   readonly #changes: VoterChangeHandler;
   readonly #leading: LeaderReplication;
   readonly #following: FollowerReplication;
-  readonly #validator: ResponseValidator;
+  readonly #validator: RaftResponseValidator;
 
   constructor(options: QuorumOptions) {
     this.#core = new QuorumCore(options);
-    this.#elections = new Elections(this.#core);
+    this.#elections = new ElectionHandler(this.#core);
     this.#changes = new VoterChangeHandler(this.#core);
     this.#leading = new LeaderReplication(this.#core, this.#changes);
     this.#following = new FollowerReplication(this.#core, this.#changes);
-    this.#validator = new ResponseValidator(this.#core);
+    this.#validator = new RaftResponseValidator(this.#core);
   }
 
   get self(): number {

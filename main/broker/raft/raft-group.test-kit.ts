@@ -80,7 +80,7 @@ export type RaftGroupOptions = {
 const separator = '\u2502';
 
 /** Maps each byte to one character, so that any bytes round-trip as a string. */
-export const latinCodec: RecordCodec<string> = {
+export const latin1StringCodec: RecordCodec<string> = {
   encode: (record) => Buffer.from(record, 'latin1'),
   decode: (frame) => frame.toString('latin1'),
 };
@@ -230,7 +230,7 @@ export class RaftGroup {
       autoJoins: dynamic?.autoJoins ?? false,
       config: this.config,
       transport: this.#transport(nodeId),
-      codec: latinCodec,
+      codec: latin1StringCodec,
       journal: {
         record: (entry) => {
           this.journal.push({ nodeId, atMs: this.world.nowMs, entry });
@@ -281,10 +281,10 @@ export class RaftGroup {
   #format(disk: Disk, nodeId: number): void {
     const directory = `${this.#directories.get(nodeId) ?? '/data'}/__cluster_metadata-0`;
     if (disk.exists(directory) || nodeId > this.#options.voterCount || this.#replacedDisks.has(nodeId)) return;
-    const place = { baseOffset: 0, epoch: 0, timestampMs: 1 };
+    const headerFields = { baseOffset: 0, epoch: 0, timestampMs: 1 };
     const voters = toVotersRecord(new VoterSet(this.voters.map(({ id }) => this.voterOf(id))));
-    const header = buildSnapshotHeaderBatch(place, 0, { kraftVersion: 1, voters });
-    const bytes = Buffer.concat([header, buildSnapshotFooterBatch({ ...place, baseOffset: 3 })]);
+    const header = buildSnapshotHeaderBatch(headerFields, 0, { kraftVersion: 1, voters });
+    const bytes = Buffer.concat([header, buildSnapshotFooterBatch({ ...headerFields, baseOffset: 3 })]);
     disk.makeDirectory(directory);
     disk.writeFileAtomic(`${directory}/00000000000000000000-0000000000.checkpoint`, bytes);
   }

@@ -275,7 +275,7 @@ describe('appends', () => {
 
 describe('a metadata log at kraft.version 1', () => {
   it('takes its voters from the log instead of the configuration, and preserves kraft.version on disk', async () => {
-    const place = { baseOffset: 0, epoch: 0, timestampMs: 1 };
+    const headerFields = { baseOffset: 0, epoch: 0, timestampMs: 1 };
     const directory = '/data/__cluster_metadata-0';
     const group: RaftGroup = new RaftGroup({
       seed: 19,
@@ -285,8 +285,8 @@ describe('a metadata log at kraft.version 1', () => {
         const endpoints = [{ name: 'CONTROLLER', host: 'elsewhere', port: 1 }];
         const kRaftVersionFeature = { minSupportedVersion: 0, maxSupportedVersion: 1 };
         const voters = [{ voterId: 1, voterDirectoryId, endpoints, kRaftVersionFeature }];
-        const header = buildSnapshotHeaderBatch(place, 0, { kraftVersion: 1, voters: { version: 0, voters } });
-        const bytes = Buffer.concat([header, buildSnapshotFooterBatch({ ...place, baseOffset: 3 })]);
+        const header = buildSnapshotHeaderBatch(headerFields, 0, { kraftVersion: 1, voters: { version: 0, voters } });
+        const bytes = Buffer.concat([header, buildSnapshotFooterBatch({ ...headerFields, baseOffset: 3 })]);
         disk.makeDirectory(directory);
         disk.writeFileAtomic(`${directory}/00000000000000000000-0000000000.checkpoint`, bytes);
       },
@@ -318,9 +318,9 @@ describe('the journal', () => {
     await group.world.runFor(10_000);
     const entries = group.journal.slice(before).map(({ entry }) => entry);
     const elections = entries.filter(({ kind }) => kind === 'quorum.prospective').length;
-    const asked = entries.filter(({ kind }) => kind === 'quorum.voteAsked').length;
+    const voteRequestCount = entries.filter(({ kind }) => kind === 'quorum.voteAsked').length;
     expect(elections).toBeGreaterThan(0);
-    expect(asked).toBe(2 * elections);
+    expect(voteRequestCount).toBe(2 * elections);
   });
 });
 

@@ -26,9 +26,9 @@ import { validateKraftUpgrade } from './kraft-upgrade.ts';
 import { RaftListenerDispatcher, type LeaderStatus } from './listeners.ts';
 import { MetadataLog, replayVoterRecords } from './metadata-log.ts';
 import { NodeAddresses } from './node-addresses.ts';
-import { sendRequest } from './outbound.ts';
+import { sendRaftRequest } from './outbound.ts';
 import type { QuorumEffect, ElectionState, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
-import { Quorum } from './quorum.ts';
+import { QuorumStateMachine } from './quorum.ts';
 import { RaftRequestHandlers, type RaftRequestDependencies } from './requests.ts';
 import type { QuorumRole } from './roles/role.ts';
 import { SnapshotPolicy } from './snapshot-policy.ts';
@@ -47,7 +47,7 @@ export class RaftNode<R> {
   readonly requests: RaftRequestHandlers;
   readonly #options: RaftNodeOptions<R>;
   readonly #log: MetadataLog;
-  readonly #quorum: Quorum;
+  readonly #quorum: QuorumStateMachine;
   readonly #voterHistory: VoterHistory;
   readonly #timeouts: AdaptiveTimeouts;
   readonly #addresses: NodeAddresses;
@@ -85,7 +85,7 @@ export class RaftNode<R> {
     const timeouts = new AdaptiveTimeouts(config);
     this.#timeouts = timeouts;
     this.#addresses = new NodeAddresses(options, this.#voterHistory);
-    this.#quorum = new Quorum({
+    this.#quorum = new QuorumStateMachine({
       self: this.nodeId,
       selfDirectory: options.directoryId,
       voters: this.#voterHistory,
@@ -218,7 +218,9 @@ export class RaftNode<R> {
     assert(upgrade.kind !== 'refused', 'an upgrade of kraft.version that was refused');
     if (upgrade.kind === 'unchanged') return;
     const voters = toVotersRecord(upgrade.voters);
-    this.#guard(() => this.#appendControl(epoch, (place) => buildKraftUpgradeBatch(place, { kraftVersion, voters })));
+    this.#guard(() =>
+      this.#appendControl(epoch, (headerFields) => buildKraftUpgradeBatch(headerFields, { kraftVersion, voters })),
+    );
   }
 
   #requireLeader(epoch: LeaderEpoch): QuorumRole & { name: 'leader' } {
@@ -438,7 +440,9 @@ export class RaftNode<R> {
   }
 
   #appendLeaderChange(effect: QuorumEffect & { type: 'appendLeaderChange' }): void {
-    this.#appendControl(effect.epoch, (place) => buildLeaderChangeBatch(place, effect, this.#votersToWrite()));
+    this.#appendControl(effect.epoch, (headerFields) =>
+      buildLeaderChangeBatch(headerFields, effect, this.#votersToWrite()),
+    );
   }
 
   /**
@@ -451,17 +455,17 @@ export class RaftNode<R> {
     const { own } = this.#addresses;
     if (kraftVersion === 0 || lastEntry === null) return null;
     const listed = last.get(this.nodeId);
-    const isTrue = own === null || listed === null || isSameVoter(listed, own);
-    if (lastEntry.offset >= 0 && isTrue) return null;
+    const isOwnEntryCurrent = own === null || listed === null || isSameVoter(listed, own);
+    if (lastEntry.offset >= 0 && isOwnEntryCurrent) return null;
     const voters = (own === null ? null : last.withUpdatedVoter(own)) ?? last;
     return { kraftVersion, voters: toVotersRecord(voters) };
   }
 
   #appendVoters({ epoch, voters }: QuorumEffect & { type: 'appendVoters' }): void {
-    this.#appendControl(epoch, (place) => buildVotersBatch(place, toVotersRecord(voters)));
+    this.#appendControl(epoch, (headerFields) => buildVotersBatch(headerFields, toVotersRecord(voters)));
   }
 
-  #appendControl(epoch: number, build: (place: ControlBatchHeaderFields) => Buffer): void {
+  #appendControl(epoch: number, build: (headerFields: ControlBatchHeaderFields) => Buffer): void {
     const timestampMs = this.#options.runtime.clock.wallMs();
     const batch = build({ baseOffset: this.#log.endOffset, epoch, timestampMs });
     this.#log.appendAsLeader(batch, epoch);
@@ -496,8 +500,8 @@ export class RaftNode<R> {
     this.#journalTimeoutChange(this.#timeouts.noteWait(ms, this.#options.runtime.clock.monotonicMs()));
   }
 
-  #journalTimeoutChange(fitted: TimeoutChange | null): void {
-    if (fitted !== null) this.#options.journal.record({ kind: 'quorum.timeoutsFitted', ...fitted });
+  #journalTimeoutChange(change: TimeoutChange | null): void {
+    if (change !== null) this.#options.journal.record({ kind: 'quorum.timeoutsFitted', ...change });
   }
 
   #commit(offset: number): void {
@@ -509,7 +513,7 @@ export class RaftNode<R> {
     const voter = request.api === 'apiVersions' ? request.voter : present(this.#addresses.of(to), `node ${to}`);
     const { clock } = this.#options.runtime;
     const dueMs = clock.monotonicMs() + (request.api === 'fetch' ? request.maxWaitMs : 0);
-    sendRequest(this.#options.transport, this.#wire, voter, request)
+    sendRaftRequest(this.#options.transport, this.#wire, voter, request)
       // Connection failures, timeouts and malformed responses all become a `failed` input, and the quorum retries.
       .catch(() => null)
       .then((response) => {

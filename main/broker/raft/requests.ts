@@ -27,19 +27,24 @@ import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { MetadataLog } from './metadata-log.ts';
 import type { VoterChangeResponse, QuorumResponse, QuorumRequest } from './quorum-types.ts';
-import type { Quorum } from './quorum.ts';
+import type { QuorumStateMachine } from './quorum.ts';
 import type { Leader, ReplicaProgress } from './roles/leader.ts';
-import { parseAddVoter, parseRemoveVoter, parseUpdateVoter, type VoterChangeContext } from './voter-messages.ts';
+import {
+  parseAddVoterRequest,
+  parseRemoveVoterRequest,
+  parseUpdateVoterRequest,
+  type VoterChangeContext,
+} from './voter-messages.ts';
 import {
   buildQuorumEpochResponse,
   buildFetchResponse,
   buildFetchSnapshotResponse,
-  parseBeginQuorumEpoch,
-  parseEndQuorumEpoch,
-  parseFetch,
-  parseFetchSnapshot,
-  parseVote,
-  toErrorCode,
+  parseBeginQuorumEpochRequest,
+  parseEndQuorumEpochRequest,
+  parseFetchRequest,
+  parseFetchSnapshotRequest,
+  parseVoteRequest,
+  raftErrorToCode,
   buildVoteResponse,
   type ParsedRequest,
   type RaftMessageContext,
@@ -49,7 +54,7 @@ export type HandlerResult<T> = Writable<T> | Promise<Writable<T>>;
 
 /** The parts of the RaftNode that the handlers use. */
 export type RaftRequestDependencies = {
-  readonly quorum: Quorum;
+  readonly quorum: QuorumStateMachine;
   readonly log: MetadataLog;
   readonly clock: Clock;
   readonly isClosed: () => boolean;
@@ -83,7 +88,7 @@ export class RaftRequestHandlers {
 
   vote(request: VoteRequest): HandlerResult<VoteResponse> {
     const wire = this.#wire;
-    const parsed = parseVote(wire, request);
+    const parsed = parseVoteRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const refused = (code: number): Writable<VoteResponse> =>
       buildVoteResponse(wire, { ...this.#refused(code), granted: false });
@@ -94,20 +99,20 @@ export class RaftRequestHandlers {
 
   beginQuorumEpoch(request: BeginQuorumEpochRequest): HandlerResult<BeginQuorumEpochResponse> {
     this.#noteLeader(request);
-    const parsed = parseBeginQuorumEpoch(this.#wire, request);
+    const parsed = parseBeginQuorumEpochRequest(this.#wire, request);
     return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#handleEpochRequest(parsed);
   }
 
   endQuorumEpoch(request: EndQuorumEpochRequest): HandlerResult<EndQuorumEpochResponse> {
     this.#noteLeader(request);
-    const parsed = parseEndQuorumEpoch(this.#wire, request);
+    const parsed = parseEndQuorumEpochRequest(this.#wire, request);
     return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#handleEpochRequest(parsed);
   }
 
   /** Handles a Fetch of the metadata log. The response may be delayed by up to the request's maxWaitMs. */
   fetch(request: FetchRequest): HandlerResult<FetchResponse> {
     const wire = this.#wire;
-    const parsed = parseFetch(wire, request);
+    const parsed = parseFetchRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const { log } = this.#host;
     const nothing = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
@@ -121,7 +126,7 @@ export class RaftRequestHandlers {
 
   fetchSnapshot(request: FetchSnapshotRequest): HandlerResult<FetchSnapshotResponse> {
     const wire = this.#wire;
-    const parsed = parseFetchSnapshot(wire, request);
+    const parsed = parseFetchSnapshotRequest(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const bytesMax = Math.max(0, request.maxBytes);
     const refused = (code: number): Writable<FetchSnapshotResponse> => {
@@ -185,23 +190,23 @@ export class RaftRequestHandlers {
       errorCode,
       currentLeader: this.#currentLeader(),
     });
-    const parsed = parseUpdateVoter(this.#wire, request);
+    const parsed = parseUpdateVoterRequest(this.#wire, request);
     if ('errorCode' in parsed) return respond(this.#leaderErrorCode(request) ?? parsed.errorCode);
     return this.#change(
       parsed.request,
-      ({ error }) => respond(toErrorCode(error)),
+      ({ error }) => respond(raftErrorToCode(error)),
       () => respond(ErrorCode.BROKER_NOT_AVAILABLE),
     );
   }
 
   /** Adds a voter (KIP-853). The response may be delayed until the new voter set is committed. */
   addRaftVoter(request: AddRaftVoterRequest): HandlerResult<AddRaftVoterResponse> {
-    const parsed = parseAddVoter(this.#changeContext(), request);
+    const parsed = parseAddVoterRequest(this.#changeContext(), request);
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.request);
   }
 
   removeRaftVoter(request: RemoveRaftVoterRequest): HandlerResult<RemoveRaftVoterResponse> {
-    const parsed = parseRemoveVoter(this.#changeContext(), request);
+    const parsed = parseRemoveVoterRequest(this.#changeContext(), request);
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.request);
   }
 
@@ -213,7 +218,7 @@ export class RaftRequestHandlers {
     const unavailable = { errorCode: ErrorCode.BROKER_NOT_AVAILABLE, errorMessage: null };
     return this.#change(
       request,
-      ({ error, message }) => ({ errorCode: toErrorCode(error), errorMessage: message }),
+      ({ error, message }) => ({ errorCode: raftErrorToCode(error), errorMessage: message }),
       () => unavailable,
     );
   }

@@ -13,10 +13,10 @@ import type { QuorumResponse } from './quorum-types.ts';
  * Epochs at or above this limit are rejected. It is far above any realistic number of elections and well below the
  * int32 maximum, where the epoch could no longer be incremented.
  */
-export const epochLimit = 2 ** 30;
+export const raftEpochLimit = 2 ** 30;
 const repeatsUntilAccepted = 10;
 
-export class ResponseValidator {
+export class RaftResponseValidator {
   readonly #core: QuorumCore;
   readonly #claims = new Map<number, { readonly claim: string; readonly times: number }>();
 
@@ -26,7 +26,7 @@ export class ResponseValidator {
 
   /** Returns true if the response must be ignored. */
   has(from: number, response: Exclude<QuorumResponse, { readonly api: 'apiVersions' }>): boolean {
-    if (response.epoch >= epochLimit) return true;
+    if (response.epoch >= raftEpochLimit) return true;
     const claim = this.#otherLeader(from, response.epoch, response.leader) ?? this.#misplacedRecords(response);
     if (claim === null) {
       this.#claims.delete(from);

@@ -43,12 +43,14 @@ export type SnapshotContents<R> = {
 /** Encodes a complete snapshot file. `bootstrap.checkpoint` has the same format. */
 export function encodeSnapshot<R>(epoch: number, contents: SnapshotContents<R>, codec: RecordCodec<R>): Buffer {
   const { timestampMs, batchBytesMax } = contents;
-  const place = (baseOffset: number): { baseOffset: number; epoch: number; timestampMs: number } => ({
+  const headerFields = (baseOffset: number): { baseOffset: number; epoch: number; timestampMs: number } => ({
     baseOffset,
     epoch,
     timestampMs,
   });
-  const chunks = [buildSnapshotHeaderBatch(place(0), contents.lastContainedLogTimestampMs, contents.dynamicVoters)];
+  const chunks = [
+    buildSnapshotHeaderBatch(headerFields(0), contents.lastContainedLogTimestampMs, contents.dynamicVoters),
+  ];
   let nextOffset = contents.dynamicVoters === null ? 1 : 3;
   let builder: BatchBuilder | null = null;
   const closeBatch = (): void => {
@@ -65,7 +67,7 @@ export function encodeSnapshot<R>(epoch: number, contents: SnapshotContents<R>, 
     builder.append(row);
   }
   closeBatch();
-  chunks.push(buildSnapshotFooterBatch(place(nextOffset)));
+  chunks.push(buildSnapshotFooterBatch(headerFields(nextOffset)));
   return Buffer.concat(chunks);
 }
 

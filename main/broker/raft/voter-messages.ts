@@ -22,7 +22,7 @@ import type {
   UpdateVoterRequest,
   KraftVersionsResponse,
 } from './quorum-types.ts';
-import { directoryIdOrNull, fromErrorCode, leaderIdOrNull, type RaftMessageContext } from './wire-messages.ts';
+import { directoryIdOrNull, raftErrorFromCode, leaderIdOrNull, type RaftMessageContext } from './wire-messages.ts';
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
 export type ParsedVoterChange<A> =
@@ -47,7 +47,7 @@ function refusal(
 
 const invalid = (errorMessage: string | null) => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
 
-export function parseAddVoter(
+export function parseAddVoterRequest(
   context: VoterChangeContext,
   request: AddRaftVoterRequest,
 ): ParsedVoterChange<AddVoterRequest> {
@@ -66,7 +66,7 @@ export function parseAddVoter(
   return { request: { api: 'addVoter', voter, ackWhenCommitted } };
 }
 
-export function parseRemoveVoter(
+export function parseRemoveVoterRequest(
   context: VoterChangeContext,
   request: RemoveRaftVoterRequest,
 ): ParsedVoterChange<RemoveVoterRequest> {
@@ -79,7 +79,7 @@ export function parseRemoveVoter(
   return { request: { api: 'removeVoter', voter: { id: request.voterId, directoryId } } };
 }
 
-export function parseUpdateVoter(
+export function parseUpdateVoterRequest(
   wire: RaftMessageContext,
   request: UpdateRaftVoterRequest,
 ): ParsedVoterChange<UpdateVoterRequest> {
@@ -149,14 +149,14 @@ export function parseVoterChangeResponse(
   response: AddRaftVoterResponse | RemoveRaftVoterResponse,
 ): VoterChangeResponse {
   const { errorCode, errorMessage: message } = response;
-  return { api, error: fromErrorCode(errorCode), message, epoch: -1, leader: null };
+  return { api, error: raftErrorFromCode(errorCode), message, epoch: -1, leader: null };
 }
 
 export function parseUpdateVoterResponse(response: UpdateRaftVoterResponse): VoterChangeResponse {
   const { leaderEpoch: epoch, leaderId } = response.currentLeader;
   return {
     api: 'updateVoter',
-    error: fromErrorCode(response.errorCode),
+    error: raftErrorFromCode(response.errorCode),
     message: null,
     epoch,
     leader: leaderIdOrNull(leaderId),
@@ -166,5 +166,5 @@ export function parseUpdateVoterResponse(response: UpdateRaftVoterResponse): Vot
 export function parseVersionsResponse(response: ApiVersionsResponse): KraftVersionsResponse {
   const feature = response.supportedFeatures.find(({ name }) => name === 'kraft.version');
   const kraftVersions = feature === undefined ? null : { min: feature.minVersion, max: feature.maxVersion };
-  return { api: 'apiVersions', error: fromErrorCode(response.errorCode), kraftVersions, epoch: -1, leader: null };
+  return { api: 'apiVersions', error: raftErrorFromCode(response.errorCode), kraftVersions, epoch: -1, leader: null };
 }

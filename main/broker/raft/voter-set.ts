@@ -121,7 +121,7 @@ export function toVotersRecord(voters: VoterSet): VotersRecord {
 /**
  * Builds a voter set from a record. Each voter's address is its `listenerName` endpoint, or else its first endpoint.
  */
-export function fromVotersRecord(record: VotersRecord, listenerName: string): VoterSet {
+export function voterSetFromRecord(record: VotersRecord, listenerName: string): VoterSet {
   return new VoterSet(
     record.voters.map(({ voterId, voterDirectoryId, endpoints, kRaftVersionFeature }) => {
       const endpoint = endpoints.find(({ name }) => name === listenerName) ?? endpoints[0];

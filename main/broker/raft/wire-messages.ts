@@ -66,11 +66,11 @@ const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
 };
 const errorOfCode = new Map(Object.entries(codeOf).map(([name, code]) => [code, name as RaftError]));
 
-export function toErrorCode(error: RaftError): number {
+export function raftErrorToCode(error: RaftError): number {
   return error === 'OTHER' ? ErrorCode.UNKNOWN_SERVER_ERROR : codeOf[error];
 }
 
-export function fromErrorCode(code: number): RaftError {
+export function raftErrorFromCode(code: number): RaftError {
   return errorOfCode.get(code) ?? 'OTHER';
 }
 
@@ -105,7 +105,7 @@ function onlyPartition<P extends Indexed>(
   return { partition };
 }
 
-export function parseVote(context: RaftMessageContext, request: VoteRequest): ParsedRequest<QuorumVoteRequest> {
+export function parseVoteRequest(context: RaftMessageContext, request: VoteRequest): ParsedRequest<QuorumVoteRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { replicaEpoch: epoch, replicaId: candidate, lastOffsetEpoch, lastOffset, preVote } = found.partition;
@@ -121,7 +121,7 @@ export function parseVote(context: RaftMessageContext, request: VoteRequest): Pa
   return { request: { api: 'vote', epoch, ...keys, lastEpoch: lastOffsetEpoch, lastOffset, preVote } };
 }
 
-export function parseBeginQuorumEpoch(
+export function parseBeginQuorumEpochRequest(
   context: RaftMessageContext,
   request: BeginQuorumEpochRequest,
 ): ParsedRequest<BeginEpochRequest> {
@@ -132,7 +132,7 @@ export function parseBeginQuorumEpoch(
   return { request: { api: 'beginQuorumEpoch', epoch, leader, voter: request.voterId, voterDirectory } };
 }
 
-export function parseEndQuorumEpoch(
+export function parseEndQuorumEpochRequest(
   context: RaftMessageContext,
   request: EndQuorumEpochRequest,
 ): ParsedRequest<EndEpochRequest> {
@@ -144,7 +144,10 @@ export function parseEndQuorumEpoch(
   return { request: { api: 'endQuorumEpoch', epoch, leader, preferredCandidates: preferred } };
 }
 
-export function parseFetch(context: RaftMessageContext, request: FetchRequest): ParsedRequest<QuorumFetchRequest> {
+export function parseFetchRequest(
+  context: RaftMessageContext,
+  request: FetchRequest,
+): ParsedRequest<QuorumFetchRequest> {
   const byName = request.topics.map(({ topic, topicId, partitions }) => ({
     topicName: topic === '' && topicId === metadataTopicId ? metadataTopicName : topic,
     partitions: partitions.map((partition) => ({ ...partition, partitionIndex: partition.partition })),
@@ -163,7 +166,7 @@ export function parseFetch(context: RaftMessageContext, request: FetchRequest): 
   return { request: { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs } };
 }
 
-export function parseFetchSnapshot(
+export function parseFetchSnapshotRequest(
   context: RaftMessageContext,
   request: FetchSnapshotRequest,
 ): ParsedRequest<QuorumSnapshotRequest> {
@@ -194,7 +197,7 @@ type Head = { readonly error: RaftError; readonly epoch: number; readonly leader
 
 export function buildVoteResponse(context: RaftMessageContext, response: Head & { granted: boolean; code?: number }) {
   const { epoch: leaderEpoch, leader, granted: voteGranted } = response;
-  const errorCode = response.code ?? toErrorCode(response.error);
+  const errorCode = response.code ?? raftErrorToCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch, voteGranted };
   return {
     errorCode: ErrorCode.NONE,
@@ -205,7 +208,7 @@ export function buildVoteResponse(context: RaftMessageContext, response: Head & 
 
 export function buildQuorumEpochResponse(context: RaftMessageContext, response: Head & { code?: number }) {
   const { epoch: leaderEpoch, leader } = response;
-  const errorCode = response.code ?? toErrorCode(response.error);
+  const errorCode = response.code ?? raftErrorToCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch };
   return {
     errorCode: ErrorCode.NONE,
@@ -222,7 +225,7 @@ export function buildFetchResponse(
   const { epoch: leaderEpoch, leader, divergingEpoch, snapshotId } = response;
   const partition = {
     partitionIndex: 0,
-    errorCode: response.code ?? toErrorCode(response.error),
+    errorCode: response.code ?? raftErrorToCode(response.error),
     highWatermark: response.highWatermark,
     logStartOffset,
     currentLeader: { leaderId: leader ?? -1, leaderEpoch },
@@ -248,7 +251,7 @@ export function buildFetchSnapshotResponse(
   const { epoch: leaderEpoch, leader, snapshotId, position, sizeBytes: size } = response;
   const partition = {
     index: 0,
-    errorCode: response.code ?? toErrorCode(response.error),
+    errorCode: response.code ?? raftErrorToCode(response.error),
     snapshotId: { endOffset: snapshotId.offset, epoch: snapshotId.epoch },
     currentLeader: { leaderId: leader ?? -1, leaderEpoch },
     size,
@@ -357,7 +360,7 @@ export function parseVoteResponse(response: VoteResponse): QuorumVoteResponse | 
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, leaderEpoch: epoch, leaderId, voteGranted: granted } = partition;
-  return { api: 'vote', error: fromErrorCode(errorCode), epoch, leader: leaderIdOrNull(leaderId), granted };
+  return { api: 'vote', error: raftErrorFromCode(errorCode), epoch, leader: leaderIdOrNull(leaderId), granted };
 }
 
 export function parseEpochResponse(
@@ -367,7 +370,7 @@ export function parseEpochResponse(
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, leaderEpoch: epoch, leaderId } = partition;
-  return { api, error: fromErrorCode(errorCode), epoch, leader: leaderIdOrNull(leaderId) };
+  return { api, error: raftErrorFromCode(errorCode), epoch, leader: leaderIdOrNull(leaderId) };
 }
 
 export function parseFetchResponse(response: FetchResponse): QuorumFetchResponse | null {
@@ -376,7 +379,7 @@ export function parseFetchResponse(response: FetchResponse): QuorumFetchResponse
   const { errorCode, currentLeader, highWatermark, divergingEpoch, snapshotId } = partition;
   return {
     api: 'fetch',
-    error: fromErrorCode(errorCode),
+    error: raftErrorFromCode(errorCode),
     epoch: currentLeader.leaderEpoch,
     leader: leaderIdOrNull(currentLeader.leaderId),
     highWatermark,
@@ -408,7 +411,7 @@ export function parseFetchSnapshotResponse(response: FetchSnapshotResponse): Quo
   const { errorCode, currentLeader, snapshotId, size: sizeBytes, position, unalignedRecords } = partition;
   return {
     api: 'fetchSnapshot',
-    error: fromErrorCode(errorCode),
+    error: raftErrorFromCode(errorCode),
     epoch: currentLeader.leaderEpoch,
     leader: leaderIdOrNull(currentLeader.leaderId),
     snapshotId: { offset: snapshotId.endOffset, epoch: snapshotId.epoch },

@@ -42,16 +42,16 @@ export function attemptControllerRequest<Q, P>(
     isSent = true;
     return request;
   };
-  const unanswered = (): Outcome<P> => ({ kind: isSent ? 'unknown' : 'not-sent' });
+  const outcomeWithoutResponse = (): Outcome<P> => ({ kind: isSent ? 'unknown' : 'not-sent' });
   const outcome = lane.send(leaderId, api, body, { timeoutMs }).then(
     (response): Outcome<P> => (isNotController(response) ? { kind: 'not-sent' } : { kind: 'answered', response }),
     (error: unknown) => {
-      if (error instanceof NetworkError) return unanswered();
+      if (error instanceof NetworkError) return outcomeWithoutResponse();
       throw error;
     },
   );
   const giveUp = (): Outcome<P> => {
-    const known = unanswered();
+    const known = outcomeWithoutResponse();
     // Close the connection, so that the abandoned request cannot be sent later and its late response cannot be mistaken
     // for the response to the next request.
     lane.close(leaderId);

@@ -86,7 +86,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
     attemptTimeout: (leftMs: number) => number,
   ): Promise<P> {
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    let mayBeDone = false;
+    let mayHaveBeenApplied = false;
     for (;;) {
       const lane = await lanesOfKind.take(deadlineMs);
       const leftMs = deadlineMs - clock.monotonicMs();
@@ -94,27 +94,29 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
         try {
           if (leftMs > 0) {
             const formerLeaderTimeoutMs = isRepeatable ? 0 : options.formerLeaderTimeoutMs;
-            const terms = {
+            const sendOptions = {
               lane,
               request,
               timeoutMs: attemptTimeout(leftMs),
               formerLeaderTimeoutMs,
             };
-            const outcome = await attemptControllerRequest(options, api, terms);
+            const outcome = await attemptControllerRequest(options, api, sendOptions);
             if (outcome.kind === 'answered') return outcome.response;
-            mayBeDone ||= outcome.kind === 'unknown';
+            mayHaveBeenApplied ||= outcome.kind === 'unknown';
           }
         } finally {
           lanesOfKind.release(lane);
         }
       }
-      if (mayBeDone && !isRepeatable) {
+      if (mayHaveBeenApplied && !isRepeatable) {
         throw new ControllerUnavailableError(
           `The controller did not answer ${apiName}. The request may have been carried out.`,
         );
       }
       if (clock.monotonicMs() + backoffMs >= deadlineMs) {
-        const known = mayBeDone ? 'The request may have been carried out.' : 'The request was not carried out.';
+        const known = mayHaveBeenApplied
+          ? 'The request may have been carried out.'
+          : 'The request was not carried out.';
         throw new ControllerUnavailableError(`No controller answered ${apiName} within ${timeoutMs} ms. ${known}`);
       }
       await pause(clock, backoffMs);
@@ -122,17 +124,17 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
   }
 
   function send<Q, P>(api: Api<Q, P>, request: Writable<Q>, { timeoutMs }: ControllerSendOptions): Promise<P> {
-    const terms = { apiName: api.name, timeoutMs, isRepeatable: true };
-    return sendOver(forBroker, api, request, terms, (leftMs) => Math.min(leftMs, responseTimeoutMs));
+    const sendOptions = { apiName: api.name, timeoutMs, isRepeatable: true };
+    return sendOver(forBroker, api, request, sendOptions, (leftMs) => Math.min(leftMs, responseTimeoutMs));
   }
 
-  async function forward(context: RequestContext, terms: ControllerForwardOptions): Promise<Buffer> {
+  async function forward(context: RequestContext, sendOptions: ControllerForwardOptions): Promise<Buffer> {
     const envelope = {
       requestData: context.requestFrame,
       requestPrincipal: principalBytes(context.principal, context.isByToken === true),
       clientHostAddress: addressToBytes(context.clientAddress),
     };
-    const response = await sendOver(forClients, envelopeApi, envelope, terms, () => responseTimeoutMs);
+    const response = await sendOver(forClients, envelopeApi, envelope, sendOptions, () => responseTimeoutMs);
     if (response.errorCode !== ErrorCode.NONE || response.responseData === null) {
       throw new ControllerUnavailableError(`the controller refused the envelope with error ${response.errorCode}`);
     }

@@ -21,7 +21,7 @@ type Assignment = {
   readonly onAccepted: () => void;
 };
 
-export type DirectoryAssignmentsOptions = {
+export type DirectoryAssignmentSenderOptions = {
   readonly clock: Clock;
   readonly channel: ControllerChannel;
   readonly nodeId: number;
@@ -34,8 +34,8 @@ const assignmentsPerRequestMax = 2250;
 const retryMs = 500;
 const requestTimeoutMs = 10_000;
 
-export class DirectoryAssignments implements Assignments {
-  readonly #options: DirectoryAssignmentsOptions;
+export class DirectoryAssignmentSender implements Assignments {
+  readonly #options: DirectoryAssignmentSenderOptions;
   /**
    * The latest directory assignment of each replica that has not been sent to the controller yet. The map has at most
    * one entry per replica.
@@ -45,7 +45,7 @@ export class DirectoryAssignments implements Assignments {
   #timer: Timer | null = null;
   #isClosed = false;
 
-  constructor(options: DirectoryAssignmentsOptions) {
+  constructor(options: DirectoryAssignmentSenderOptions) {
     this.#options = options;
   }
 

@@ -49,7 +49,7 @@ export type BrokerLifecycleOptions = {
 };
 
 const registrationRetryMs = 100;
-const hurriedHeartbeatMs = 50;
+const fastHeartbeatMs = 50;
 const retriableRegistrationErrors: ReadonlySet<number> = new Set([
   ErrorCode.DUPLICATE_BROKER_REGISTRATION,
   ErrorCode.REQUEST_TIMED_OUT,
@@ -254,7 +254,7 @@ export class BrokerLifecycle {
     const { clock, heartbeatIntervalMs } = this.#options;
     const nowMs = clock.monotonicMs();
     const isWaiting = this.#phase === 'stopping' || (this.#phase === 'fenced' && this.#isReadyToUnfence);
-    if (response === null || isWaiting) return nowMs + Math.min(heartbeatIntervalMs, hurriedHeartbeatMs);
+    if (response === null || isWaiting) return nowMs + Math.min(heartbeatIntervalMs, fastHeartbeatMs);
     return nextAlignedTickMs(nowMs, heartbeatIntervalMs);
   }
 

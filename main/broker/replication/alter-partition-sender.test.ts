@@ -7,7 +7,7 @@ import { AlterPartitionSender, type IsrChangeProposer } from './alter-partition-
 test('splits thousands of ISR changes into sequential requests of at most 1000 each', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const topicId = toTopicId('AAAAAAAAAAAAAAAAAAAAAQ');
-  const asked: number[][] = [];
+  const requested: number[][] = [];
   const done: number[] = [];
   const sender = new AlterPartitionSender({
     nodeId: toBrokerId(1),
@@ -17,8 +17,8 @@ test('splits thousands of ISR changes into sequential requests of at most 1000 e
     channel: {
       alterPartition: ({ topics }) => {
         const partitions = topics.flatMap((topic) => topic.partitions);
-        asked.push(partitions.map(({ partitionIndex }) => partitionIndex));
-        const answers = partitions.map(({ partitionIndex, leaderEpoch }) => ({
+        requested.push(partitions.map(({ partitionIndex }) => partitionIndex));
+        const responses = partitions.map(({ partitionIndex, leaderEpoch }) => ({
           partitionIndex,
           errorCode: ErrorCode.NONE,
           leaderId: 1,
@@ -27,8 +27,8 @@ test('splits thousands of ISR changes into sequential requests of at most 1000 e
           leaderRecoveryState: 0,
           partitionEpoch: 2,
         }));
-        const answer = { throttleTimeMs: 0, errorCode: ErrorCode.NONE, topics: [{ topicId, partitions: answers }] };
-        return Promise.resolve(answer);
+        const response = { throttleTimeMs: 0, errorCode: ErrorCode.NONE, topics: [{ topicId, partitions: responses }] };
+        return Promise.resolve(response);
       },
     },
   });
@@ -44,6 +44,6 @@ test('splits thousands of ISR changes into sequential requests of at most 1000 e
     sender.submit({ partition, proposal, ...epochs, inSyncReplicas: [{ brokerId: toBrokerId(2), brokerEpoch: 3 }] });
   }
   await world.runFor(10);
-  expect(asked.map(({ length }) => length)).toEqual([1000, 1000, 500]);
+  expect(requested.map(({ length }) => length)).toEqual([1000, 1000, 500]);
   expect(done).toEqual(Array.from({ length: 2500 }, (_, index) => index));
 });

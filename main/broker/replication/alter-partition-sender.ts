@@ -16,14 +16,14 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterPartitionRequest, AlterPartitionResponse } from '../../wire/protocol/messages/alter-partition.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { AlterPartitionChannel } from './contract.ts';
-import type { InSyncState } from './in-sync-replicas.ts';
+import type { IsrState } from './in-sync-replicas.ts';
 
 /** The operations that the sender needs from a leader partition. */
 export type IsrChangeProposer = {
   readonly topicId: TopicId;
   readonly partition: PartitionId;
   /** Whether the proposal is still the partition's current ISR state. */
-  isProposing(proposal: InSyncState): boolean;
+  isProposing(proposal: IsrState): boolean;
   /** Applies the controller's response. Returns false if the proposal must be sent again. */
   alterPartitionDone(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean;
 };
@@ -31,7 +31,7 @@ export type IsrChangeProposer = {
 export type AlterPartitionItem = {
   readonly partition: IsrChangeProposer;
   /** The pending ISR state. The response is ignored if the partition has replaced this state in the meantime. */
-  readonly proposal: InSyncState;
+  readonly proposal: IsrState;
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: number;
   readonly inSyncReplicas: readonly { readonly brokerId: BrokerId; readonly brokerEpoch: number }[];

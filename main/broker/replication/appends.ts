@@ -69,32 +69,36 @@ export class LeaderAppender {
     this.onStorageError = options.onStorageError;
   }
 
-  append(targets: readonly AppendTarget[], terms: AppendOptions): AppendOutcome[] | Promise<AppendOutcome[]> {
+  append(targets: readonly AppendTarget[], appendOptions: AppendOptions): AppendOutcome[] | Promise<AppendOutcome[]> {
     const outcomes: AppendOutcome[] = [];
     let wait: AppendWait | null = null;
     for (const target of targets) {
-      const outcome = this.appendOne(target, terms);
+      const outcome = this.appendOne(target, appendOptions);
       outcomes.push(outcome.row);
-      if (terms.acks !== -1 || outcome.endOffset < 0 || typeof target.partition === 'number') continue;
+      if (appendOptions.acks !== -1 || outcome.endOffset < 0 || typeof target.partition === 'number') continue;
       wait ??= new AppendWait(outcomes, this.deadlines);
       target.partition.whenCommitted(wait.addPart(outcome.row, outcome.endOffset));
     }
     if (wait === null || wait.openCount === 0) return outcomes;
-    return wait.start(this.clock.monotonicMs() + terms.timeoutMs);
+    return wait.start(this.clock.monotonicMs() + appendOptions.timeoutMs);
   }
 
   private appendOne(
     target: AppendTarget,
-    terms: AppendOptions,
+    appendOptions: AppendOptions,
   ): { readonly row: AppendOutcome; readonly endOffset: number } {
     const { partition, records } = target;
     if (typeof partition === 'number') return { row: failedAppendOutcome(partition), endOffset: -1 };
     const { counters } = partition;
     counters.produceRequests++;
     try {
-      const { origin, transactionVersion = 0 } = terms;
+      const { origin, transactionVersion = 0 } = appendOptions;
       const { verificationGuard = null } = target;
-      const result = partition.appendAsLeader(records, terms.acks, { origin, verificationGuard, transactionVersion });
+      const result = partition.appendAsLeader(records, appendOptions.acks, {
+        origin,
+        verificationGuard,
+        transactionVersion,
+      });
       if (!result.isDuplicate) {
         counters.bytesIn += result.validBytes;
         counters.messagesIn += result.recordCount;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toBrokerId, toLeaderEpoch, toPartitionId, type TopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { AssignmentQueue, changesPerChunk, changesPerIteration } from './assignment-queue.ts';
+import { ReplicaAssignmentQueue, changesPerChunk, changesPerIteration } from './assignment-queue.ts';
 import type { AssignmentChanges, PartitionAssignment } from './contract.ts';
 
 function assignment(topic: string, partition: number, leaderEpoch = 0): PartitionAssignment {
@@ -27,7 +27,7 @@ function setUp(partMs = 0) {
   const applied: AssignmentChanges[] = [];
   const { clock } = world.runtimeFor(1);
   let busyMs = 0;
-  const queue = new AssignmentQueue({
+  const queue = new ReplicaAssignmentQueue({
     clock: { ...clock, monotonicMs: () => clock.monotonicMs() + busyMs },
     apply: (changes) => {
       applied.push(changes);
@@ -76,7 +76,7 @@ test("applies only a partition's latest change, and applies replica removals bef
 });
 
 test('yields to the event loop when its time slice is used up', async () => {
-  const partsPerTurn = async (partMs: number): Promise<number> => {
+  const partsPerIteration = async (partMs: number): Promise<number> => {
     const { world, applied, turns: queue } = setUp(partMs);
     queue.take({ removed: [], changed: many('orders', 500) });
     await world.settle(new Promise<void>((resolve) => world.runtimeFor(1).clock.soon(resolve)));
@@ -84,7 +84,7 @@ test('yields to the event loop when its time slice is used up', async () => {
     queue.close();
     return count;
   };
-  expect(await partsPerTurn(0)).toBe(changesPerIteration / changesPerChunk);
-  expect(await partsPerTurn(6)).toBe(2);
-  expect(await partsPerTurn(60)).toBe(1);
+  expect(await partsPerIteration(0)).toBe(changesPerIteration / changesPerChunk);
+  expect(await partsPerIteration(6)).toBe(2);
+  expect(await partsPerIteration(60)).toBe(1);
 });

@@ -15,7 +15,7 @@ export const changesPerChunk = 4;
 /** The maximum number of changes applied in one event-loop iteration. */
 export const changesPerIteration = 48;
 
-export type AssignmentQueueOptions = {
+export type ReplicaAssignmentQueueOptions = {
   readonly clock: Clock;
   /** Applies one chunk. The second argument is true if more chunks follow. */
   readonly apply: (changes: AssignmentChanges, hasMore: boolean) => void;
@@ -31,14 +31,14 @@ type Changed = AssignmentChanges['changed'][number];
 
 const keyOf = ({ topicId, partition }: Removed | Changed): string => `${topicId}:${partition}`;
 
-export class AssignmentQueue {
-  readonly #options: AssignmentQueueOptions;
+export class ReplicaAssignmentQueue {
+  readonly #options: ReplicaAssignmentQueueOptions;
   readonly #removed = new Map<string, Removed>();
   readonly #changed = new Map<string, Changed>();
   #isDraining = false;
   #whenDone: (() => void)[] = [];
 
-  constructor(options: AssignmentQueueOptions) {
+  constructor(options: ReplicaAssignmentQueueOptions) {
     this.#options = options;
   }
 

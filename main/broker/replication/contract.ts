@@ -128,7 +128,7 @@ export type PartitionHost = {
     partition: PartitionId,
     records: Buffer,
     leaderEpoch: LeaderEpoch,
-    terms?: TransactionalAppendOptions,
+    options?: TransactionalAppendOptions,
   ): CoordinatorAppendResult;
   /** Reads up to the log end offset. Throws ReplicationError if this broker is not the partition's leader. */
   read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorReadResult;

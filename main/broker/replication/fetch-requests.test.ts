@@ -105,11 +105,11 @@ describe('a consumer fetch', () => {
   test('waits until minBytes have accumulated across partitions', async () => {
     const cluster = await oneNode(2);
     const waiting = cluster.send(1, fetchApi, request([at(0, 0), at(1, 0)], { maxWaitMs: 5000, minBytes: 150 }));
-    let isAnswered = false;
-    void waiting.then(() => (isAnswered = true));
+    let hasResponse = false;
+    void waiting.then(() => (hasResponse = true));
     await cluster.world.settle(cluster.produce(1, ['a'], { index: 0 }));
     await cluster.world.runFor(20);
-    expect(isAnswered).toBe(false);
+    expect(hasResponse).toBe(false);
     await cluster.world.settle(cluster.produce(1, ['b'], { index: 1 }));
     await cluster.world.settle(cluster.produce(1, ['c'], { index: 0 }));
     const response = await cluster.world.settle(waiting, 1000);
@@ -214,20 +214,20 @@ describe('idle follower fetches', () => {
   test('complete at the same time, and no later than their maxWaitMs', async () => {
     const cluster = new ReplicaCluster({ seed: 12 });
     await cluster.createTopic();
-    const answeredMs: number[] = [];
+    const respondedMs: number[] = [];
     const waitedMs: number[] = [];
     for (const replicaId of [2, 3]) {
-      const askedMs = cluster.world.nowMs;
+      const requestedMs = cluster.world.nowMs;
       const poll = request([at(0, 0)], { maxWaitMs: 500, replicaState: { replicaId, replicaEpoch: -1 } });
       void cluster.send(1, fetchApi, poll).then(() => {
-        answeredMs.push(cluster.world.nowMs);
-        waitedMs.push(cluster.world.nowMs - askedMs);
+        respondedMs.push(cluster.world.nowMs);
+        waitedMs.push(cluster.world.nowMs - requestedMs);
       });
       await cluster.world.runFor(130);
     }
-    await cluster.world.runUntil(() => answeredMs.length === 2, 1000);
+    await cluster.world.runUntil(() => respondedMs.length === 2, 1000);
     // Allow the two response times to differ by the network latency.
-    expect(Math.abs((answeredMs[1] ?? 0) - (answeredMs[0] ?? 0))).toBeLessThan(5);
+    expect(Math.abs((respondedMs[1] ?? 0) - (respondedMs[0] ?? 0))).toBeLessThan(5);
     expect(Math.max(...waitedMs)).toBeLessThan(505);
     expect(Math.min(...waitedMs)).toBeGreaterThan(10);
   });
@@ -352,8 +352,8 @@ describe('an unauthorized topic', () => {
   async function guardedFetch(cluster: ReplicaCluster, body: Writable<FetchRequest>): Promise<FetchResponse> {
     const version = fetchApi.versions.max;
     const decoded = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(version, body), version);
-    const answer = await cluster.node(1).replicas.fetch(decoded, version, refuses);
-    return fetchApi.response.decodeFrom(fetchApi.response.encodeToBuffer(version, answer), version);
+    const reply = await cluster.node(1).replicas.fetch(decoded, version, refuses);
+    return fetchApi.response.decodeFrom(fetchApi.response.encodeToBuffer(version, reply), version);
   }
 
   const codesOf = ({ responses }: FetchResponse) =>
@@ -363,8 +363,8 @@ describe('an unauthorized topic', () => {
   test('fails while the other topics are returned', async () => {
     const cluster = await twoTopics();
     await cluster.world.settle(cluster.produce(1, ['a']));
-    const answer = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));
-    expect(codesOf(answer)).toEqual([[testTopicId, 0, ['a']], refusal]);
+    const reply = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));
+    expect(codesOf(reply)).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
   test('fails immediately if it is the only topic', async () => {
@@ -379,12 +379,12 @@ describe('an unauthorized topic', () => {
   test('does not complete a waiting fetch early when records are appended to that topic', async () => {
     const cluster = await twoTopics();
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
-    let isAnswered = false;
-    void waiting.then(() => (isAnswered = true));
+    let hasResponse = false;
+    void waiting.then(() => (hasResponse = true));
     const topicData = [{ topicId: secretId, partitionData: [{ index: 0, records: buildTestBatch(['more']) }] }];
     await cluster.world.settle(cluster.send(1, produceApi, { acks: 1, timeoutMs: 1000, topicData }));
     await cluster.world.runFor(500);
-    expect(isAnswered).toBe(false);
+    expect(hasResponse).toBe(false);
     await cluster.world.settle(cluster.produce(1, ['a']));
     expect(codesOf(await cluster.world.settle(waiting, 10))).toEqual([[testTopicId, 0, ['a']], refusal]);
   });

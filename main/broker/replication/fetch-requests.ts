@@ -31,7 +31,7 @@ import {
   type FetchedPartition,
   type FetchParameters,
 } from './partition-fetch.ts';
-import type { Partition, PartitionChange } from './partition.ts';
+import type { Partition, PartitionChangeKind } from './partition.ts';
 
 /**
  * How long the leader keeps holding a follower's parked fetch when a watermark has changed but there are no new
@@ -345,20 +345,20 @@ export class FetchRequestHandler {
     // Align a follower's deadline to the next multiple of `maxWaitMs`, so that idle brokers wake up at the same time.
     // The wait never exceeds `maxWaitMs`.
     wait.expiresMs = fetch.isFollower ? nextAlignedTickMs(nowMs, fetch.maxWaitMs) : nowMs + fetch.maxWaitMs;
-    const hasNews = fetch.isFollower && wait.mode === 'incremental' && reading.rows.length > 0;
-    const deadlineMs = hasNews ? Math.min(wait.expiresMs, nowMs + watermarkUpdateDelayMs) : wait.expiresMs;
-    wait.isHurried = hasNews;
+    const hasOffsetUpdate = fetch.isFollower && wait.mode === 'incremental' && reading.rows.length > 0;
+    const deadlineMs = hasOffsetUpdate ? Math.min(wait.expiresMs, nowMs + watermarkUpdateDelayMs) : wait.expiresMs;
+    wait.isWaitShortened = hasOffsetUpdate;
     wait.deadline = this.deadlines.schedule(deadlineMs, () => this.finish(wait));
-    wait.hurry = () => this.hurry(wait);
+    wait.shortenWait = () => this.shortenWait(wait);
   }
 
   /**
    * Brings a parked fetch's deadline forward when a watermark has changed but there are no new records, so that the
    * fetcher learns the watermark soon.
    */
-  private hurry(wait: FetchWait): void {
+  private shortenWait(wait: FetchWait): void {
     const soonMs = this.clock.monotonicMs() + watermarkUpdateDelayMs;
-    wait.isHurried = true;
+    wait.isWaitShortened = true;
     if (soonMs >= wait.expiresMs || wait.deadline === null) return;
     this.deadlines.cancel(wait.deadline);
     wait.deadline = this.deadlines.schedule(soonMs, () => this.finish(wait));
@@ -413,8 +413,8 @@ class FetchWait implements FetchSessionWaiter {
   isDone = false;
   isQueued = false;
   isUrgent = false;
-  isHurried = false;
-  hurry: () => void = () => {};
+  isWaitShortened = false;
+  shortenWait: () => void = () => {};
   private readonly woken: FetchWait[];
 
   constructor(
@@ -431,9 +431,9 @@ class FetchWait implements FetchSessionWaiter {
     this.woken = woken;
   }
 
-  entryChanged(entry: FetchEntry, change: PartitionChange): void {
+  entryChanged(entry: FetchEntry, change: PartitionChangeKind): void {
     if (change === 'news') {
-      if (this.fetch.isFollower && !this.isHurried) this.hurry();
+      if (this.fetch.isFollower && !this.isWaitShortened) this.shortenWait();
       return;
     }
     if (change === 'state') this.isUrgent = true;

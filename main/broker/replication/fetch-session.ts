@@ -7,7 +7,7 @@
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
 import { markPollEvaluated, type FollowerLastFetchTime } from './in-sync-replicas.ts';
-import type { Partition, PartitionChange, PartitionWatcher } from './partition.ts';
+import type { Partition, PartitionChangeKind, PartitionWatcher } from './partition.ts';
 
 /** The session id of a fetch without a session. */
 export const noSessionId = 0;
@@ -31,7 +31,7 @@ export type FetchPosition = {
 };
 
 /** A fetch parked on a session. It is notified when one of the session's partitions changes. */
-export type FetchSessionWaiter = { entryChanged(entry: FetchEntry, change: PartitionChange): void };
+export type FetchSessionWaiter = { entryChanged(entry: FetchEntry, change: PartitionChangeKind): void };
 
 /** The state of one partition in a fetch session. */
 export class FetchEntry implements PartitionWatcher {
@@ -95,7 +95,7 @@ export class FetchEntry implements PartitionWatcher {
     this.partition?.unwatch(this);
   }
 
-  notify(change: PartitionChange): void {
+  notify(change: PartitionChangeKind): void {
     this.session.markReady(this);
     this.session.wait?.entryChanged(this, change);
   }

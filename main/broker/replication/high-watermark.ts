@@ -6,12 +6,12 @@
 // leader that lacks committed records.
 
 import type { BrokerId } from '../../core/ids.ts';
-import { isCaughtUp, maximalIsr, type FollowerProgress, type InSyncState } from './in-sync-replicas.ts';
+import { isCaughtUp, maximalIsr, type FollowerProgress, type IsrState } from './in-sync-replicas.ts';
 
 export type HighWatermarkInput = {
   readonly leaderLogEndOffset: number;
   readonly followers: readonly FollowerProgress[];
-  readonly inSync: InSyncState;
+  readonly inSync: IsrState;
   /**
    * The smaller of min.insync.replicas and the replication factor. The high watermark does not advance while the ISR is
    * smaller than this, so that eligible leader replicas keep every committed record (KIP-966).

@@ -2,7 +2,7 @@
 
 import { toBrokerId, toPartitionId, type BrokerId, type LeaderEpoch, type TopicId } from '../../core/ids.ts';
 import type { LogConfig } from '../log/log-config.ts';
-import { isActive } from '../metadata/cluster-image.ts';
+import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { replicaDirectoryId, directoryUnassigned } from '../metadata/topics-image.ts';
 import type { LocalPartition, LocalReplicaChanges } from '../metadata/topics-delta.ts';
@@ -43,7 +43,7 @@ export class ImageBackedClusterMetadata implements ClusterMetadata {
 
   eligibleBrokerEpoch(brokerId: BrokerId): number | null {
     const broker = this.image().cluster.brokers.get(brokerId);
-    return broker !== undefined && isActive(broker) ? broker.epoch : null;
+    return broker !== undefined && isBrokerActive(broker) ? broker.epoch : null;
   }
 
   endpoint(brokerId: BrokerId, listenerName: string = this.listenerName): BrokerEndpoint | null {

@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
 import { nextHighWatermark } from './high-watermark.ts';
 import {
-  proposeExpansion,
+  proposeIsrExpansion,
   isCaughtUp,
   maximalIsr,
   outOfSyncReplicas,
   updateFollowerProgress,
   resetForNewLeader,
   markCaughtUpIfIdle,
-  proposeShrink,
+  proposeIsrShrink,
   newFollowerProgress,
   type FollowerProgress,
-  type InSyncState,
+  type IsrState,
 } from './in-sync-replicas.ts';
 
 const [one, two, three] = [toBrokerId(1), toBrokerId(2), toBrokerId(3)];
@@ -21,12 +21,12 @@ function follower(id: number, logEndOffset: number, lastCaughtUpMs = 0): Followe
   return { ...newFollowerProgress(toBrokerId(id)), logEndOffset, lastCaughtUpMs };
 }
 
-function committed(...ids: number[]): InSyncState {
+function committed(...ids: number[]): IsrState {
   return { kind: 'committed', inSync: ids.map(toBrokerId) };
 }
 
 function highWatermark(
-  inSync: InSyncState,
+  inSync: IsrState,
   followers: FollowerProgress[],
   more: { inSyncMin?: number; eligible?: boolean } = {},
 ): number {
@@ -84,13 +84,13 @@ describe('follower progress', () => {
 
 describe('the ISR state', () => {
   test('an expansion adds the replica to the maximal ISR but not to the committed ISR', () => {
-    const state = proposeExpansion(committed(1, 2), three);
+    const state = proposeIsrExpansion(committed(1, 2), three);
     expect(state.inSync).toEqual([one, two]);
     expect(maximalIsr(state)).toEqual([one, two, three]);
   });
 
   test('a shrink keeps the replica in the maximal ISR', () => {
-    const state = proposeShrink(committed(1, 2, 3), [three]);
+    const state = proposeIsrShrink(committed(1, 2, 3), [three]);
     expect(state.proposed).toEqual([one, two]);
     expect(maximalIsr(state)).toEqual([one, two, three]);
   });
@@ -111,7 +111,7 @@ describe('the high watermark', () => {
   });
 
   test('waits for a replica that is joining the ISR or is eligible to join', () => {
-    expect(highWatermark(proposeExpansion(committed(1, 2), three), [follower(2, 95), follower(3, 60)])).toBe(60);
+    expect(highWatermark(proposeIsrExpansion(committed(1, 2), three), [follower(2, 95), follower(3, 60)])).toBe(60);
     const caughtUp = follower(3, 60, 49_900);
     expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp])).toBe(60);
     expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp], { eligible: false })).toBe(95);

@@ -126,12 +126,12 @@ export function markPollEvaluated(follower: FollowerProgress): void {
  * Marks the latest fetch of each ISR member as already evaluated for ISR expansion. If a member is removed later, only
  * a new fetch can add it back.
  */
-export function markMemberPollsEvaluated(followers: readonly FollowerProgress[], state: InSyncState): void {
+export function markMemberPollsEvaluated(followers: readonly FollowerProgress[], state: IsrState): void {
   for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markPollEvaluated(follower);
 }
 
 /** An ISR change that the controller has not yet accepted. */
-export type InSyncProposal = {
+export type IsrProposal = {
   readonly kind: 'expanding' | 'shrinking';
   /** The committed ISR. */
   readonly inSync: readonly BrokerId[];
@@ -141,38 +141,38 @@ export type InSyncProposal = {
 /**
  * The ISR state, compared by identity: a controller response applies only if its proposal is still the current state.
  */
-export type InSyncState = { readonly kind: 'committed'; readonly inSync: readonly BrokerId[] } | InSyncProposal;
+export type IsrState = { readonly kind: 'committed'; readonly inSync: readonly BrokerId[] } | IsrProposal;
 
 /**
  * The committed ISR plus any replica whose addition is pending. The high watermark waits for all of these replicas,
  * because the controller may already have accepted the addition.
  */
-export function maximalIsr(state: InSyncState): readonly BrokerId[] {
+export function maximalIsr(state: IsrState): readonly BrokerId[] {
   return state.kind === 'expanding' ? state.proposed : state.inSync;
 }
 
-export function isIsrChangePending(state: InSyncState): boolean {
+export function isIsrChangePending(state: IsrState): boolean {
   return state.kind !== 'committed';
 }
 
 /** Whether `inSync` equals the set proposed by the pending change. */
-export function matchesProposal(state: InSyncState, inSync: readonly BrokerId[]): boolean {
+export function matchesIsrProposal(state: IsrState, inSync: readonly BrokerId[]): boolean {
   if (state.kind === 'committed' || state.proposed.length !== inSync.length) return false;
   return inSync.every((id) => state.proposed.includes(id));
 }
 
-export function proposeExpansion(state: InSyncState, joining: BrokerId): InSyncProposal {
+export function proposeIsrExpansion(state: IsrState, joining: BrokerId): IsrProposal {
   return { kind: 'expanding', inSync: state.inSync, proposed: [...state.inSync, joining] };
 }
 
-export function proposeShrink(state: InSyncState, leaving: readonly BrokerId[]): InSyncProposal {
+export function proposeIsrShrink(state: IsrState, leaving: readonly BrokerId[]): IsrProposal {
   const proposed = state.inSync.filter((id) => !leaving.includes(id));
   return { kind: 'shrinking', inSync: state.inSync, proposed };
 }
 
 /** The followers in the ISR that have lagged for longer than `replicaLagTimeMaxMs`. */
 export function outOfSyncReplicas(
-  state: InSyncState,
+  state: IsrState,
   followers: readonly FollowerProgress[],
   leaderLogEndOffset: number,
   nowMs: number,

@@ -7,7 +7,7 @@
 
 import { unreachable } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { LogError, OffsetOutOfRange } from '../log/log-error.ts';
+import { LogError, OffsetOutOfRangeError } from '../log/log-error.ts';
 import type { ReadLimit } from '../log/log-types.ts';
 import type { ClusterMetadata } from './contract.ts';
 import type { FetchEntry } from './fetch-session.ts';
@@ -139,7 +139,7 @@ function readRecords(
       sizeBytes: read.sizeBytes,
     };
   } catch (error) {
-    if (error instanceof OffsetOutOfRange) return failedPartitionFetch(entry.index, ErrorCode.OFFSET_OUT_OF_RANGE);
+    if (error instanceof OffsetOutOfRangeError) return failedPartitionFetch(entry.index, ErrorCode.OFFSET_OUT_OF_RANGE);
     // This partition's log is damaged. The other partitions of the request are still served.
     if (error instanceof LogError) {
       partition.counters.failedFetchRequests++;

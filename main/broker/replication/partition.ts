@@ -35,10 +35,10 @@ import {
 } from './contract.ts';
 import { nextHighWatermark } from './high-watermark.ts';
 import {
-  proposeExpansion,
+  proposeIsrExpansion,
   hasUnevaluatedPoll,
   isIsrChangePending,
-  matchesProposal,
+  matchesIsrProposal,
   maximalIsr,
   outOfSyncReplicas,
   updateFollowerProgress,
@@ -46,12 +46,12 @@ import {
   markCaughtUpIfIdle,
   markMemberPollsEvaluated,
   markPollEvaluated,
-  proposeShrink,
+  proposeIsrShrink,
   newFollowerProgress,
   type FollowerLastFetchTime,
   type FollowerProgress,
-  type InSyncProposal,
-  type InSyncState,
+  type IsrProposal,
+  type IsrState,
 } from './in-sync-replicas.ts';
 import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 
@@ -61,12 +61,12 @@ import type { IsrCounters, TopicCounters } from './replication-counters.ts';
  * - `news`: only a watermark moved.
  * - `state`: the leader changed or the partition was closed.
  */
-export type PartitionChange = 'data' | 'news' | 'state';
+export type PartitionChangeKind = 'data' | 'news' | 'state';
 
 /** A fetch session entry, which is notified when its partition changes. */
 export type PartitionWatcher = {
   readonly isFollower: boolean;
-  notify(change: PartitionChange): void;
+  notify(change: PartitionChangeKind): void;
 };
 
 /** The dependencies and state shared by all partitions of a broker. */
@@ -93,7 +93,7 @@ export type LeaderRole = {
   /** The first offset of this leader's epoch. A follower must reach it before joining the ISR. */
   readonly epochStartOffset: number;
   readonly followers: readonly FollowerProgress[];
-  inSync: InSyncState;
+  inSync: IsrState;
 };
 
 export type ReplicaRole =
@@ -187,7 +187,7 @@ export class Partition {
     }
     // If the metadata confirms a proposed ISR change before the AlterPartition response arrives, count the change in
     // the ISR expand and shrink metrics now. Kafka leaves such a change uncounted.
-    if (before.kind === 'leader' && matchesProposal(before.inSync, assignment.inSyncReplicas)) {
+    if (before.kind === 'leader' && matchesIsrProposal(before.inSync, assignment.inSyncReplicas)) {
       this.countAccepted(before.inSync);
     }
     this.leaderEpoch = assignment.leaderEpoch;
@@ -356,7 +356,7 @@ export class Partition {
     if (!isIsrChangePending(role.inSync)) {
       markMemberPollsEvaluated(role.followers, role.inSync);
       const lagging = outOfSyncReplicas(role.inSync, role.followers, end, nowMs, lagMaxMs);
-      if (lagging.length > 0) this.propose(role, proposeShrink(role.inSync, lagging));
+      if (lagging.length > 0) this.propose(role, proposeIsrShrink(role.inSync, lagging));
       for (const follower of role.followers) {
         if (hasUnevaluatedPoll(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
       }
@@ -373,7 +373,7 @@ export class Partition {
     return againMs;
   }
 
-  isProposing(proposal: InSyncState): boolean {
+  isProposing(proposal: IsrState): boolean {
     return this.role.kind === 'leader' && this.role.inSync === proposal;
   }
 
@@ -405,7 +405,7 @@ export class Partition {
     return true;
   }
 
-  private countAccepted(proposal: InSyncState): void {
+  private countAccepted(proposal: IsrState): void {
     if (proposal.kind === 'expanding') this.context.isrCounters.expands++;
     else if (proposal.kind === 'shrinking') this.context.isrCounters.shrinks++;
   }
@@ -452,7 +452,7 @@ export class Partition {
     markPollEvaluated(follower);
     const hasCaughtUp =
       follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;
-    if (hasCaughtUp) this.propose(role, proposeExpansion(role.inSync, follower.brokerId));
+    if (hasCaughtUp) this.propose(role, proposeIsrExpansion(role.inSync, follower.brokerId));
   }
 
   /**
@@ -464,7 +464,7 @@ export class Partition {
     return epoch !== null && (follower.brokerEpoch === -1 || follower.brokerEpoch === epoch);
   }
 
-  private propose(role: LeaderRole, proposal: InSyncProposal): void {
+  private propose(role: LeaderRole, proposal: IsrProposal): void {
     role.inSync = proposal;
     const inSyncReplicas = proposal.proposed.map((brokerId) => ({
       brokerId,
@@ -620,7 +620,7 @@ export class Partition {
     };
   }
 
-  private notifyAll(change: PartitionChange): void {
+  private notifyAll(change: PartitionChangeKind): void {
     for (const watcher of [...this.followerWatchers]) watcher.notify(change);
     for (const watcher of [...this.consumerWatchers]) watcher.notify(change);
   }

@@ -113,9 +113,9 @@ export class ReplicaDirectories {
       const future = this.moves.futureOf(partition);
       // Also take a replica offline if no directory holds its log. That happens when a move between directories deleted
       // the old log and then failed.
-      const isHere = directory.holds(partition.log) || this.logs.directoryOf(partition.log) === null;
-      if (isHere || (future !== null && directory.holds(future))) this.moves.cancel(partition);
-      if (!isHere) continue;
+      const isInDirectory = directory.holds(partition.log) || this.logs.directoryOf(partition.log) === null;
+      if (isInDirectory || (future !== null && directory.holds(future))) this.moves.cancel(partition);
+      if (!isInDirectory) continue;
       this.noteOffline(partition.topicId, partition.partition);
       this.#options.takeOffline(partition);
     }

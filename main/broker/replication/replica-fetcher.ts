@@ -16,7 +16,7 @@ import type { BrokerId, TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { LogError, UnexpectedAppendOffset } from '../log/log-error.ts';
+import { LogError, UnexpectedAppendOffsetError } from '../log/log-error.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
@@ -24,7 +24,7 @@ import type { LeaderConnections, ReplicationConfig, ReplicationThrottle } from '
 import type { Deadline, DeadlineQueue } from './deadlines.ts';
 import { initialSessionEpoch, nextSessionEpoch, noSessionId } from './fetch-session.ts';
 import type { Partition } from './partition.ts';
-import { truncationOffset } from './truncation.ts';
+import { computeFollowerTruncationOffset } from './truncation.ts';
 
 type FetchedRow = FetchResponse['responses'][number]['partitions'][number];
 
@@ -102,7 +102,7 @@ export class ReplicaFetcher {
     this.options = options;
   }
 
-  /** Starts following a partition, or restarts it under a newer leader epoch. Call `kick` afterwards. */
+  /** Starts following a partition, or restarts it under a newer leader epoch. Call `fetchIfNeeded` afterwards. */
   add(partition: Partition): void {
     const { log } = partition;
     // A log without leader epochs cannot detect where it diverges from the leader, so truncate it to its high
@@ -135,10 +135,10 @@ export class ReplicaFetcher {
    * partition also interrupts the long poll, because the leader treats each fetch as progress on every partition in the
    * session.
    */
-  kick(): void {
+  fetchIfNeeded(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;
-    const hasNews = this.changed.size > 0 || this.forgotten.size > 0;
-    const mayInterrupt = this.inFlight < inFlightMax && hasNews && this.sessionId !== noSessionId;
+    const hasSessionChanges = this.changed.size > 0 || this.forgotten.size > 0;
+    const mayInterrupt = this.inFlight < inFlightMax && hasSessionChanges && this.sessionId !== noSessionId;
     if (this.inFlight === 0 || mayInterrupt) this.send();
   }
 
@@ -187,7 +187,7 @@ export class ReplicaFetcher {
     entry.delay = deadlines.schedule(clock.monotonicMs() + backoffMs, () => {
       entry.delay = null;
       this.enterReady(entry);
-      this.kick();
+      this.fetchIfNeeded();
     });
   }
 
@@ -280,7 +280,7 @@ export class ReplicaFetcher {
     this.cancelPause();
     this.pause = deadlines.schedule(clock.monotonicMs() + backoffMs, () => {
       this.pause = null;
-      this.kick();
+      this.fetchIfNeeded();
     });
   }
 
@@ -308,7 +308,7 @@ export class ReplicaFetcher {
       const isGone = response.errorCode === ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
       if (isSessionError(response.errorCode)) {
         this.restartSession(isGone ? noSessionId : this.sessionId);
-        this.kick();
+        this.fetchIfNeeded();
       } else this.onFailure(sent);
       return;
     }
@@ -326,7 +326,7 @@ export class ReplicaFetcher {
     if (this.isClosed) return;
     if (sent.generation === this.generation) this.inFlight--;
     this.options.afterEvent();
-    if (this.inFlight === 0) this.kick();
+    if (this.inFlight === 0) this.fetchIfNeeded();
   }
 
   /**
@@ -420,7 +420,7 @@ export class ReplicaFetcher {
     entry.delay = deadlines.schedule(clock.monotonicMs() + waitMs, () => {
       entry.delay = null;
       this.enterReady(entry);
-      this.kick();
+      this.fetchIfNeeded();
     });
   }
 
@@ -433,7 +433,7 @@ export class ReplicaFetcher {
     const { log } = partition;
     const endBefore = log.logEndOffset;
     const epochBefore = log.latestEpoch;
-    partition.truncateTo(truncationOffset(log, row.divergingEpoch));
+    partition.truncateTo(computeFollowerTruncationOffset(log, row.divergingEpoch));
     if (log.logEndOffset < endBefore) void this.syncTruncation(entry);
     else if (log.latestEpoch === epochBefore) this.delayEntry(entry);
     else this.changed.add(entry);
@@ -456,7 +456,7 @@ export class ReplicaFetcher {
     }
     if (!isCurrent()) return;
     this.enterReady(entry);
-    this.kick();
+    this.fetchIfNeeded();
   }
 
   /**
@@ -489,7 +489,7 @@ export class ReplicaFetcher {
       }
       this.enterReady(entry);
       this.options.afterEvent();
-      this.kick();
+      this.fetchIfNeeded();
     } catch (error) {
       if (!isCurrent()) return;
       if (error instanceof DiskError) this.options.onStorageError(partition, error);
@@ -525,5 +525,5 @@ function isSessionError(errorCode: number): boolean {
 }
 
 function isRefusedAppend(error: unknown): boolean {
-  return error instanceof LogError || error instanceof RecordsError || error instanceof UnexpectedAppendOffset;
+  return error instanceof LogError || error instanceof RecordsError || error instanceof UnexpectedAppendOffsetError;
 }

@@ -216,8 +216,8 @@ describe('replication', () => {
     cluster.world.heal(900, 1);
     cluster.world.heal(1, 900);
     // The controller elects another leader, and the old leader (node 1) never receives that metadata.
-    const deaf = cluster.node(1);
-    deaf.hearsController = false;
+    const isolatedNode = cluster.node(1);
+    isolatedNode.hearsController = false;
     cluster.controller.fence(toBrokerId(1));
     await cluster.world.runUntil(() => cluster.node(2).partition().isLeader, 100);
     const stale = watch(cluster.produce(1, ['stale'], { timeoutMs: 5000 }));
@@ -225,7 +225,7 @@ describe('replication', () => {
     expect(row.errorCode).toBe(0);
     await cluster.world.runFor(4000);
     expect(stale.row).toBeNull();
-    deaf.hearsController = true;
+    isolatedNode.hearsController = true;
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runFor(3000);
@@ -451,8 +451,8 @@ describe('telemetry', () => {
     const cluster = new ReplicaCluster({ seed: 25 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
-    const told = () => replicas.takeReports(1).changed.map(({ partition }) => partition);
-    expect([told(), told(), told()]).toEqual([[0], [1], []]);
+    const reported = () => replicas.takeReports(1).changed.map(({ partition }) => partition);
+    expect([reported(), reported(), reported()]).toEqual([[0], [1], []]);
   });
 
   test('a leader reports its minimum ISR size, and again after a topic config change', async () => {

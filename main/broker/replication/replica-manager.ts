@@ -22,7 +22,7 @@ import type { LogDirectories } from '../log/log-directories.ts';
 import type { LogDirectory } from '../log/log-directory.ts';
 import type { FetchParameters } from './partition-fetch.ts';
 import type { PartitionLog } from '../log/partition-log.ts';
-import { LogError, OffsetOutOfRange } from '../log/log-error.ts';
+import { LogError, OffsetOutOfRangeError } from '../log/log-error.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
@@ -196,7 +196,7 @@ export class ReplicaManager implements PartitionHost {
     }
     const touched = new Set<ReplicaFetcher>();
     for (const assignment of following) this.guarded(assignment, () => this.follow(assignment, touched));
-    for (const fetcher of touched) fetcher.kick();
+    for (const fetcher of touched) fetcher.fetchIfNeeded();
     for (const { topicId, partition: index, directoryId } of changes.changed) {
       const partition = this.hosted.get(topicId)?.get(index);
       if (partition !== undefined && directoryId !== undefined)
@@ -393,8 +393,11 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /** Appends to all targets as the leader. Returns a promise only if acks=all has to wait. */
-  appendRecords(targets: readonly AppendTarget[], terms: AppendOptions): AppendOutcome[] | Promise<AppendOutcome[]> {
-    const outcomes = this.appends.append(targets, terms);
+  appendRecords(
+    targets: readonly AppendTarget[],
+    appendOptions: AppendOptions,
+  ): AppendOutcome[] | Promise<AppendOutcome[]> {
+    const outcomes = this.appends.append(targets, appendOptions);
     this.endEvent();
     return outcomes;
   }
@@ -462,7 +465,7 @@ export class ReplicaManager implements PartitionHost {
     partition: PartitionId,
     records: Buffer,
     leaderEpoch: LeaderEpoch,
-    terms: TransactionalAppendOptions = {},
+    appendOptions: TransactionalAppendOptions = {},
   ): CoordinatorAppendResult {
     const hosted = this.led(topic, partition);
     if (hosted.leaderEpoch !== leaderEpoch) {
@@ -471,7 +474,11 @@ export class ReplicaManager implements PartitionHost {
         `${hosted.name} is led in epoch ${hosted.leaderEpoch}, not ${leaderEpoch}`,
       );
     }
-    const { firstOffset, lastOffset, validBytes, recordCount } = this.appendForCoordinator(hosted, records, terms);
+    const { firstOffset, lastOffset, validBytes, recordCount } = this.appendForCoordinator(
+      hosted,
+      records,
+      appendOptions,
+    );
     this.counters.bytesIn += validBytes;
     this.counters.messagesIn += recordCount;
     hosted.counters.bytesIn += validBytes;
@@ -487,9 +494,13 @@ export class ReplicaManager implements PartitionHost {
     return { firstOffset, lastOffset, committed };
   }
 
-  private appendForCoordinator(partition: Partition, records: Buffer, terms: TransactionalAppendOptions): AppendResult {
+  private appendForCoordinator(
+    partition: Partition,
+    records: Buffer,
+    appendOptions: TransactionalAppendOptions,
+  ): AppendResult {
     try {
-      const { verificationGuard = null, transactionVersion = 0 } = terms;
+      const { verificationGuard = null, transactionVersion = 0 } = appendOptions;
       return partition.appendAsLeader(records, -1, { origin: 'coordinator', verificationGuard, transactionVersion });
     } catch (error) {
       if (error instanceof LogError) throw new ReplicationError(error.errorCode, error.message);
@@ -507,7 +518,8 @@ export class ReplicaManager implements PartitionHost {
       const { records } = log.read(fromOffset, bytesMax, 'log-end', true);
       return { records, logStartOffset, logEndOffset, highWatermark };
     } catch (error) {
-      if (error instanceof OffsetOutOfRange) throw new ReplicationError(ErrorCode.OFFSET_OUT_OF_RANGE, error.message);
+      if (error instanceof OffsetOutOfRangeError)
+        throw new ReplicationError(ErrorCode.OFFSET_OUT_OF_RANGE, error.message);
       throw error;
     }
   }
@@ -584,7 +596,7 @@ export class ReplicaManager implements PartitionHost {
     this.options.runtime.clock.soon(() => {
       if (this.isClosed) return;
       this.directories.fail(directory, error);
-      for (const fetcher of this.fetchers.values()) fetcher.kick();
+      for (const fetcher of this.fetchers.values()) fetcher.fetchIfNeeded();
       this.endEvent();
     });
   }

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { toLeaderEpoch, toOffset, type LeaderEpoch, type Offset } from '../../core/ids.ts';
-import { truncationOffset } from './truncation.ts';
+import { computeFollowerTruncationOffset } from './truncation.ts';
 
 /** A fake log with the given [epoch, start offset] entries. */
 function log(
   entries: readonly (readonly [number, number])[],
   end: number,
   highWatermark = 0,
-): Parameters<typeof truncationOffset>[0] {
+): Parameters<typeof computeFollowerTruncationOffset>[0] {
   return {
     logEndOffset: toOffset(end),
     highWatermark: toOffset(highWatermark),
@@ -22,9 +22,9 @@ function log(
 
 describe('truncationOffset', () => {
   test('returns the lower end offset of an epoch that both logs have', () => {
-    expect(truncationOffset(log([[1, 0]], 120), { epoch: 1, endOffset: 100 })).toBe(100);
+    expect(computeFollowerTruncationOffset(log([[1, 0]], 120), { epoch: 1, endOffset: 100 })).toBe(100);
     expect(
-      truncationOffset(
+      computeFollowerTruncationOffset(
         log(
           [
             [1, 0],
@@ -39,7 +39,7 @@ describe('truncationOffset', () => {
 
   test("returns the end of the preceding local epoch if the local log lacks the leader's epoch", () => {
     expect(
-      truncationOffset(
+      computeFollowerTruncationOffset(
         log(
           [
             [1, 0],
@@ -53,10 +53,10 @@ describe('truncationOffset', () => {
   });
 
   test("returns the leader's end offset if the local log has no epoch that old", () => {
-    expect(truncationOffset(log([[4, 60]], 120), { epoch: 2, endOffset: 90 })).toBe(90);
+    expect(computeFollowerTruncationOffset(log([[4, 60]], 120), { epoch: 2, endOffset: 90 })).toBe(90);
   });
 
   test('returns the high watermark if the leader knows no such epoch', () => {
-    expect(truncationOffset(log([[4, 60]], 120, 70), { epoch: -1, endOffset: -1 })).toBe(70);
+    expect(computeFollowerTruncationOffset(log([[4, 60]], 120, 70), { epoch: -1, endOffset: -1 })).toBe(70);
   });
 });

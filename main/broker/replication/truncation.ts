@@ -17,7 +17,7 @@ export type DivergingEpoch = { readonly epoch: number; readonly endOffset: numbe
  * the follower's log lacks the leader's epoch, the logs may diverge below the returned offset. The next fetch then
  * carries an older last epoch, and the leader reports the earlier divergence.
  */
-export function truncationOffset(
+export function computeFollowerTruncationOffset(
   log: Pick<PartitionLog, 'logEndOffset' | 'highWatermark' | 'endOffsetForEpoch'>,
   diverging: DivergingEpoch,
 ): number {

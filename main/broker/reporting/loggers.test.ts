@@ -34,12 +34,12 @@ describe('broker loggers', () => {
   it('use Kafka’s names, and apply level changes until the next restart', async () => {
     const cluster = await start();
     expect(await levels(cluster)).toMatchObject({ root: 'INFO', kafka: 'INFO', 'kafka.request.logger': 'WARN' });
-    const ask = () => cluster.send(1, metadataApi, { topics: [] });
-    await ask();
+    const send = () => cluster.send(1, metadataApi, { topics: [] });
+    await send();
     expect(cluster.logs.join()).not.toContain('Completed request');
     expect((await change(cluster, 'kafka.request.logger', 'DEBUG'))?.errorCode).toBe(ErrorCode.NONE);
     expect((await levels(cluster))['kafka.request.logger']).toBe('DEBUG');
-    await ask();
+    await send();
     expect(cluster.logs.at(-1)).toMatch(/^DEBUG Completed request:\{.*"requestApiKeyName":"METADATA"/);
     await change(cluster, 'kafka.request.logger', null, 1);
     expect((await levels(cluster))['kafka.request.logger']).toBe('INFO');
@@ -53,11 +53,11 @@ describe('broker loggers', () => {
     const configs = [{ name: 'kafka', configOperation: 0, value: 'WARN' }];
     const resources = [{ resourceType: loggerResource, resourceName: '1', configs }];
     const { clock, network } = cluster.world.runtimeFor(60);
-    const ask = async () => {
+    const send = async () => {
       const client = await RpcClient.connect({ clock, network, host: 'node-1', port: 19192, clientId: 'admin' });
       return client.send(incrementalAlterConfigsApi, { resources, validateOnly: false });
     };
-    const { responses } = await cluster.world.settle(ask(), 5000);
+    const { responses } = await cluster.world.settle(send(), 5000);
     expect(responses).toMatchObject([{ errorCode: ErrorCode.NONE, resourceType: loggerResource }]);
     expect((await levels(cluster))['kafka.server.ReplicaManager']).toBe('WARN');
   });
@@ -79,9 +79,9 @@ describe('broker loggers', () => {
     'reject setting %s to %s (operation %i) on broker %s',
     async (name, value, operation, broker, errorCode, message) => {
       const cluster = await start();
-      const answer = await change(cluster, name, value, operation, broker);
-      expect(answer?.errorCode).toBe(errorCode);
-      expect(answer?.errorMessage).toMatch(message);
+      const response = await change(cluster, name, value, operation, broker);
+      expect(response?.errorCode).toBe(errorCode);
+      expect(response?.errorMessage).toMatch(message);
     },
   );
 });

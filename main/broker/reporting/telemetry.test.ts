@@ -4,7 +4,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { BrokerReport } from '../contract.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
-import { Telemetry } from './telemetry.ts';
+import { TelemetryReporter } from './telemetry.ts';
 
 const provenance = { lastContainedOffset: 0, lastContainedEpoch: 0, lastContainedLogTimeMs: 0 };
 
@@ -14,7 +14,7 @@ class Node {
   readonly #reports: BrokerReport[] = [];
   readonly #world = new SimulatedWorld({ seed: 1 });
   #image: MetadataImage = emptyMetadataImage;
-  readonly #telemetry = new Telemetry(
+  readonly #telemetry = new TelemetryReporter(
     this.#world.runtimeFor(1).clock,
     100,
     {

@@ -5,7 +5,7 @@
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { JournalEvent } from '../../core/journal.ts';
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
-import { isActive } from '../metadata/cluster-image.ts';
+import { isBrokerActive } from '../metadata/cluster-image.ts';
 import type { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { MetadataPublisher } from '../metadata/metadata-loader.ts';
@@ -50,7 +50,7 @@ const perReportMax = 1000;
  */
 const removedTopicsMax = 10_000;
 
-export class Telemetry {
+export class TelemetryReporter {
   readonly #clock: Clock;
   readonly #intervalMs: number;
   readonly #sources: TelemetrySources;
@@ -234,6 +234,6 @@ function brokerStates(image: MetadataImage) {
     brokerId: broker.id,
     brokerEpoch: broker.epoch,
     fenced: broker.isFenced,
-    inControlledShutdown: !broker.isFenced && !isActive(broker),
+    inControlledShutdown: !broker.isFenced && !isBrokerActive(broker),
   }));
 }

@@ -16,17 +16,17 @@ const lengthPrefixBytes = 4;
  * shorter than `longFrom` bytes are kept in full, and longer ones are reduced to their batch headers.
  */
 export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom = referenceBytesMin): CapturedBytes {
-  const keeper = new FrameCapture();
+  const capture = new FrameCapture();
   let from = 0;
   for (const each of records) {
     const at = each.byteOffset - frame.byteOffset;
     if (each.length < longFrom || at < from) continue;
-    keeper.keep(frame.subarray(from, at));
-    keeper.keepHeaders(each);
+    capture.keep(frame.subarray(from, at));
+    capture.keepHeaders(each);
     from = at + each.length;
   }
-  keeper.keep(frame.subarray(from));
-  return keeper.result();
+  capture.keep(frame.subarray(from));
+  return capture.result();
 }
 
 /**
@@ -34,20 +34,20 @@ export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom
  * encoded response.
  */
 export function captureResponse({ chunks }: EncodedChunks, records: readonly Buffer[]): CapturedBytes {
-  const keeper = new FrameCapture();
+  const capture = new FrameCapture();
   for (const [index, chunk] of chunks.entries()) {
-    if (records.includes(chunk)) keeper.keepHeaders(chunk);
-    else keeper.keep(index === 0 ? chunk.subarray(lengthPrefixBytes) : chunk);
+    if (records.includes(chunk)) capture.keepHeaders(chunk);
+    else capture.keep(index === 0 ? chunk.subarray(lengthPrefixBytes) : chunk);
   }
-  return keeper.result();
+  return capture.result();
 }
 
 /** Captures the start of a frame of `frameBytes` bytes, which may have been received only in part. */
 export function capturePartialFrame(frame: Buffer, frameBytes: number): CapturedBytes {
-  const keeper = new FrameCapture();
-  keeper.keep(frame);
-  keeper.skip(frameBytes - frame.length);
-  return keeper.result();
+  const capture = new FrameCapture();
+  capture.keep(frame);
+  capture.skip(frameBytes - frame.length);
+  return capture.result();
 }
 
 class FrameCapture {

@@ -7,8 +7,8 @@ import { captureFetchResponse } from './fetch-response.ts';
 import { capturePartialFrame } from './frame-capture.ts';
 import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
 
-export function buildHeldMessageReport(caught: InterceptedMessage): BrokerReport {
-  const { holdId, from, request, frameBytes } = caught;
+export function buildHeldMessageReport(intercepted: InterceptedMessage): BrokerReport {
+  const { holdId, from, request, frameBytes } = intercepted;
   const { apiVersion, clientId } = request;
   return {
     type: 'message-held',
@@ -17,7 +17,7 @@ export function buildHeldMessageReport(caught: InterceptedMessage): BrokerReport
     clientId,
     apiVersion,
     bytes: frameBytes,
-    frame: keptOf(caught),
+    frame: keptOf(intercepted),
   };
 }
 

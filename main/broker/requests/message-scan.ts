@@ -9,11 +9,11 @@ export type MessageScanResult = {
 /** The maximum number of objects to visit, which bounds the cost for a response with thousands of partitions. */
 const objectsMax = 2000;
 
-export function scanMessage(message: object): MessageScanResult {
+export function findErrorsAndRecords(message: object): MessageScanResult {
   const found: MessageScanResult = { errors: [], records: [] };
-  const toDo: object[] = [message];
-  for (let looked = 0; looked < toDo.length && looked < objectsMax; looked++) {
-    const each = toDo[looked] as Readonly<Record<string, unknown>>;
+  const queue: object[] = [message];
+  for (let index = 0; index < queue.length && index < objectsMax; index++) {
+    const each = queue[index] as Readonly<Record<string, unknown>>;
     for (const name in each) {
       const value = each[name];
       if (typeof value === 'number') {
@@ -21,10 +21,10 @@ export function scanMessage(message: object): MessageScanResult {
       } else if (typeof value === 'object' && value !== null) {
         if (value instanceof Uint8Array) {
           if (isRecords(name)) found.records.push(value as Buffer);
-        } else if (!Array.isArray(value)) toDo.push(value);
+        } else if (!Array.isArray(value)) queue.push(value);
         else if (value[0] instanceof Uint8Array) {
           if (isRecords(name)) found.records.push(...(value as Buffer[]));
-        } else if (typeof value[0] === 'object') for (const element of value) toDo.push(element as object);
+        } else if (typeof value[0] === 'object') for (const element of value) queue.push(element as object);
       }
     }
   }

@@ -20,7 +20,7 @@ import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { BrokerReport, ConnectionReport, RequestReport } from '../contract.ts';
 import { buildHeldMessageReport } from './held-message.ts';
-import { RequestWatch } from './request-watch.ts';
+import { RequestMonitor } from './request-watch.ts';
 
 const clock = nodeClock();
 const ends: (() => Promise<void>)[] = [];
@@ -37,7 +37,7 @@ function watching(server: RpcServer) {
   const requests: RequestReport[] = [];
   const connections = new Map<string, ConnectionReport>();
   let reports = 0;
-  const watch = new RequestWatch(clock, [server], (report: BrokerReport) => {
+  const watch = new RequestMonitor(clock, [server], (report: BrokerReport) => {
     if (report.type !== 'requests') return;
     reports++;
     requests.push(...report.requests);
@@ -85,22 +85,22 @@ test('reports existing connections, and later requests with their responses', as
 });
 
 test('reports a slow request twice: while it is in progress, and when it completes or its connection closes', async () => {
-  const answers: (() => void)[] = [];
+  const replies: (() => void)[] = [];
   const { server, watch, requests } = await watched({
-    heartbeat: () => new Promise((resolve) => answers.push(() => resolve({}))),
+    heartbeat: () => new Promise((resolve) => replies.push(() => resolve({}))),
   });
   watch.watch(5000, false);
   const client = await connectRawTcpClient(server.port);
   client.send(encodeHeartbeatFrame(1));
   await until(() => requests.length === 1);
   expect(requests[0]?.outcome).toBeNull();
-  answers[0]?.();
+  replies[0]?.();
   await until(() => requests.length === 2);
   expect(requests[1]).toMatchObject({ number: requests[0]?.number, request: null, outcome: { kind: 'answered' } });
   expect(requests[1]?.outcome?.waitedMs).toBeGreaterThan(50);
 
   client.send(encodeHeartbeatFrame(2));
-  await until(() => answers.length === 2);
+  await until(() => replies.length === 2);
   client.socket.destroy();
   await until(() => requests.at(-1)?.outcome?.kind === 'lost');
 });

@@ -14,7 +14,7 @@ import type { BrokerReport, ConnectionReport, CapturedBytes, RequestReport } fro
 import { captureFetchResponse } from './fetch-response.ts';
 import { captureResponse, captureFrame } from './frame-capture.ts';
 import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
-import { scanMessage, type MessageScanResult } from './message-scan.ts';
+import { findErrorsAndRecords, type MessageScanResult } from './message-scan.ts';
 
 const intervalMs = 100;
 /**
@@ -40,7 +40,7 @@ const lengthPrefixBytes = 4;
 
 const nothing: MessageScanResult = { errors: [], records: [] };
 
-export class RequestWatch implements RequestTap {
+export class RequestMonitor implements RequestTap {
   readonly #clock: Clock;
   readonly #servers: readonly RpcServer[];
   readonly #send: (report: BrokerReport) => void;
@@ -117,12 +117,12 @@ export class RequestWatch implements RequestTap {
     // requests is used up.
     if (frame.length < headerBytesMin || !this.reserveErrorSlot()) return;
     const { connectionId, clientAddress, principal, clientSoftware } = source;
-    const who = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
-    const watched = this.#connections.get(connectionId) ?? this.#watched(who);
+    const client = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
+    const watched = this.#connections.get(connectionId) ?? this.#watched(client);
     watched.report.requests++;
     watched.report.errors++;
     watched.isChanged = true;
-    const nothingHappened = { handledMs: 0, waitedMs: 0, heldMs: 0, bytes: 0, errors: [], throttleMs: 0, answer: null };
+    const emptyOutcome = { handledMs: 0, waitedMs: 0, heldMs: 0, bytes: 0, errors: [], throttleMs: 0, answer: null };
     this.#reports.push({
       number: ++this.#requestCount,
       connection: connectionId,
@@ -133,7 +133,7 @@ export class RequestWatch implements RequestTap {
       queuedMs: 0,
       bytes: frame.length,
       request: null,
-      outcome: { kind: 'refused', ...nothingHappened },
+      outcome: { kind: 'refused', ...emptyOutcome },
     });
   }
 
@@ -151,19 +151,20 @@ export class RequestWatch implements RequestTap {
 
   captureRequest({ context, body, route }: OpenedRequest): CapturedBytes | null {
     if (this.#kept >= keptMax || secretRequestApis.has(route.api.key)) return null;
-    const { records } = route.api.key === ApiKey.Produce ? scanMessage(body as object) : nothing;
+    const { records } = route.api.key === ApiKey.Produce ? findErrorsAndRecords(body as object) : nothing;
     return this.#counted(captureFrame(context.requestFrame, records));
   }
 
   captureResponse(
     { context, route }: OpenedRequest,
-    answer: EncodedChunks,
+    encodedResponse: EncodedChunks,
     records: readonly Buffer[],
   ): CapturedBytes | null {
     const { key } = route.api;
     if (this.#kept >= keptMax || secretResponseApis.has(key)) return null;
-    if (key !== ApiKey.Fetch || context.listener === 'client') return this.#counted(captureResponse(answer, records));
-    const frame = Buffer.concat(answer.chunks, answer.size).subarray(lengthPrefixBytes);
+    if (key !== ApiKey.Fetch || context.listener === 'client')
+      return this.#counted(captureResponse(encodedResponse, records));
+    const frame = Buffer.concat(encodedResponse.chunks, encodedResponse.size).subarray(lengthPrefixBytes);
     const kept = captureFetchResponse(frame, context.apiVersion);
     return kept && this.#counted(kept);
   }
@@ -186,12 +187,12 @@ export class RequestWatch implements RequestTap {
   }
 
   #watched(
-    who: Pick<OpenedRequest['context'], 'connectionId' | 'clientAddress' | 'principal' | 'clientSoftware'> & {
+    client: Pick<OpenedRequest['context'], 'connectionId' | 'clientAddress' | 'principal' | 'clientSoftware'> & {
       readonly clientId: string | null;
       readonly listenerName: string;
     },
   ): Watched {
-    const { connectionId, clientId, clientSoftware, clientAddress, principal, listenerName } = who;
+    const { connectionId, clientId, clientSoftware, clientAddress, principal, listenerName } = client;
     const watched: Watched = {
       report: {
         connection: connectionId,
@@ -252,7 +253,7 @@ class Trace implements RequestTrace {
   readonly startedMs: number;
   isDescribed = false;
   request: CapturedBytes | null = null;
-  readonly #watch: RequestWatch;
+  readonly #watch: RequestMonitor;
   readonly #opened: OpenedRequest;
   readonly #number: number;
   #isReported = false;
@@ -261,7 +262,7 @@ class Trace implements RequestTrace {
   #found = nothing;
   #throttleMs = 0;
 
-  constructor(watch: RequestWatch, watched: Watched, opened: OpenedRequest, number: number, startedMs: number) {
+  constructor(watch: RequestMonitor, watched: Watched, opened: OpenedRequest, number: number, startedMs: number) {
     this.#watch = watch;
     this.watched = watched;
     this.#opened = opened;
@@ -276,15 +277,15 @@ class Trace implements RequestTrace {
   decided(response: unknown): void {
     this.#decidedMs = this.#watch.nowMs;
     if (typeof response !== 'object' || response === null) return;
-    this.#found = scanMessage(response);
+    this.#found = findErrorsAndRecords(response);
     const { throttleTimeMs } = response as { readonly throttleTimeMs?: number };
     this.#throttleMs = throttleTimeMs ?? 0;
   }
 
-  sent(answer: EncodedChunks | null): void {
+  sent(encodedResponse: EncodedChunks | null): void {
     const { report } = this.watched;
     const { errors, records } = this.#found;
-    const bytes = answer?.size ?? 0;
+    const bytes = encodedResponse?.size ?? 0;
     report.bytesOut += bytes;
     report.throttledMs += this.#throttleMs;
     this.watched.isChanged = true;
@@ -299,12 +300,12 @@ class Trace implements RequestTrace {
     if (!this.isDescribed) return;
     const outcome = {
       ...this.#durations(this.#decidedMs),
-      kind: answer === null ? ('none' as const) : ('answered' as const),
+      kind: encodedResponse === null ? ('none' as const) : ('answered' as const),
       heldMs: this.#watch.nowMs - this.#decidedMs,
       bytes,
       errors,
       throttleMs: this.#throttleMs,
-      answer: answer === null ? null : this.#watch.captureResponse(this.#opened, answer, records),
+      answer: encodedResponse === null ? null : this.#watch.captureResponse(this.#opened, encodedResponse, records),
     };
     this.#watch.ended(this, this.#report(outcome));
   }

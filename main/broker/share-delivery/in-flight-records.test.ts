@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { InFlightRecords, type AcknowledgeType, type PendingShareStateWrite } from './in-flight-records.ts';
 
 const limits = { deliveryCountLimit: 5, recordLocksMax: 200 };
-const terms = { deliveryCountLimit: 5, renewedUntilMs: 2000 };
+const acknowledgeOptions = { deliveryCountLimit: 5, renewedUntilMs: 2000 };
 const lockedUntilMs = 1000;
 
 let records: InFlightRecords;
@@ -32,7 +32,7 @@ function acquire(
 
 function acknowledge(memberId: string, firstOffset: number, lastOffset: number, ...types: AcknowledgeType[]) {
   const change: PendingShareStateWrite = { id: Symbol(memberId) };
-  const stored = records.acknowledge(memberId, [{ firstOffset, lastOffset, types }], change, terms);
+  const stored = records.acknowledge(memberId, [{ firstOffset, lastOffset, types }], change, acknowledgeOptions);
   return { change, stored };
 }
 
@@ -167,7 +167,7 @@ describe('acknowledgements', () => {
       { firstOffset: 0, lastOffset: 4, types: ['accept'] },
       { firstOffset: 5, lastOffset: 99, types: ['accept'] },
     ] as const;
-    expect(records.acknowledge('a', batches, { id: Symbol('x') }, terms)).toBe('past-last');
+    expect(records.acknowledge('a', batches, { id: Symbol('x') }, acknowledgeOptions)).toBe('past-last');
     settle('a', 0, 9, 'accept');
   });
 
@@ -226,7 +226,7 @@ describe('acquisition locks', () => {
     expect(records.expire(lockedUntilMs, 5)).toEqual([
       { firstOffset: 5, lastOffset: 9, deliveryState: 0, deliveryCount: 1 },
     ]);
-    expect(records.nextUnlockMs).toBe(terms.renewedUntilMs);
+    expect(records.nextUnlockMs).toBe(acknowledgeOptions.renewedUntilMs);
   });
 
   it('releasing a member’s records makes them available to other members', () => {

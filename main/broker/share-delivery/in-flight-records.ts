@@ -347,8 +347,8 @@ export class InFlightRecords {
       if (isStored || before === null) return settled;
       // If the acquisition lock expired while the failed write was in progress, release the records instead of
       // restoring the acquisition.
-      const isOver = before.state === 'acquired' && before.lockedUntilMs <= nowMs;
-      return { ...settled, ...(isOver ? afterType('release', before, deliveryCountLimit) : before) };
+      const isLockExpired = before.state === 'acquired' && before.lockedUntilMs <= nowMs;
+      return { ...settled, ...(isLockExpired ? afterType('release', before, deliveryCountLimit) : before) };
     });
     if (isStored) this.advance();
   }
@@ -379,11 +379,11 @@ export class InFlightRecords {
   }
 
   #append(firstOffset: number, lastOffset: number, condition: RangeState): void {
-    const togetherCount = lastOffset - firstOffset + 1;
+    const originalCount = lastOffset - firstOffset + 1;
     this.#ranges.push({
       firstOffset,
       lastOffset,
-      originalCount: togetherCount,
+      originalCount: originalCount,
       ...condition,
       change: null,
       before: null,
@@ -435,12 +435,12 @@ function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: R
  * the last.
  */
 function throttledCount(
-  { originalCount: togetherCount, deliveryCount }: Range,
+  { originalCount: originalCount, deliveryCount }: Range,
   throttledFrom: number,
   limit: number,
 ): number {
   if (deliveryCount === limit - 1 && limit > throttledDeliveriesMin) return 1;
-  return Math.max(1, togetherCount >> (deliveryCount - throttledFrom + 1));
+  return Math.max(1, originalCount >> (deliveryCount - throttledFrom + 1));
 }
 
 function split(range: Range, from: number, to: number, change: (part: Range) => Range): Range[] {

@@ -15,18 +15,20 @@ import type { ShareStateStore } from '../coordinators/share/share-state-store.ts
 import { SharePartitionManager } from './share-leader.ts';
 
 const groupId = 'workers';
-const asked = { topicId: testTopicId, partition: 0 };
-const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
+const requested = { topicId: testTopicId, partition: 0 };
+const noError = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
 const never = (): Promise<never> => Promise.reject(new Error('unexpected call'));
-const agreeable: ShareStateStore = {
+const acceptingStore: ShareStateStore = {
   initialize: never,
   delete: never,
   readSummary: never,
   read: () =>
     Promise.resolve({
-      results: [{ topicId: testTopicId, partitions: [{ ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] }] }],
+      results: [
+        { topicId: testTopicId, partitions: [{ ...noError, stateEpoch: 1, startOffset: 0, stateBatches: [] }] },
+      ],
     }),
-  write: () => Promise.resolve({ results: [{ topicId: testTopicId, partitions: [fine] }] }),
+  write: () => Promise.resolve({ results: [{ topicId: testTopicId, partitions: [noError] }] }),
 };
 
 /** Starts a SharePartitionManager with the group configs in `settings`. */
@@ -48,7 +50,7 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
     clock: world.runtimeFor(1).clock,
     image: () => image,
     config: () => readShareGroupConfig(new BrokerSettings({})),
-    state: agreeable,
+    state: acceptingStore,
     find: (topicId: TopicId, partition) => cluster.node(1).replicas.find(topicId, '', partition),
     onBytesOut: () => undefined,
   });
@@ -58,11 +60,11 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
    */
   const fetch = (memberId: string, connectionId = memberId) => {
     const member = { groupId, memberId, epoch: 0, connectionId };
-    leader.openSession({ ...member, added: [asked], forgotten: [], hasAcknowledgements: false });
+    leader.openSession({ ...member, added: [requested], forgotten: [], hasAcknowledgements: false });
     const got: { offsets: number[] | null } = { offsets: null };
     const sizes = { minBytes: 1, maxBytes: 1_000_000, recordsMax: 100, recordsPerRange: 100, isStrict: false };
     void leader
-      .read({ groupId, memberId, partitions: [asked], maxWaitMs: 5000, ...sizes })
+      .read({ groupId, memberId, partitions: [requested], maxWaitMs: 5000, ...sizes })
       .then(({ rows }) => (got.offsets = rows.flatMap(({ acquired }) => acquired.map((each) => each.firstOffset))));
     return got;
   };
@@ -119,8 +121,8 @@ it('a large aborted transaction does not delay the records after it', async () =
     const batch = buildBatch({ ...producer, baseSequence, isTransactional: true }, records);
     partition.appendAsLeader(batch, 1, { origin: 'client', verificationGuard: null, transactionVersion: 0 });
   }
-  const place = { baseOffset: 0, partitionLeaderEpoch: -1, timestampMs: 1 };
-  const marker = buildEndTransactionMarker({ ...producer, ...place, type: 'ABORT', coordinatorEpoch: 0 });
+  const headerFields = { baseOffset: 0, partitionLeaderEpoch: -1, timestampMs: 1 };
+  const marker = buildEndTransactionMarker({ ...producer, ...headerFields, type: 'ABORT', coordinatorEpoch: 0 });
   partition.appendAsLeader(marker, 1, { origin: 'coordinator', verificationGuard: null, transactionVersion: 0 });
   await world.settle(cluster.produce(1, ['b']), 1000);
   const got = fetch('a');

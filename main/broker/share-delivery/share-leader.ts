@@ -9,17 +9,17 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { CodecNotLoaded } from '../../wire/records/compression/codec-not-loaded.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { LogError } from '../log/log-error.ts';
-import type { Partition, PartitionChange, PartitionWatcher } from '../replication/partition.ts';
+import type { Partition, PartitionChangeKind, PartitionWatcher } from '../replication/partition.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgedBatch } from './in-flight-records.ts';
 import { parseIsoDurationMs } from './iso-duration.ts';
 import { SharePartition, type ShareError } from './share-partition.ts';
-import { ShareReads, type ShareReadResult, type ShareReadRequest } from './share-reads.ts';
+import { ShareFetchReader, type ShareReadResult, type ShareReadRequest } from './share-reads.ts';
 import {
   initialShareSessionEpoch,
-  ShareSessions,
-  type SessionPartition,
-  type SessionRequest,
+  ShareSessionCache,
+  type ShareSessionPartition,
+  type ShareSessionRequest,
 } from './share-sessions.ts';
 
 export type SharePartitionManagerOptions = {
@@ -35,25 +35,25 @@ export type SharePartitionManagerOptions = {
 type Cached = { readonly share: SharePartition; readonly led: Partition; readonly watcher: PartitionWatcher };
 
 /** A partition that cannot be read, with the error to return for it. */
-export type UnreadablePartition = SessionPartition & ShareError;
+export type UnreadablePartition = ShareSessionPartition & ShareError;
 
 export type MemberFetchRequest = Omit<ShareReadRequest, 'partitions' | 'isReadCommitted'> & {
   readonly groupId: string;
-  readonly partitions: readonly SessionPartition[];
+  readonly partitions: readonly ShareSessionPartition[];
 };
 
 const durationPrefix = 'by_duration:';
 
 export class SharePartitionManager {
-  readonly sessions: ShareSessions;
+  readonly sessions: ShareSessionCache;
   readonly #options: SharePartitionManagerOptions;
-  readonly #reads: ShareReads;
+  readonly #reads: ShareFetchReader;
   readonly #cached = new Map<string, Cached>();
 
   constructor(options: SharePartitionManagerOptions) {
     this.#options = options;
-    this.sessions = new ShareSessions(() => options.config().maxShareSessions);
-    this.#reads = new ShareReads({
+    this.sessions = new ShareSessionCache(() => options.config().maxShareSessions);
+    this.#reads = new ShareFetchReader({
       clock: options.clock,
       led: (share) => this.#ledBy(share),
       onBytesOut: options.onBytesOut,
@@ -66,7 +66,7 @@ export class SharePartitionManager {
 
   // ── sessions ──
 
-  openSession(request: SessionRequest): readonly SessionPartition[] | number {
+  openSession(request: ShareSessionRequest): readonly ShareSessionPartition[] | number {
     const { groupId, memberId, epoch } = request;
     // A member that opens a new share session has lost its old connection, even if this broker has not noticed yet.
     // Cancel the member's fetches that are still waiting under the old session.
@@ -75,7 +75,7 @@ export class SharePartitionManager {
     return this.sessions.fetch(request);
   }
 
-  #sharesOf(groupId: string, partitions: readonly SessionPartition[]): SharePartition[] {
+  #sharesOf(groupId: string, partitions: readonly ShareSessionPartition[]): SharePartition[] {
     return partitions.flatMap(({ topicId, partition }) => {
       const cached = this.#cached.get(cacheKey(groupId, topicId, partition));
       return cached === undefined ? [] : [cached.share];
@@ -126,7 +126,7 @@ export class SharePartitionManager {
   async acknowledge(
     groupId: string,
     memberId: string,
-    { topicId, partition }: SessionPartition,
+    { topicId, partition }: ShareSessionPartition,
     batches: readonly AcknowledgedBatch[],
   ): Promise<ShareError> {
     const cached = this.#cached.get(cacheKey(groupId, topicId, partition));
@@ -140,7 +140,7 @@ export class SharePartitionManager {
 
   // ── share partitions ──
 
-  #partitionOf(groupId: string, { topicId, partition }: SessionPartition): SharePartition | number {
+  #partitionOf(groupId: string, { topicId, partition }: ShareSessionPartition): SharePartition | number {
     const key = cacheKey(groupId, topicId, partition);
     const cached = this.#cached.get(key);
     if (cached !== undefined) return cached.share;
@@ -163,7 +163,7 @@ export class SharePartitionManager {
     });
     const watcher: PartitionWatcher = {
       isFollower: false,
-      notify: (change: PartitionChange) => this.#onChange(share, led, change),
+      notify: (change: PartitionChangeKind) => this.#onChange(share, led, change),
     };
     led.watch(watcher);
     this.#cached.set(key, { share, led, watcher });
@@ -171,7 +171,7 @@ export class SharePartitionManager {
     return share;
   }
 
-  #onChange(share: SharePartition, led: Partition, change: PartitionChange): void {
+  #onChange(share: SharePartition, led: Partition, change: PartitionChangeKind): void {
     if (change === 'state' && (led.isClosed || !led.isLeader)) this.#forget(share);
     else if (change === 'data') this.#reads.wake(share);
   }

@@ -9,18 +9,18 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { SharePartition } from './share-partition.ts';
 
 const topicId = toTopicId('fZOYrdsgQeS0sd3Y312nGQ');
-const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
+const noError = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
 
 it('an acknowledgement fails if the share partition is fenced while it is being written', async () => {
-  const answers: ((response: WriteShareGroupStateResponse) => void)[] = [];
+  const responses: ((response: WriteShareGroupStateResponse) => void)[] = [];
   const never = (): Promise<never> => Promise.reject(new Error('unexpected call'));
-  const stored = { ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] };
+  const stored = { ...noError, stateEpoch: 1, startOffset: 0, stateBatches: [] };
   const state: ShareStateStore = {
     initialize: never,
     delete: never,
     readSummary: never,
     read: () => Promise.resolve({ results: [{ topicId, partitions: [stored] }] }),
-    write: () => new Promise((resolve) => answers.push(resolve)),
+    write: () => new Promise((resolve) => responses.push(resolve)),
   };
   const share = new SharePartition({
     groupId: 'workers',
@@ -48,8 +48,8 @@ it('an acknowledgement fails if the share partition is fenced while it is being 
   await share.load();
   const batches = [{ firstOffset: 0, lastOffset: 0 }];
   share.acquire({ memberId: 'a', fetchOffset: 0, batches, recordsMax: 1, recordsPerRange: 1, isStrict: false });
-  const told = share.acknowledge('a', [{ firstOffset: 0, lastOffset: 0, types: ['accept'] }]);
+  const acknowledgement = share.acknowledge('a', [{ firstOffset: 0, lastOffset: 0, types: ['accept'] }]);
   share.fence();
-  answers[0]?.({ results: [{ topicId, partitions: [fine] }] });
-  expect((await told).errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  responses[0]?.({ results: [{ topicId, partitions: [noError] }] });
+  expect((await acknowledgement).errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
 });

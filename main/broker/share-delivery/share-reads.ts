@@ -2,7 +2,7 @@
 // available, and otherwise waits for more data, an error or its timeout.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { OffsetOutOfRange } from '../log/log-error.ts';
+import { OffsetOutOfRangeError } from '../log/log-error.ts';
 import type { ReadLimit, ReadResult } from '../log/log-types.ts';
 import type { Partition } from '../replication/partition.ts';
 import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
@@ -47,7 +47,7 @@ type Found =
   | { readonly partition: SharePartition; readonly offset: number; readonly result: ReadResult }
   | { readonly partition: SharePartition; readonly errorCode: number; readonly errorMessage: string | null };
 
-export type ShareReadsOptions = {
+export type ShareFetchReaderOptions = {
   readonly clock: Clock;
   /** Returns the underlying leader partition, or an error code if it is not available. */
   readonly led: (partition: SharePartition) => Partition | number;
@@ -57,13 +57,13 @@ export type ShareReadsOptions = {
 /** The maximum number of waiting fetches. Further fetches return immediately with whatever is available. */
 const waitingMax = 10_000;
 
-export class ShareReads {
-  readonly #options: ShareReadsOptions;
+export class ShareFetchReader {
+  readonly #options: ShareFetchReaderOptions;
   readonly #waiting = new Map<SharePartition, Set<Waiting>>();
   readonly #woken = new Set<Waiting>();
   #waitingCount = 0;
 
-  constructor(options: ShareReadsOptions) {
+  constructor(options: ShareFetchReaderOptions) {
     this.#options = options;
   }
 
@@ -151,10 +151,10 @@ export class ShareReads {
         rows.push(row);
       }
     }
-    const isNothing =
+    const isEmpty =
       read.minBytes > 0 &&
       rows.every(({ errorCode, acquired }) => errorCode === ErrorCode.NONE && acquired.length === 0);
-    return isNothing && !isLastTime ? null : rows;
+    return isEmpty && !isLastTime ? null : rows;
   }
 
   #readFrom(partition: SharePartition, bytesMax: number, isReadCommitted: boolean): Found {
@@ -170,7 +170,7 @@ export class ShareReads {
       if (error instanceof DiskError)
         return { partition, errorCode: ErrorCode.KAFKA_STORAGE_ERROR, errorMessage: null };
       // After an unclean leader election, the log may end before offsets that were already delivered.
-      if (error instanceof OffsetOutOfRange) {
+      if (error instanceof OffsetOutOfRangeError) {
         return { partition, errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, errorMessage: null };
       }
       throw error;

@@ -15,7 +15,7 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgedBatch, AcknowledgeType } from './in-flight-records.ts';
 import type { SharePartitionManager } from './share-leader.ts';
-import { finalShareSessionEpoch, initialShareSessionEpoch, type SessionPartition } from './share-sessions.ts';
+import { finalShareSessionEpoch, initialShareSessionEpoch, type ShareSessionPartition } from './share-sessions.ts';
 
 type FetchRow = NonNullable<NonNullable<Writable<ShareFetchResponse>['responses']>[number]['partitions']>[number];
 type AcknowledgeRow = NonNullable<
@@ -26,7 +26,7 @@ type Outcome = { readonly errorCode: number; readonly errorMessage: string | nul
 
 type RequestedBatches = ShareAcknowledgeRequest['topics'][number]['partitions'][number]['acknowledgementBatches'];
 
-export type ShareRequestsOptions = {
+export type ShareRequestHandlerOptions = {
   readonly clock: Clock;
   readonly image: () => MetadataImage;
   readonly leader: SharePartitionManager;
@@ -44,10 +44,10 @@ const renewFrom = 2;
 const strictMode = 1;
 const types: readonly AcknowledgeType[] = ['gap', 'accept', 'release', 'reject', 'renew'];
 
-export class ShareRequests {
-  readonly #options: ShareRequestsOptions;
+export class ShareRequestHandler {
+  readonly #options: ShareRequestHandlerOptions;
 
-  constructor(options: ShareRequestsOptions) {
+  constructor(options: ShareRequestHandlerOptions) {
     this.#options = options;
   }
 
@@ -57,7 +57,7 @@ export class ShareRequests {
     access: ShareAccessCheck,
   ): Promise<Writable<ShareFetchResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
-    if (groupId === null || !isShareMemberId(memberId) || (isRenewAck && asksForRecords(request))) {
+    if (groupId === null || !isShareMemberId(memberId) || (isRenewAck && requestsRecords(request))) {
       return { errorCode: ErrorCode.INVALID_REQUEST };
     }
     const { leader, clock } = this.#options;
@@ -82,9 +82,11 @@ export class ShareRequests {
       if (session === ErrorCode.SHARE_SESSION_LIMIT_REACHED) await pause(clock, Math.max(0, request.maxWaitMs));
       return { errorCode: session };
     }
-    const terms = { groupId, memberId, source, isRenewAck, access };
-    const outcomes = this.#acknowledgeAll(acknowledged, terms);
-    const rows = isRenewAck ? new Map<string, Placed>() : await this.#read(request, groupId, memberId, session, access);
+    const acknowledgeContext = { groupId, memberId, source, isRenewAck, access };
+    const outcomes = this.#acknowledgeAll(acknowledged, acknowledgeContext);
+    const rows = isRenewAck
+      ? new Map<string, TopicRow>()
+      : await this.#read(request, groupId, memberId, session, access);
     for (const { topicId, partition, outcome } of await outcomes) {
       const key = `${topicId}:${partition}`;
       const row = rows.get(key)?.row ?? { partitionIndex: partition, records: [] };
@@ -113,11 +115,11 @@ export class ShareRequests {
     const outcomes = await this.#acknowledgeAll(requested, { groupId, memberId, source, isRenewAck, access });
     if (shareSessionEpoch === finalShareSessionEpoch) void leader.closeSession(groupId, memberId);
     const rows = outcomes.map(({ topicId, partition, outcome }): { topicId: string; row: AcknowledgeRow } => {
-      const isFine = outcome.errorCode === ErrorCode.NONE;
+      const isSuccess = outcome.errorCode === ErrorCode.NONE;
       const { errorCode: code } = outcome;
       return {
         topicId,
-        row: { partitionIndex: partition, errorCode: code, errorMessage: isFine ? null : outcome.errorMessage },
+        row: { partitionIndex: partition, errorCode: code, errorMessage: isSuccess ? null : outcome.errorMessage },
       };
     });
     const acquisitionLockTimeoutMs = leader.settings(groupId).recordLockDurationMs;
@@ -130,19 +132,19 @@ export class ShareRequests {
     { shareSessionEpoch, maxWaitMs, minBytes, maxBytes, maxRecords, batchSize, shareAcquireMode }: ShareFetchRequest,
     groupId: string,
     memberId: string,
-    session: readonly SessionPartition[],
+    session: readonly ShareSessionPartition[],
     access: ShareAccessCheck,
-  ): Promise<Map<string, Placed>> {
-    const rows = new Map<string, Placed>();
+  ): Promise<Map<string, TopicRow>> {
+    const rows = new Map<string, TopicRow>();
     const { sessions } = this.#options.leader;
-    const put = ({ topicId, partition }: SessionPartition, row: Omit<FetchRow, 'partitionIndex'>): void => {
+    const put = ({ topicId, partition }: ShareSessionPartition, row: Omit<FetchRow, 'partitionIndex'>): void => {
       const records = row.records?.length === 0 ? 'nothing' : 'records';
       const outcome = row.errorCode === ErrorCode.NONE ? records : 'failure';
       const isIncluded = sessions.includesInResponse(groupId, memberId, { topicId, partition }, outcome);
       if (!isIncluded && shareSessionEpoch !== initialShareSessionEpoch) return;
       rows.set(`${topicId}:${partition}`, { topicId, row: { partitionIndex: partition, ...row } });
     };
-    const readable: SessionPartition[] = [];
+    const readable: ShareSessionPartition[] = [];
     for (const each of session) {
       const errorCode = this.#refusal(each, access);
       if (errorCode === ErrorCode.NONE) readable.push(each);
@@ -172,16 +174,16 @@ export class ShareRequests {
   }
 
   #acknowledgeAll(
-    requested: readonly (SessionPartition & { readonly batches: RequestedBatches })[],
-    terms: {
+    requested: readonly (ShareSessionPartition & { readonly batches: RequestedBatches })[],
+    acknowledgeContext: {
       readonly groupId: string;
       readonly memberId: string;
       readonly source: ShareRequestSource;
       readonly isRenewAck: boolean;
       readonly access: ShareAccessCheck;
     },
-  ): Promise<(SessionPartition & { readonly outcome: Outcome })[]> {
-    const { groupId, memberId, source, isRenewAck, access } = terms;
+  ): Promise<(ShareSessionPartition & { readonly outcome: Outcome })[]> {
+    const { groupId, memberId, source, isRenewAck, access } = acknowledgeContext;
     return Promise.all(
       requested.map(async ({ topicId, partition, batches }) => {
         const each = { topicId, partition };
@@ -195,7 +197,7 @@ export class ShareRequests {
     );
   }
 
-  #refusal({ topicId, partition }: SessionPartition, access: ShareAccessCheck): number {
+  #refusal({ topicId, partition }: ShareSessionPartition, access: ShareAccessCheck): number {
     const topic = this.#options.image().topics.byId.get(topicId);
     if (topic === undefined) return ErrorCode.UNKNOWN_TOPIC_ID;
     const denied = access(topic.name);
@@ -204,7 +206,7 @@ export class ShareRequests {
   }
 }
 
-type Placed = { readonly topicId: string; readonly row: FetchRow };
+type TopicRow = { readonly topicId: string; readonly row: FetchRow };
 
 function byTopic<Row>(
   rows: readonly { readonly topicId: string; readonly row: Row }[],
@@ -222,7 +224,7 @@ function byTopic<Row>(
  * Whether a ShareFetch requests records. A lock renewal request must not, because the locks could expire while it waits
  * for them.
  */
-function asksForRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFetchRequest): boolean {
+function requestsRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFetchRequest): boolean {
   return maxBytes !== 0 || minBytes !== 0 || maxRecords !== 0 || maxWaitMs !== 0;
 }
 

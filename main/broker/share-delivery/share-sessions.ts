@@ -3,14 +3,14 @@
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 
-export type SessionPartition = { readonly topicId: string; readonly partition: number };
+export type ShareSessionPartition = { readonly topicId: string; readonly partition: number };
 
 type Session = {
   readonly groupId: string;
   readonly memberId: string;
   readonly connectionId: string;
   epoch: number;
-  readonly partitions: Map<string, SessionPartition>;
+  readonly partitions: Map<string, ShareSessionPartition>;
   /**
    * Partitions that were added to the session or had an error. They are included in the next response even without
    * records.
@@ -18,14 +18,14 @@ type Session = {
   readonly unreported: Set<string>;
 };
 
-export type SessionRequest = {
+export type ShareSessionRequest = {
   readonly groupId: string;
   readonly memberId: string;
   readonly epoch: number;
   readonly connectionId: string;
   /** Partitions to add to the session. */
-  readonly added: readonly SessionPartition[];
-  readonly forgotten: readonly SessionPartition[];
+  readonly added: readonly ShareSessionPartition[];
+  readonly forgotten: readonly ShareSessionPartition[];
   readonly hasAcknowledgements: boolean;
 };
 
@@ -33,7 +33,7 @@ export const initialShareSessionEpoch = 0;
 export const finalShareSessionEpoch = -1;
 const epochMax = 0x7fff_ffff;
 
-export class ShareSessions {
+export class ShareSessionCache {
   readonly #sessions = new Map<string, Session>();
   /** Maps each connection id to the key of the session that it opened last. */
   readonly #byConnection = new Map<string, string>();
@@ -44,7 +44,7 @@ export class ShareSessions {
   }
 
   /** Opens or updates the session for a ShareFetch. Returns the partitions to read, or an error code. */
-  fetch(request: SessionRequest): readonly SessionPartition[] | number {
+  fetch(request: ShareSessionRequest): readonly ShareSessionPartition[] | number {
     const { groupId, memberId, epoch, connectionId, added, forgotten } = request;
     const key = keyOf(groupId, memberId);
     const known = this.#sessions.get(key);
@@ -54,14 +54,14 @@ export class ShareSessions {
       if (known !== undefined) this.#remove(key, known);
       if (this.#sessions.size >= this.#sessionsMax()) return ErrorCode.SHARE_SESSION_LIMIT_REACHED;
       const partitions = new Map(added.map((each) => [partitionKey(each), each]));
-      const untold = new Set<string>();
+      const unreported = new Set<string>();
       this.#sessions.set(key, {
         groupId,
         memberId,
         connectionId,
         epoch: nextEpoch(initialShareSessionEpoch),
         partitions,
-        unreported: untold,
+        unreported: unreported,
       });
       this.#byConnection.set(connectionId, key);
       return [...partitions.values()];
@@ -99,20 +99,20 @@ export class ShareSessions {
   includesInResponse(
     groupId: string,
     memberId: string,
-    partition: SessionPartition,
+    partition: ShareSessionPartition,
     outcome: 'records' | 'nothing' | 'failure',
   ): boolean {
-    const untold = this.#sessions.get(keyOf(groupId, memberId))?.unreported;
-    const isNews = untold?.delete(partitionKey(partition)) === true;
-    if (outcome === 'failure') untold?.add(partitionKey(partition));
-    return isNews || outcome !== 'nothing';
+    const unreported = this.#sessions.get(keyOf(groupId, memberId))?.unreported;
+    const wasUnreported = unreported?.delete(partitionKey(partition)) === true;
+    if (outcome === 'failure') unreported?.add(partitionKey(partition));
+    return wasUnreported || outcome !== 'nothing';
   }
 
   /**
    * Moves the partitions that delivered records to the end of the session's order, so that a busy partition does not
    * starve the others.
    */
-  delivered(groupId: string, memberId: string, partitions: readonly SessionPartition[]): void {
+  delivered(groupId: string, memberId: string, partitions: readonly ShareSessionPartition[]): void {
     const session = this.#sessions.get(keyOf(groupId, memberId));
     if (session === undefined) return;
     for (const each of partitions) {
@@ -122,12 +122,12 @@ export class ShareSessions {
   }
 
   /** Returns the partitions of a member's session, or an empty list if it has none. */
-  partitionsOf(groupId: string, memberId: string): readonly SessionPartition[] {
+  partitionsOf(groupId: string, memberId: string): readonly ShareSessionPartition[] {
     return [...(this.#sessions.get(keyOf(groupId, memberId))?.partitions.values() ?? [])];
   }
 
   /** Closes a session and returns its partitions, or null if there is no such session. */
-  close(groupId: string, memberId: string): readonly SessionPartition[] | null {
+  close(groupId: string, memberId: string): readonly ShareSessionPartition[] | null {
     const key = keyOf(groupId, memberId);
     const session = this.#sessions.get(key);
     if (session === undefined) return null;
@@ -169,6 +169,6 @@ function keyOf(groupId: string, memberId: string): string {
   return `${groupId}\0${memberId}`;
 }
 
-function partitionKey({ topicId, partition }: SessionPartition): string {
+function partitionKey({ topicId, partition }: ShareSessionPartition): string {
   return `${topicId}:${partition}`;
 }

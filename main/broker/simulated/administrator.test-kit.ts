@@ -9,8 +9,8 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 
 const timeoutMs = 5000;
 
-/** Sends a request to the broker that `turn` selects, round-robin. */
-export type RoundRobinSend = <Q, P>(turn: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
+/** Sends a request to the broker that `requestIndex` selects, round-robin. */
+export type RoundRobinSend = <Q, P>(requestIndex: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
 
 export type ExpectedTopic = { readonly exists: boolean; readonly partitions: number } | 'unknown';
 
@@ -19,11 +19,11 @@ export class TopicAdminWorkload {
   readonly wrong: string[] = [];
   requestCount = 0;
   unknownCount = 0;
-  readonly #ask: RoundRobinSend;
+  readonly #send: RoundRobinSend;
   readonly #name: string;
 
-  constructor(ask: RoundRobinSend, name: string) {
-    this.#ask = ask;
+  constructor(send: RoundRobinSend, name: string) {
+    this.#send = send;
     this.#name = name;
   }
 
@@ -35,16 +35,16 @@ export class TopicAdminWorkload {
     for (let index = 0; index < topicCount; index++) {
       const name = `${this.#name}-${index}`;
       const topics = [{ name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
-      if (!(await this.#did(name, { exists: true, partitions: 1 }, () => this.#create(topics)))) continue;
-      if (!(await this.#did(name, { exists: true, partitions: 2 }, () => this.#grow(name)))) continue;
-      if (index % 2 === 0) await this.#did(name, { exists: false, partitions: 0 }, () => this.#delete(name));
+      if (!(await this.#tryOperation(name, { exists: true, partitions: 1 }, () => this.#create(topics)))) continue;
+      if (!(await this.#tryOperation(name, { exists: true, partitions: 2 }, () => this.#grow(name)))) continue;
+      if (index % 2 === 0) await this.#tryOperation(name, { exists: false, partitions: 0 }, () => this.#delete(name));
     }
   }
 
   /** Runs one operation. Returns false if it failed or timed out, which leaves the topic's state unknown. */
-  async #did(name: string, after: ExpectedTopic, ask: () => Promise<number | undefined>): Promise<boolean> {
+  async #tryOperation(name: string, after: ExpectedTopic, send: () => Promise<number | undefined>): Promise<boolean> {
     this.requestCount++;
-    const code = await ask();
+    const code = await send();
     if (code === ErrorCode.REQUEST_TIMED_OUT) this.unknownCount++;
     else if (code !== ErrorCode.NONE) this.wrong.push(`${name}: ${errorName(code ?? -1)}`);
     this.expected.set(name, code === ErrorCode.NONE ? after : 'unknown');
@@ -52,16 +52,16 @@ export class TopicAdminWorkload {
   }
 
   async #create(topics: { name: string; numPartitions: number; replicationFactor: number }[]) {
-    return (await this.#ask(this.requestCount, createTopicsApi, { topics, timeoutMs })).topics[0]?.errorCode;
+    return (await this.#send(this.requestCount, createTopicsApi, { topics, timeoutMs })).topics[0]?.errorCode;
   }
 
   async #grow(name: string) {
     const request = { topics: [{ name, count: 2, assignments: null }], timeoutMs, validateOnly: false };
-    return (await this.#ask(this.requestCount, createPartitionsApi, request)).results[0]?.errorCode;
+    return (await this.#send(this.requestCount, createPartitionsApi, request)).results[0]?.errorCode;
   }
 
   async #delete(name: string) {
     const request = { topics: [{ name }], topicNames: [], timeoutMs };
-    return (await this.#ask(this.requestCount, deleteTopicsApi, request)).responses[0]?.errorCode;
+    return (await this.#send(this.requestCount, deleteTopicsApi, request)).responses[0]?.errorCode;
   }
 }

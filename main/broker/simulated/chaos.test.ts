@@ -11,41 +11,41 @@ const rounds = 6;
 const partitionCount = 4;
 
 /** Injects one random fault, waits, and repairs it. Killing a node does not lose its unsynced writes. */
-async function trouble(cluster: SimulatedCluster): Promise<string> {
+async function injectRandomFault(cluster: SimulatedCluster): Promise<string> {
   const { world } = cluster;
   const id = 1 + world.random.below(3);
   const other = (id % 3) + 1;
-  const while_ = (): Promise<void> => world.runFor(world.random.below(4000));
+  const runRandomTime = (): Promise<void> => world.runFor(world.random.below(4000));
   switch (world.random.below(6)) {
     case 0:
       world.kill(id);
-      await while_();
+      await runRandomTime();
       await cluster.start(id);
       return `${id} killed`;
     case 1:
       world.pause(id);
-      await while_();
+      await runRandomTime();
       world.resume(id);
       return `${id} frozen`;
     case 2:
       world.isolate(id);
-      await while_();
+      await runRandomTime();
       world.healAll();
       return `${id} cut off`;
     case 3:
       world.cut(id, other);
-      await while_();
+      await runRandomTime();
       world.healAll();
       return `${id} mute towards ${other}`;
     case 4:
       world.kill(id);
       world.kill(other);
-      await while_();
+      await runRandomTime();
       await cluster.start(id, other);
       return `${id} and ${other} killed`;
     default:
       await cluster.stop(id);
-      await while_();
+      await runRandomTime();
       await cluster.start(id);
       return `${id} stopped`;
   }
@@ -63,7 +63,7 @@ it.each([1, 2, 3])(
     writer.start();
     for (let round = 0; round < rounds; round++) {
       const before = writer.count;
-      const what = await trouble(cluster);
+      const what = await injectRandomFault(cluster);
       for (const id of cluster.ids) {
         const isWhole = (each: { isrNodes: readonly number[]; leaderId: number }) =>
           each.isrNodes.length === 3 && each.leaderId > 0;
@@ -71,10 +71,14 @@ it.each([1, 2, 3])(
       }
       await world.runUntil(() => writer.count > before + partitionCount, 30_000);
       const name = `round-${round}`;
-      const anyone = 1 + world.random.below(3);
-      const made = await cluster.ask(anyone, createTopicsApi, { topics: [{ ...topic, name }], timeoutMs: 5000 });
-      expect(made.topics[0]?.errorCode, `${what}: topic created`).toBe(ErrorCode.NONE);
-      const gone = await cluster.ask(anyone, deleteTopicsApi, { topics: [{ name }], topicNames: [], timeoutMs: 5000 });
+      const brokerId = 1 + world.random.below(3);
+      const created = await cluster.ask(brokerId, createTopicsApi, { topics: [{ ...topic, name }], timeoutMs: 5000 });
+      expect(created.topics[0]?.errorCode, `${what}: topic created`).toBe(ErrorCode.NONE);
+      const gone = await cluster.ask(brokerId, deleteTopicsApi, {
+        topics: [{ name }],
+        topicNames: [],
+        timeoutMs: 5000,
+      });
       expect(gone.responses[0]?.errorCode, `${what}: topic deleted`).toBe(ErrorCode.NONE);
     }
     await world.settle(writer.stop());

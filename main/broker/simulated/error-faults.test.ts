@@ -11,18 +11,19 @@ import { shareFetchApi } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Fields } from '../../wire/protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { ErrorFaults } from '../error-faults/error-faults.ts';
+import { ErrorFaultRegistry } from '../error-faults/error-faults.ts';
 import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
 
 const cluster = new SimulatedCluster(1, 1, { 'default.replication.factor': '1', 'min.insync.replicas': '1' });
 const errorCode = ErrorCode.POLICY_VIOLATION;
 const topicIds = new Map<string, string>();
 const reported = new Map<string, number>();
-let faults: ErrorFaults;
+let faults: ErrorFaultRegistry;
 let faultCount = 0;
 
 beforeAll(async () => {
-  cluster.errorFaultsOf = ({ clock }) => (faults = new ErrorFaults(clock, (id, failed) => reported.set(id, failed)));
+  cluster.errorFaultsOf = ({ clock }) =>
+    (faults = new ErrorFaultRegistry(clock, (id, failed) => reported.set(id, failed)));
   await cluster.startAll();
   const topics = ['orders', 'audit', 'sample'].map((name) => ({ name, numPartitions: 1, replicationFactor: 1 }));
   for (const { name, topicId } of (await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 })).topics) {

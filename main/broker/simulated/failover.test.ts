@@ -119,7 +119,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
 
     const topics = [{ name: 'never', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
     const refused = await cluster.send(survivor, createTopicsApi, { topics, timeoutMs: 1000 }).then(
-      (answer) => answer.topics[0]?.errorCode,
+      (response) => response.topics[0]?.errorCode,
       () => null,
     );
     expect(refused).not.toBe(ErrorCode.NONE);
@@ -134,9 +134,12 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     const ids = new Set<number>();
     for (let count = 0; count < 10; count++) {
       for (const id of cluster.ids) {
-        const answer = await cluster.send(id, initProducerIdApi, { transactionalId: null, transactionTimeoutMs: 1000 });
-        expect(answer.errorCode).toBe(ErrorCode.NONE);
-        ids.add(answer.producerId);
+        const response = await cluster.send(id, initProducerIdApi, {
+          transactionalId: null,
+          transactionTimeoutMs: 1000,
+        });
+        expect(response.errorCode).toBe(ErrorCode.NONE);
+        ids.add(response.producerId);
       }
     }
     expect(ids.size).toBe(30);

@@ -14,8 +14,9 @@ async function administer(seed: number, trouble: ResponseFaults) {
   const cluster = new SimulatedCluster(seed);
   cluster.wrapRuntime = (runtime) => injectResponseFaults(runtime, trouble, counts);
   await cluster.startAll();
-  const ask: RoundRobinSend = (turn, api, request) => cluster.request(1 + (turn % cluster.ids.length), api, request);
-  const admins = Array.from({ length: adminCount }, (_, index) => new TopicAdminWorkload(ask, `admin-${index}`));
+  const send: RoundRobinSend = (requestIndex, api, request) =>
+    cluster.request(1 + (requestIndex % cluster.ids.length), api, request);
+  const admins = Array.from({ length: adminCount }, (_, index) => new TopicAdminWorkload(send, `admin-${index}`));
   await cluster.world.settle(Promise.all(admins.map((admin) => admin.work(topicsEach))), 3_600_000);
   const sum = (of: (admin: TopicAdminWorkload) => number): number =>
     admins.reduce((total, each) => total + of(each), 0);

@@ -43,10 +43,13 @@ async function create(cluster: SimulatedCluster, name: string, numPartitions: nu
   await cluster.world.runFor(500);
 }
 
-type Place = { readonly partition: number; readonly isFuture: boolean; readonly lag: number };
+type ReplicaLocation = { readonly partition: number; readonly isFuture: boolean; readonly lag: number };
 
 /** Returns the topic's replicas in each of a broker's directories, or null for an offline directory. */
-async function placesOn(cluster: SimulatedCluster, id: number): Promise<Record<string, readonly Place[] | null>> {
+async function describeLocations(
+  cluster: SimulatedCluster,
+  id: number,
+): Promise<Record<string, readonly ReplicaLocation[] | null>> {
   const { results } = await cluster.ask(id, describeLogDirsApi, { topics: null });
   return Object.fromEntries(
     results.map(({ logDir, errorCode, topics }) => [
@@ -65,8 +68,8 @@ async function placesOn(cluster: SimulatedCluster, id: number): Promise<Record<s
   );
 }
 
-const indexesIn = (places: readonly Place[] | null | undefined): number[] =>
-  (places ?? []).map(({ partition }) => partition).sort((one, other) => one - other);
+const indexesIn = (locations: readonly ReplicaLocation[] | null | undefined): number[] =>
+  (locations ?? []).map(({ partition }) => partition).sort((one, other) => one - other);
 
 async function alter(cluster: SimulatedCluster, id: number, path: string, partitions: readonly number[], name = topic) {
   const dirs = [{ path, topics: [{ name, partitions }] }];
@@ -75,10 +78,13 @@ async function alter(cluster: SimulatedCluster, id: number, path: string, partit
 }
 
 /** Waits until the broker has no future replicas left. */
-async function untilMoved(cluster: SimulatedCluster, id: number): Promise<Record<string, readonly Place[] | null>> {
+async function untilMoved(
+  cluster: SimulatedCluster,
+  id: number,
+): Promise<Record<string, readonly ReplicaLocation[] | null>> {
   for (let tries = 0; tries < 200; tries++) {
-    const places = await placesOn(cluster, id);
-    if (!Object.values(places).some((each) => each?.some(({ isFuture }) => isFuture) === true)) return places;
+    const locations = await describeLocations(cluster, id);
+    if (!Object.values(locations).some((each) => each?.some(({ isFuture }) => isFuture) === true)) return locations;
     await cluster.world.runFor(50);
   }
   throw new Error(`seed ${cluster.world.seed}: replicas of broker ${id} are still on their way`);
@@ -96,14 +102,14 @@ describe('new replicas', () => {
   it('are placed in the log directory with the fewest replicas', async () => {
     const cluster = await start(1, 3, 6, 3);
     for (const id of cluster.ids) {
-      const places = await placesOn(cluster, id);
-      expect([places[first]?.length, places[second]?.length]).toEqual([3, 3]);
+      const locations = await describeLocations(cluster, id);
+      expect([locations[first]?.length, locations[second]?.length]).toEqual([3, 3]);
     }
     // After a restart, no replica has to be moved or recreated.
     await cluster.stop(2);
     await cluster.start(2);
-    const places = await placesOn(cluster, 2);
-    expect([...indexesIn(places[first]), ...indexesIn(places[second])].sort()).toEqual([0, 1, 2, 3, 4, 5]);
+    const locations = await describeLocations(cluster, 2);
+    expect([...indexesIn(locations[first]), ...indexesIn(locations[second])].sort()).toEqual([0, 1, 2, 3, 4, 5]);
     await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
   });
 
@@ -132,8 +138,8 @@ describe('moving a replica between log directories', () => {
       expect(await alter(cluster, id, second, [0, 1, 2, 3])).toEqual([0, 0, 0, 0]);
     }
     for (const id of cluster.ids) {
-      const places = await untilMoved(cluster, id);
-      expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[], [0, 1, 2, 3]]);
+      const locations = await untilMoved(cluster, id);
+      expect([indexesIn(locations[first]), indexesIn(locations[second])]).toEqual([[], [0, 1, 2, 3]]);
     }
     await cluster.world.runFor(1000);
     await cluster.world.settle(writer.stop(), 30_000);
@@ -146,8 +152,8 @@ describe('moving a replica between log directories', () => {
     for (const id of cluster.ids) {
       await cluster.stop(id);
       await cluster.start(id);
-      const places = await placesOn(cluster, id);
-      expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[], [0, 1, 2, 3]]);
+      const locations = await describeLocations(cluster, id);
+      expect([indexesIn(locations[first]), indexesIn(locations[second])]).toEqual([[], [0, 1, 2, 3]]);
     }
     expect(await readAll(cluster, writer)).toEqual(read);
   });
@@ -168,8 +174,8 @@ describe('moving a replica between log directories', () => {
       if (losesPower) cluster.world.crash(1, { torn: seed % 2 === 0 });
       else cluster.world.kill(1);
       await cluster.start(1);
-      const places = await untilMoved(cluster, 1);
-      expect(indexesIn([...(places[from] ?? []), ...(places[to] ?? [])])).toEqual([0, 1]);
+      const locations = await untilMoved(cluster, 1);
+      expect(indexesIn([...(locations[from] ?? []), ...(locations[to] ?? [])])).toEqual([0, 1]);
       const read = await readAll(cluster, writer);
       for (const [partition, values] of writer.acknowledged.entries()) {
         expect(read[partition]).toEqual(expect.arrayContaining(values));
@@ -185,8 +191,8 @@ describe('moving a replica between log directories', () => {
     const survivor = cluster.ids.find((id) => id !== former) ?? 0;
     const now = await cluster.until(survivor, topic, ([each]) => each !== undefined && each.leaderId !== former);
     const leader = now.partitions[0]?.leaderId ?? 0;
-    const places = await placesOn(cluster, leader);
-    await alter(cluster, leader, places[first]?.length === 1 ? second : first, [0]);
+    const locations = await describeLocations(cluster, leader);
+    await alter(cluster, leader, locations[first]?.length === 1 ? second : first, [0]);
     await untilMoved(cluster, leader);
     cluster.world.healAll();
     // The former leader now fetches with the leader epoch in which it led, and must still be able to rejoin the ISR.
@@ -196,11 +202,11 @@ describe('moving a replica between log directories', () => {
   it('can be redirected or reversed while in progress', async () => {
     const cluster = await start(4, 1, 1, 1);
     const [home = first, away = second] =
-      (await placesOn(cluster, 1))[first]?.length === 1 ? [first, second] : [second, first];
+      (await describeLocations(cluster, 1))[first]?.length === 1 ? [first, second] : [second, first];
     expect(await alter(cluster, 1, away, [0])).toEqual([0]);
     expect(await alter(cluster, 1, home, [0])).toEqual([0]);
-    const places = await untilMoved(cluster, 1);
-    expect(indexesIn(places[home]).length + indexesIn(places[away]).length).toBe(1);
+    const locations = await untilMoved(cluster, 1);
+    expect(indexesIn(locations[home]).length + indexesIn(locations[away]).length).toBe(1);
   });
 
   it('preserves duplicate detection for earlier batches, not only the last one', async () => {
@@ -212,12 +218,12 @@ describe('moving a replica between log directories', () => {
         { key: null, value, timestamp: 1 },
       ]);
       const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
-      const answer = await cluster.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData });
-      const { errorCode, baseOffset } = answer.responses[0]?.partitionResponses[0] ?? {};
+      const response = await cluster.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData });
+      const { errorCode, baseOffset } = response.responses[0]?.partitionResponses[0] ?? {};
       return { errorCode, baseOffset };
     };
     for (let sequence = 0; sequence < 5; sequence++) await produce(sequence);
-    const home = (await placesOn(cluster, 1))[first]?.length === 1 ? first : second;
+    const home = (await describeLocations(cluster, 1))[first]?.length === 1 ? first : second;
     expect(await alter(cluster, 1, home === first ? second : first, [0])).toEqual([0]);
     expect((await untilMoved(cluster, 1))[home]).toEqual([]);
     expect(await produce(1)).toEqual({ errorCode: ErrorCode.NONE, baseOffset: 1 });
@@ -247,8 +253,8 @@ describe('dynamic log directory configs', () => {
     await set(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100');
     expect(await alter(cluster, 1, second, [0, 1])).toEqual([0, 0]);
     await cluster.world.runFor(5000);
-    const places = Object.values(await placesOn(cluster, 1)).flatMap((each) => each ?? []);
-    expect(places.some(({ isFuture }) => isFuture)).toBe(true);
+    const locations = Object.values(await describeLocations(cluster, 1)).flatMap((each) => each ?? []);
+    expect(locations.some(({ isFuture }) => isFuture)).toBe(true);
     await set(cluster, 'replica.alter.log.dirs.io.max.bytes.per.second', '100000000');
     expect(indexesIn((await untilMoved(cluster, 1))[second])).toEqual([0, 1]);
   });
@@ -293,7 +299,7 @@ describe('a log directory failure', () => {
       const writer = cluster.writer(topic, 6);
       writer.start();
       await cluster.world.runFor(500);
-      const before = await placesOn(cluster, victim);
+      const before = await describeLocations(cluster, victim);
       const lost = indexesIn(before[second]);
       const kept = indexesIn(before[first]);
       expect(lost.length).toBe(3);
@@ -309,9 +315,9 @@ describe('a log directory failure', () => {
       );
       const failed = { kind: 'log.directoryFailed', directory: second };
       expect(cluster.events.map(({ entry }) => entry)).toContainEqual(expect.objectContaining(failed));
-      const places = await placesOn(cluster, victim);
-      expect(places[second]).toBeNull();
-      expect(indexesIn(places[first])).toEqual(kept);
+      const locations = await describeLocations(cluster, victim);
+      expect(locations[second]).toBeNull();
+      expect(indexesIn(locations[first])).toEqual(kept);
       expect(await alter(cluster, victim, second, [0])).toEqual([ErrorCode.KAFKA_STORAGE_ERROR]);
       const [readable = 0] = kept;
       expect(await alter(cluster, victim, first, [lost[0] ?? 0])).toEqual([ErrorCode.KAFKA_STORAGE_ERROR]);
@@ -350,7 +356,7 @@ describe('a log directory failure', () => {
     await create(cluster, topic, 2, 1);
     const writer = cluster.writer(topic, 2);
     writer.start();
-    const [moved = 0] = indexesIn((await placesOn(cluster, 1))[first]);
+    const [moved = 0] = indexesIn((await describeLocations(cluster, 1))[first]);
     expect(await alter(cluster, 1, second, [moved])).toEqual([ErrorCode.NONE]);
     await cluster.until(1, topic, (each) => each.every(({ leaderId }) => leaderId !== 1));
     await cluster.world.runFor(1000);
@@ -369,7 +375,7 @@ describe('a log directory failure', () => {
     // Restart first, or recent records would be served from memory.
     await cluster.stop(1);
     await cluster.start(1);
-    const broken = indexesIn((await placesOn(cluster, 1))[second]);
+    const broken = indexesIn((await describeLocations(cluster, 1))[second]);
     const isLed = ({ leaderId }: { leaderId: number }): boolean => leaderId === 1;
     await cluster.until(1, topic, (each) => each.length === 4 && each.every(isLed));
     const disk = cluster.world.disk(1);
@@ -387,15 +393,15 @@ describe('a log directory failure', () => {
   it('a directory that fails at startup is skipped, and its replicas are not recreated elsewhere', async () => {
     const cluster = await start(6, 3, 6, 3);
     const victim = 3;
-    const before = await placesOn(cluster, victim);
+    const before = await describeLocations(cluster, victim);
     await cluster.stop(victim);
     const disk = cluster.world.disk(victim);
     disk.faultUnder = second;
     disk.fault = 'io';
     await cluster.start(victim);
-    const places = await placesOn(cluster, victim);
-    expect(places[second]).toBeNull();
-    expect(indexesIn(places[first])).toEqual(indexesIn(before[first]));
+    const locations = await describeLocations(cluster, victim);
+    expect(locations[second]).toBeNull();
+    expect(indexesIn(locations[first])).toEqual(indexesIn(before[first]));
     const { partitions } = await cluster.until(1, topic, (each) =>
       each.every(
         ({ partitionIndex, isrNodes }) =>
@@ -439,7 +445,7 @@ describe('a log directory failure', () => {
       expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
       await cluster.world.runFor(1000);
       expect(cluster.world.failures).toEqual([]);
-      expect((await placesOn(cluster, victim))[second]).toBeNull();
+      expect((await describeLocations(cluster, victim))[second]).toBeNull();
       // Recreate the topic. On the victim, all of its replicas are placed in the remaining directory.
       await create(cluster, topic, 4, 3);
       disk.fault = null;
@@ -447,8 +453,8 @@ describe('a log directory failure', () => {
       await cluster.stop(victim);
       await cluster.start(victim);
       await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
-      const places = await placesOn(cluster, victim);
-      expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[0, 1, 2, 3], []]);
+      const locations = await describeLocations(cluster, victim);
+      expect([indexesIn(locations[first]), indexesIn(locations[second])]).toEqual([[0, 1, 2, 3], []]);
     },
   );
 
@@ -466,8 +472,8 @@ describe('a log directory failure', () => {
     await cluster.world.settle(started, 30_000);
     await cluster.world.runFor(1000);
     expect(cluster.world.failures).toEqual([]);
-    const places = await placesOn(cluster, victim);
-    expect([places[first], places[second]]).toEqual([[], null]);
+    const locations = await describeLocations(cluster, victim);
+    expect([locations[first], locations[second]]).toEqual([[], null]);
   });
 
   it('the broker survives a directory failure during a leader election', async () => {
@@ -481,6 +487,6 @@ describe('a log directory failure', () => {
     await cluster.until(victim, topic, (each) => each.every(({ leaderId }) => leaderId === 2 || leaderId === victim));
     await cluster.world.runFor(10_000);
     expect(cluster.world.failures).toEqual([]);
-    expect((await placesOn(cluster, victim))[second]).toBeNull();
+    expect((await describeLocations(cluster, victim))[second]).toBeNull();
   });
 });

@@ -20,16 +20,16 @@ const apiKeyOffset = 4;
 class FaultyResponseConnection implements Connection {
   readonly #inner: Connection;
   readonly #runtime: Runtime;
-  readonly #trouble: ResponseFaults;
+  readonly #faults: ResponseFaults;
   readonly #counts: ResponseFaultCounts;
   #isForwarding = false;
   #timer: Timer | null = null;
   #behind: Uint8Array[][] = [];
 
-  constructor(inner: Connection, runtime: Runtime, trouble: ResponseFaults, counts: ResponseFaultCounts) {
+  constructor(inner: Connection, runtime: Runtime, faults: ResponseFaults, counts: ResponseFaultCounts) {
     this.#inner = inner;
     this.#runtime = runtime;
-    this.#trouble = trouble;
+    this.#faults = faults;
     this.#counts = counts;
   }
 
@@ -65,19 +65,19 @@ class FaultyResponseConnection implements Connection {
     if (this.#timer !== null) return this.#behind.push([...chunks]) < 0;
     if (!this.#isForwarding) return this.#inner.write(chunks);
     const { clock, random } = this.#runtime;
-    const { late, lost, doubled, lateMsMax } = this.#trouble;
-    const dice = random.next();
-    if (dice < lost) {
+    const { late, lost, doubled, lateMsMax } = this.#faults;
+    const roll = random.next();
+    if (roll < lost) {
       this.#counts.lost++;
       this.#inner.destroy();
       return true;
     }
-    if (dice < lost + doubled) {
+    if (roll < lost + doubled) {
       this.#counts.doubled++;
       this.#inner.write(chunks);
       return this.#inner.write(chunks);
     }
-    if (dice >= lost + doubled + late) return this.#inner.write(chunks);
+    if (roll >= lost + doubled + late) return this.#inner.write(chunks);
     this.#counts.late++;
     const copy = chunks.map((chunk) => Buffer.from(chunk));
     this.#timer = clock.at(clock.monotonicMs() + random.below(lateMsMax), () => {
@@ -102,14 +102,14 @@ class FaultyResponseConnection implements Connection {
   }
 }
 
-export function injectResponseFaults(runtime: Runtime, trouble: ResponseFaults, counts: ResponseFaultCounts): Runtime {
+export function injectResponseFaults(runtime: Runtime, faults: ResponseFaults, counts: ResponseFaultCounts): Runtime {
   const { network } = runtime;
-  const troubled: Network = {
+  const faultyNetwork: Network = {
     ...network,
     listen: (options, onConnection) =>
       network.listen(options, (connection) =>
-        onConnection(new FaultyResponseConnection(connection, runtime, trouble, counts)),
+        onConnection(new FaultyResponseConnection(connection, runtime, faults, counts)),
       ),
   };
-  return { ...runtime, network: troubled };
+  return { ...runtime, network: faultyNetwork };
 }

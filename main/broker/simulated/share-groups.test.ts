@@ -39,8 +39,8 @@ async function until(cluster: SimulatedCluster, isDone: () => boolean, what: () 
 
 async function coordinatorOf(cluster: SimulatedCluster): Promise<number> {
   for (;;) {
-    const answer = await cluster.ask(1, findCoordinatorApi, { keyType: 0, coordinatorKeys: [group] });
-    const [found] = answer.coordinators;
+    const response = await cluster.ask(1, findCoordinatorApi, { keyType: 0, coordinatorKeys: [group] });
+    const [found] = response.coordinators;
     if (found?.errorCode === ErrorCode.NONE) return found.nodeId;
     await cluster.world.runFor(100);
   }
@@ -78,7 +78,7 @@ async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | 
 it('members share the records of a partition, and each record is accepted once', async () => {
   const cluster = await clusterWithJobs(1);
   const { ledger, written } = await work(cluster, null);
-  expect(ledger.givenAgain).toEqual([]);
+  expect(ledger.redeliveredAfterAccept).toEqual([]);
   expect(ledger.accepted.size).toBeGreaterThanOrEqual(written.length);
   expect(ledger.deliveries).toBeGreaterThan(written.length);
 });
@@ -95,7 +95,7 @@ describe('share groups during broker crashes', () => {
         await world.runFor(1000 + world.random.below(2000));
       }
     });
-    expect(ledger.givenAgain).toEqual([]);
+    expect(ledger.redeliveredAfterAccept).toEqual([]);
   });
 });
 
@@ -104,10 +104,10 @@ it('deleting a share group removes its offsets', async () => {
   await work(cluster, null);
   const describeOffsets = async () => {
     const coordinator = await coordinatorOf(cluster);
-    const answer = await cluster.ask(coordinator, describeShareGroupOffsetsApi, {
+    const response = await cluster.ask(coordinator, describeShareGroupOffsetsApi, {
       groups: [{ groupId: group, topics: null }],
     });
-    return answer.groups[0];
+    return response.groups[0];
   };
   const before = await describeOffsets();
   const [described] = before?.topics ?? [];

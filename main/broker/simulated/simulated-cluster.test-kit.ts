@@ -10,7 +10,7 @@ import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { startBroker, type RunningBroker } from '../broker.ts';
 import type { BrokerReport } from '../contract.ts';
-import type { ErrorFaults } from '../error-faults/error-faults.ts';
+import type { ErrorFaultRegistry } from '../error-faults/error-faults.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { SimulatedCopier, type CopierOptions } from './simulated-copier.test-kit.ts';
 import { SimulatedShareMember } from './simulated-share-member.test-kit.ts';
@@ -48,7 +48,7 @@ export class SimulatedCluster {
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
   wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
   /** Lets a test give each broker `error` faults. */
-  errorFaultsOf: (runtime: Runtime) => ErrorFaults | null = () => null;
+  errorFaultsOf: (runtime: Runtime) => ErrorFaultRegistry | null = () => null;
   /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;
 
@@ -209,19 +209,19 @@ export class SimulatedCluster {
   }
 
   /**
-   * Polls a broker's metadata until the topic's partitions satisfy `isRight`. Returns the partitions and the elapsed
+   * Polls a broker's metadata until the topic's partitions satisfy `isExpected`. Returns the partitions and the elapsed
    * time.
    */
   async until(
     id: number,
     topic: string,
-    isRight: (partitions: MetadataResponse['topics'][number]['partitions']) => boolean,
+    isExpected: (partitions: MetadataResponse['topics'][number]['partitions']) => boolean,
     timeoutMs = 20_000,
   ) {
     const startMs = this.world.nowMs;
     for (;;) {
       const { partitions } = await this.metadata(id, topic);
-      if (partitions.length > 0 && isRight(partitions)) return { tookMs: this.world.nowMs - startMs, partitions };
+      if (partitions.length > 0 && isExpected(partitions)) return { tookMs: this.world.nowMs - startMs, partitions };
       if (this.world.nowMs - startMs > timeoutMs)
         throw new Error(`seed ${this.world.seed}: ${JSON.stringify(partitions)}`);
       await this.world.runFor(20);

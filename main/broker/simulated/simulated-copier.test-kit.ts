@@ -63,7 +63,7 @@ export class SimulatedCopier {
   readonly #ids: readonly number[];
   readonly #options: CopierOptions;
   readonly #producer: TransactionalProducer;
-  #asked = 0;
+  #requestCount = 0;
 
   constructor(client: NodeConnections, clock: Clock, random: Random, ids: readonly number[], options: CopierOptions) {
     this.#client = client;
@@ -122,8 +122,8 @@ export class SimulatedCopier {
       const topic = this.#options.output;
       const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1024 * 1024 }];
       const request = { maxWaitMs: 0, minBytes: 0, isolationLevel: 1, topics: [{ topic, partitions }] };
-      const answer = await this.#send(await this.#leader(topic, partition), fetchApi, request, 12);
-      const found = answer?.responses[0]?.partitions[0];
+      const response = await this.#send(await this.#leader(topic, partition), fetchApi, request, 12);
+      const found = response?.responses[0]?.partitions[0];
       if (found?.errorCode === ErrorCode.NONE) return found;
       await this.#pause();
     }
@@ -174,7 +174,7 @@ export class SimulatedCopier {
     request: Writable<Q>,
     version: number,
   ): Promise<P | null> {
-    const found = await this.#send(this.#anyone(), findCoordinatorApi, { keyType, coordinatorKeys: [key] }, 4);
+    const found = await this.#send(this.#nextBroker(), findCoordinatorApi, { keyType, coordinatorKeys: [key] }, 4);
     const [coordinator] = found?.coordinators ?? [];
     if (coordinator?.errorCode !== ErrorCode.NONE) return null;
     return this.#send(coordinator.nodeId, api, request, version);
@@ -182,8 +182,8 @@ export class SimulatedCopier {
 
   async #leader(topic: string, partition: number): Promise<number> {
     const request = { topics: [{ name: topic }], allowAutoTopicCreation: false };
-    const answer = await this.#send(this.#anyone(), metadataApi, request, 12);
-    return answer?.topics[0]?.partitions.find((each) => each.partitionIndex === partition)?.leaderId ?? -1;
+    const response = await this.#send(this.#nextBroker(), metadataApi, request, 12);
+    return response?.topics[0]?.partitions.find((each) => each.partitionIndex === partition)?.leaderId ?? -1;
   }
 
   async #send<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, version: number): Promise<P | null> {
@@ -197,8 +197,8 @@ export class SimulatedCopier {
     }
   }
 
-  #anyone(): number {
-    return this.#ids[this.#asked++ % this.#ids.length] ?? 1;
+  #nextBroker(): number {
+    return this.#ids[this.#requestCount++ % this.#ids.length] ?? 1;
   }
 
   #pause(): Promise<void> {

@@ -30,13 +30,13 @@ export class ShareDeliveryHistory {
   /**
    * The accepted records as `partition:offset`. Values are not unique, because a producer retry may write one twice.
    */
-  readonly acceptedPlaces = new Set<string>();
+  readonly acceptedPositions = new Set<string>();
   /**
    * The values of records that a member accepted, but whose acknowledgement got no response because the broker died.
    */
   readonly unknown = new Set<string>();
   /** The records that were delivered again after the broker had confirmed their acceptance. */
-  readonly givenAgain: string[] = [];
+  readonly redeliveredAfterAccept: string[] = [];
   deliveries = 0;
 }
 
@@ -57,7 +57,7 @@ export class SimulatedShareMember {
   #assigned: readonly number[] = [];
   #topicId = '';
   #isStopped = false;
-  #asked = 0;
+  #requestCount = 0;
 
   constructor(
     client: NodeConnections,
@@ -92,34 +92,34 @@ export class SimulatedShareMember {
   }
 
   async #heartbeat(): Promise<void> {
-    const found = await this.#ask(this.#anyBroker(), findCoordinatorApi, {
+    const found = await this.#send(this.#anyBroker(), findCoordinatorApi, {
       keyType: 0,
       coordinatorKeys: [this.#group],
     });
     const coordinator = found?.coordinators[0];
     if (coordinator?.errorCode !== ErrorCode.NONE) return;
-    const answer = await this.#ask(coordinator.nodeId, shareGroupHeartbeatApi, {
+    const response = await this.#send(coordinator.nodeId, shareGroupHeartbeatApi, {
       groupId: this.#group,
       memberId: this.memberId,
       memberEpoch: this.#memberEpoch,
       subscribedTopicNames: [this.#topic],
     });
-    if (answer === null) return;
-    if (answer.errorCode === ErrorCode.FENCED_MEMBER_EPOCH || answer.errorCode === ErrorCode.UNKNOWN_MEMBER_ID) {
+    if (response === null) return;
+    if (response.errorCode === ErrorCode.FENCED_MEMBER_EPOCH || response.errorCode === ErrorCode.UNKNOWN_MEMBER_ID) {
       this.#memberEpoch = 0;
       this.#assigned = [];
     }
-    if (answer.errorCode !== ErrorCode.NONE) return;
-    this.#memberEpoch = answer.memberEpoch;
-    const [topic] = answer.assignment?.topicPartitions ?? [];
-    if (answer.assignment === null) return;
+    if (response.errorCode !== ErrorCode.NONE) return;
+    this.#memberEpoch = response.memberEpoch;
+    const [topic] = response.assignment?.topicPartitions ?? [];
+    if (response.assignment === null) return;
     this.#topicId = topic?.topicId ?? '';
     this.#assigned = topic?.partitions ?? [];
   }
 
   async #fetchAll(): Promise<void> {
     if (this.#assigned.length === 0) return;
-    const metadata = await this.#ask(this.#anyBroker(), metadataApi, {
+    const metadata = await this.#send(this.#anyBroker(), metadataApi, {
       topics: [{ name: this.#topic }],
       allowAutoTopicCreation: false,
     });
@@ -136,7 +136,7 @@ export class SimulatedShareMember {
     const session = this.#sessions.get(leader) ?? { epoch: 0, held: [] };
     this.#sessions.set(leader, session);
     const { held } = session;
-    const answer = await this.#ask(leader, shareFetchApi, {
+    const response = await this.#send(leader, shareFetchApi, {
       groupId: this.#group,
       memberId: this.memberId,
       shareSessionEpoch: session.epoch,
@@ -156,31 +156,31 @@ export class SimulatedShareMember {
       ],
     });
     session.held = [];
-    if (answer === null) for (const each of held) if (each.isAccepted) this.#ledger.unknown.add(each.value);
-    if (answer?.errorCode !== ErrorCode.NONE) {
+    if (response === null) for (const each of held) if (each.isAccepted) this.#ledger.unknown.add(each.value);
+    if (response?.errorCode !== ErrorCode.NONE) {
       session.epoch = 0;
       return;
     }
     session.epoch++;
-    this.#confirm(held, answer);
-    this.#take(session, answer);
+    this.#confirm(held, response);
+    this.#take(session, response);
   }
 
-  #confirm(held: readonly Held[], answer: ShareFetchResponse): void {
-    for (const { partitions } of answer.responses) {
+  #confirm(held: readonly Held[], response: ShareFetchResponse): void {
+    for (const { partitions } of response.responses) {
       for (const { partitionIndex, acknowledgeErrorCode } of partitions) {
         if (acknowledgeErrorCode !== ErrorCode.NONE) continue;
         for (const each of held) {
           if (each.key !== String(partitionIndex) || !each.isAccepted) continue;
           this.#ledger.accepted.add(each.value);
-          this.#ledger.acceptedPlaces.add(`${partitionIndex}:${each.offset}`);
+          this.#ledger.acceptedPositions.add(`${partitionIndex}:${each.offset}`);
         }
       }
     }
   }
 
-  #take(session: Session, answer: ShareFetchResponse): void {
-    for (const { partitions } of answer.responses) {
+  #take(session: Session, response: ShareFetchResponse): void {
+    for (const { partitions } of response.responses) {
       for (const { partitionIndex, records, acquiredRecords } of partitions) {
         const isGiven = (offset: number): boolean =>
           acquiredRecords.some(({ firstOffset, lastOffset }) => offset >= firstOffset && offset <= lastOffset);
@@ -189,8 +189,8 @@ export class SimulatedShareMember {
             if (!isGiven(Number(offset))) continue;
             const id = `${partitionIndex}:${value?.toString() ?? ''}`;
             this.#ledger.deliveries++;
-            const place = `${partitionIndex}:${offset}`;
-            if (this.#ledger.acceptedPlaces.has(place)) this.#ledger.givenAgain.push(place);
+            const position = `${partitionIndex}:${offset}`;
+            if (this.#ledger.acceptedPositions.has(position)) this.#ledger.redeliveredAfterAccept.push(position);
             const isReleased = !this.#released.has(id) && this.#random.below(releaseOneIn) === 0;
             if (isReleased) this.#released.add(id);
             session.held.push({
@@ -206,10 +206,10 @@ export class SimulatedShareMember {
   }
 
   #anyBroker(): number {
-    return this.#ids[this.#asked++ % this.#ids.length] ?? 1;
+    return this.#ids[this.#requestCount++ % this.#ids.length] ?? 1;
   }
 
-  #ask<Q, P>(brokerId: number, api: Api<Q, P>, request: Writable<Q>): Promise<P | null> {
+  #send<Q, P>(brokerId: number, api: Api<Q, P>, request: Writable<Q>): Promise<P | null> {
     return this.#client.send(brokerId, api, request, { timeoutMs: attemptTimeoutMs }).catch((error: unknown) => {
       if (error instanceof NetworkError) return null;
       throw error;

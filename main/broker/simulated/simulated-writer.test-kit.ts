@@ -25,7 +25,7 @@ export class SimulatedWriter {
   #isStopped = false;
   #loops: Promise<void>[] = [];
   /** Rotates metadata requests through the brokers, so that a dead one is not queried forever. */
-  #asked = 0;
+  #requestCount = 0;
 
   constructor(client: NodeConnections, clock: Clock, brokerIds: readonly number[], topic: string, partitions: number) {
     this.#client = client;
@@ -80,17 +80,17 @@ export class SimulatedWriter {
     const request = { acks: -1, timeoutMs: attemptTimeoutMs, topicData };
     // Version 12 is the last to identify topics by name, so no topic id is needed.
     const options = { timeoutMs: attemptTimeoutMs, version: 12 };
-    const answer = await this.#client.send(leader, produceApi, request, options).catch(unlessReachable);
-    return answer?.responses[0]?.partitionResponses[0]?.errorCode === ErrorCode.NONE;
+    const response = await this.#client.send(leader, produceApi, request, options).catch(unlessReachable);
+    return response?.responses[0]?.partitionResponses[0]?.errorCode === ErrorCode.NONE;
   }
 
   async #describe(): Promise<Topic | null> {
-    const id = this.#brokerIds[this.#asked++ % this.#brokerIds.length] ?? 1;
+    const id = this.#brokerIds[this.#requestCount++ % this.#brokerIds.length] ?? 1;
     const request = { topics: [{ name: this.#topic }], allowAutoTopicCreation: false };
-    const answer = await this.#client
+    const response = await this.#client
       .send(id, metadataApi, request, { timeoutMs: attemptTimeoutMs })
       .catch(unlessReachable);
-    return answer?.topics[0] ?? null;
+    return response?.topics[0] ?? null;
   }
 
   async #fetch(partition: number, fetchOffset: number): Promise<{ records: Buffer; highWatermark: number }> {
@@ -100,9 +100,9 @@ export class SimulatedWriter {
       const partitions = [{ partition, fetchOffset, partitionMaxBytes: 1024 * 1024 }];
       const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: this.#topic, partitions }] };
       const options = { timeoutMs: attemptTimeoutMs, version: 12 };
-      const answer =
+      const response =
         leader < 0 ? null : await this.#client.send(leader, fetchApi, request, options).catch(unlessReachable);
-      const found = answer?.responses[0]?.partitions[0];
+      const found = response?.responses[0]?.partitions[0];
       if (found?.errorCode === ErrorCode.NONE) {
         return { records: found.records ?? Buffer.alloc(0), highWatermark: found.highWatermark };
       }

@@ -37,10 +37,10 @@ function killBrokersMidRequest(
 ): () => string[] {
   const { world } = cluster;
   const killed: string[] = [];
-  let isSomeoneDead = false;
+  let isBrokerDown = false;
   program.onRequest = (id, api) => {
-    if (isSomeoneDead || killed.length >= killsMax || !steps.includes(api) || world.random.below(3) > 0) return;
-    isSomeoneDead = true;
+    if (isBrokerDown || killed.length >= killsMax || !steps.includes(api) || world.random.below(3) > 0) return;
+    isBrokerDown = true;
     killed.push(api);
     const { clock } = world.runtimeFor(99);
     const inMs = (delayMs: number, action: () => void): void => {
@@ -49,7 +49,7 @@ function killBrokersMidRequest(
     // The random delay makes the kill land before, during or after the request's processing.
     inMs(world.random.below(12), () => world.kill(id));
     inMs(100 + world.random.below(1500), () => {
-      void cluster.launch(id).then(() => (isSomeoneDead = false));
+      void cluster.launch(id).then(() => (isBrokerDown = false));
     });
   };
   return () => killed;
@@ -63,26 +63,26 @@ async function expectExactCopies(cluster: SimulatedCluster, program: ReturnType<
 }
 
 /** Injects one random fault, waits, and repairs it. */
-async function trouble(cluster: SimulatedCluster): Promise<void> {
+async function injectRandomFault(cluster: SimulatedCluster): Promise<void> {
   const { world } = cluster;
   const id = 1 + world.random.below(3);
-  const forAWhile = (): Promise<void> => world.runFor(world.random.below(3000));
+  const runRandomTime = (): Promise<void> => world.runFor(world.random.below(3000));
   switch (world.random.below(4)) {
     case 0:
       world.kill(id);
-      await forAWhile();
+      await runRandomTime();
       return cluster.start(id);
     case 1:
       world.pause(id);
-      await forAWhile();
+      await runRandomTime();
       return world.resume(id);
     case 2:
       world.isolate(id);
-      await forAWhile();
+      await runRandomTime();
       return world.healAll();
     default:
       await cluster.stop(id);
-      await forAWhile();
+      await runRandomTime();
       return cluster.start(id);
   }
 }
@@ -119,7 +119,7 @@ describe.each([1, 2] as const)('transaction version %i', (version) => {
     const running = program.run().then(() => void (isDone = true));
     for (let round = 0; !isDone && round < 12; round++) {
       await world.runFor(50 + world.random.below(400));
-      await trouble(cluster);
+      await injectRandomFault(cluster);
     }
     await world.settle(running, 240_000);
     await expectExactCopies(cluster, program);

@@ -6,29 +6,31 @@ import type { ControllerChannel } from '../registration/controller-channel.ts';
 import { AutoTopicCreation } from './auto-topic-creation.ts';
 
 const invalid = { errorCode: ErrorCode.INVALID_REPLICATION_FACTOR, errorMessage: 'only 1 broker(s) are registered' };
-const fine = { errorCode: ErrorCode.NONE, errorMessage: null };
+const noError = { errorCode: ErrorCode.NONE, errorMessage: null };
 
 test('logs a failed topic creation once per distinct reason', async () => {
-  const told: string[] = [];
-  let outcome: typeof invalid | typeof fine = invalid;
+  const reported: string[] = [];
+  let outcome: typeof invalid | typeof noError = invalid;
   const send: ControllerChannel['send'] = (api) => {
     const topics = [{ name: '__consumer_offsets', ...outcome }];
     const bytes = createTopicsApi.response.encodeToBuffer(7, { topics });
     return Promise.resolve(api.response.decodeFrom(bytes, 7));
   };
-  const creation = new AutoTopicCreation({ send }, new BrokerSettings({ 'node.id': '1' }), (text) => told.push(text));
-  const ask = async (): Promise<void> => {
+  const creation = new AutoTopicCreation({ send }, new BrokerSettings({ 'node.id': '1' }), (text) =>
+    reported.push(text),
+  );
+  const sendRequest = async (): Promise<void> => {
     creation.request(['__consumer_offsets']);
     await new Promise((resolve) => setImmediate(resolve));
   };
   const line =
     "Auto topic creation failed for __consumer_offsets with error 'INVALID_REPLICATION_FACTOR': only 1 broker(s) are registered";
-  await ask();
-  await ask();
-  expect(told).toEqual([line]);
-  outcome = fine;
-  await ask();
+  await sendRequest();
+  await sendRequest();
+  expect(reported).toEqual([line]);
+  outcome = noError;
+  await sendRequest();
   outcome = invalid;
-  await ask();
-  expect(told).toEqual([line, line]);
+  await sendRequest();
+  expect(reported).toEqual([line, line]);
 });

@@ -6,7 +6,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopicsApi, type CreateTopicsRequest } from '../../wire/protocol/messages/create-topics.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { topicNameError } from '../controller/topic-names.ts';
+import { findTopicNameError } from '../controller/topic-names.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
 
 type CreatableTopic = CreateTopicsRequest['topics'][number];
@@ -40,7 +40,7 @@ export class AutoTopicCreation {
     const errors = new Map<string, number>();
     const wanted: string[] = [];
     for (const name of names) {
-      const isValid = topicNameError(name) === null;
+      const isValid = findTopicNameError(name) === null;
       errors.set(name, isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION);
       if (!isValid || this.#inFlight.has(name) || this.#inFlight.size >= inFlightMax) continue;
       this.#inFlight.add(name);

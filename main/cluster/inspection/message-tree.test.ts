@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CapturedFrame, MessageField } from '../../contract/request-views.ts';
 import { captureResponse, captureFrame } from '../../broker/requests/frame-capture.ts';
-import { scanMessage } from '../../broker/requests/message-scan.ts';
+import { findErrorsAndRecords } from '../../broker/requests/message-scan.ts';
 import { encodeRequest, encodeResponse } from '../../wire/protocol/headers.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -24,7 +24,7 @@ function keptRequest(api: Api, version: number, body: object): CapturedFrame {
   const frame = Buffer.concat(chunks).subarray(4);
   const reader = new WireReader(frame);
   readRequestHeader(reader);
-  return captureFrame(frame, scanMessage(api.request.decode(reader, version) as object).records);
+  return captureFrame(frame, findErrorsAndRecords(api.request.decode(reader, version) as object).records);
 }
 
 const at = (fields: readonly MessageField[], path: string): MessageField | undefined =>
@@ -74,7 +74,7 @@ test('a Fetch response shows record counts and error names', () => {
     ],
   };
   const answer = encodeResponse(fetchApi, 12, 5, body);
-  const frame = captureResponse(answer, scanMessage(body).records);
+  const frame = captureResponse(answer, findErrorsAndRecords(body).records);
   expect(Buffer.from(frame.bytes, 'base64').length).toBeLessThan(300);
   const { fields, endsEarly } = decodeResponseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
@@ -91,7 +91,7 @@ test('with many small batches, the first ones and all fields after the records a
     { partitionIndex: 2, errorCode: 6 },
   ];
   const body = { responses: [{ topic: 'orders', partitions }] };
-  const frame = captureResponse(encodeResponse(fetchApi, 12, 5, body), scanMessage(body).records);
+  const frame = captureResponse(encodeResponse(fetchApi, 12, 5, body), findErrorsAndRecords(body).records);
   const { fields, endsEarly, recordCount } = decodeResponseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
   expect(recordCount).toBe(16);

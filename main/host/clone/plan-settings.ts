@@ -1,6 +1,6 @@
 // Decides the settings of a clone's brokers and topics. Every setting that does not carry over becomes a note. Pure.
 
-import { configValueError } from '../../broker/metadata/configs/config-definition.ts';
+import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs, brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
 import type { ClusterShape, Settings, ShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -21,7 +21,7 @@ const harmfulSettings: readonly (readonly [names: RegExp, reason: string])[] = [
 function exclusionReason(name: string, value: string): string | null {
   const definition = topicConfigs.get(name);
   if (definition === undefined) return 'Apache Kafka 4.3 has no such setting';
-  if (configValueError(definition, value) !== null) return `Apache Kafka 4.3 rejects the value "${value}"`;
+  if (findConfigValueError(definition, value) !== null) return `Apache Kafka 4.3 rejects the value "${value}"`;
   if (value === definition.default) return null;
   return harmfulSettings.find(([names]) => names.test(name))?.[1] ?? null;
 }

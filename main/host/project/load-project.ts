@@ -1,7 +1,7 @@
 // Converts a project file into a project. It finds every mistake that can be found without a cluster, and reports each
 // with its line.
 
-import { configValueError } from '../../broker/metadata/configs/config-definition.ts';
+import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
 import type { AclView } from '../../contract/endpoints/access.ts';
 import { findClosestName } from '../../core/closest-name.ts';
@@ -70,7 +70,7 @@ export function referencedFiles({ topics }: ProjectFile): readonly string[] {
 /** Returns why Kafka would reject a topic setting, or null if it is valid. */
 export function topicConfigProblem(name: string, value: string): string | null {
   const definition = topicConfigs.get(name);
-  if (definition !== undefined) return configValueError(definition, value);
+  if (definition !== undefined) return findConfigValueError(definition, value);
   const near = findClosestName(name, [...topicConfigs.keys()]);
   return `Kafka has no such topic setting${near === null ? '' : `; did you mean ${near}?`}`;
 }

@@ -10,7 +10,7 @@ import {
   buildSnapshotHeaderBatch,
 } from '../../../main/broker/raft/control-batches.ts';
 import { formatElectionState, parseElectionState } from '../../../main/broker/raft/election-state-file.ts';
-import { latinCodec, RaftGroup } from '../../../main/broker/raft/raft-group.test-kit.ts';
+import { latin1StringCodec, RaftGroup } from '../../../main/broker/raft/raft-group.test-kit.ts';
 import { encodeSnapshot } from '../../../main/broker/raft/snapshots.ts';
 import { iterateBatches, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../main/wire/records/record.ts';
@@ -108,7 +108,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
           dynamicVoters: null,
           batchBytesMax: 8 * 1024 * 1024,
         };
-        const ours = encodeSnapshot(epoch, contents, latinCodec);
+        const ours = encodeSnapshot(epoch, contents, latin1StringCodec);
         const shape = (each: Buffer): unknown =>
           [...iterateBatches(each)].map((batch) => [
             batch.baseOffset,

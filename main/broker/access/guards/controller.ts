@@ -26,7 +26,7 @@ import { updateFeaturesApi } from '../../../wire/protocol/messages/update-featur
 import { updateRaftVoterApi } from '../../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../../wire/protocol/messages/vote.ts';
 import { AclOperation } from '../acl.ts';
-import { createClusterPermissionGuard, guard, authorizationErrors, type GuardEntry } from './guard.ts';
+import { createClusterPermissionGuard, defineGuard, authorizationErrors, type GuardEntry } from './guard.ts';
 
 const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 
@@ -52,7 +52,7 @@ const nodeGuards: readonly GuardEntry[] = [
 
 export const controllerGuards: readonly GuardEntry[] = [
   ...nodeGuards,
-  guard(electLeadersApi, (access, context, request, serve) => {
+  defineGuard(electLeadersApi, (access, context, request, serve) => {
     if (access.cluster(context, ALTER)) return serve(request);
     return {
       // Version 0 has no top-level error code.

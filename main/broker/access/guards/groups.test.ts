@@ -13,7 +13,7 @@ describe('group guards', () => {
     const keyOf = (key: string) => (version >= 4 ? { coordinatorKeys: [key] } : { key });
     const group = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
     const id = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 1, ...keyOf('tx') });
-    const codeOf = ({ answer }: typeof group) => answer.coordinators[0]?.errorCode ?? answer.errorCode;
+    const codeOf = ({ answer: response }: typeof group) => response.coordinators[0]?.errorCode ?? response.errorCode;
     expect([codeOf(group), codeOf(id)]).toEqual([groupDenied, transactionalIdDenied]);
     const acls = ['ALLOW User:alice READ on GROUP g'];
     const allowed = await sendAsAlice({ acls }, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
@@ -22,9 +22,9 @@ describe('group guards', () => {
 
   it.each([5, 9])('an unauthorized JoinGroup v%i returns no member id or protocol name', async (version) => {
     const request = { groupId: 'g', memberId: 'm', protocolType: 'consumer', protocols: [] };
-    const { served, answer } = await sendAsAlice({}, joinGroupApi, version, request);
+    const { served, answer: response } = await sendAsAlice({}, joinGroupApi, version, request);
     expect(served).toBeNull();
-    expect(answer).toMatchObject({ errorCode: groupDenied, memberId: '', protocolName: version >= 7 ? null : '' });
+    expect(response).toMatchObject({ errorCode: groupDenied, memberId: '', protocolName: version >= 7 ? null : '' });
   });
 
   it('ListGroups returns only describable groups, or all groups with DESCRIBE on the cluster', async () => {
@@ -39,10 +39,10 @@ describe('group guards', () => {
   it('DescribeGroups authorizes each group and reports its authorized operations', async () => {
     const given = { acls: ['ALLOW User:alice READ on GROUP a'] };
     const request = { groups: ['a', 'b'], includeAuthorizedOperations: true };
-    const { answer } = await sendAsAlice(given, describeGroupsApi, 5, request, ({ groups }) => ({
+    const { answer: response } = await sendAsAlice(given, describeGroupsApi, 5, request, ({ groups }) => ({
       groups: groups.map((groupId) => ({ groupId, groupState: 'Stable' })),
     }));
-    expect(answer.groups).toMatchObject([
+    expect(response.groups).toMatchObject([
       { groupId: 'b', errorCode: groupDenied },
       { groupId: 'a', errorCode: 0, authorizedOperations: operationBitsOf('READ', 'DESCRIBE') },
     ]);
@@ -70,8 +70,8 @@ describe('group guards', () => {
     });
     const acls = ['ALLOW User:alice DESCRIBE on GROUP *', 'ALLOW User:alice READ on TOPIC a'];
     const request = { groupIds: ['g', 'h'] };
-    const { answer } = await sendAsAlice({ acls }, consumerGroupDescribeApi, 1, request, handler);
-    expect(answer.groups.map(({ groupId, errorCode, members }) => [groupId, errorCode, members.length])).toEqual([
+    const { answer: response } = await sendAsAlice({ acls }, consumerGroupDescribeApi, 1, request, handler);
+    expect(response.groups.map(({ groupId, errorCode, members }) => [groupId, errorCode, members.length])).toEqual([
       ['g', 0, 1],
       ['h', topicDenied, 0],
     ]);

@@ -18,7 +18,7 @@ import type { AccessControl } from '../access.ts';
 import { AclOperation, ResourceType } from '../acl.ts';
 import {
   mapResponse,
-  guard,
+  defineGuard,
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
@@ -61,7 +61,7 @@ function coordinatorRefusal(
   }
 }
 
-const findCoordinatorGuard = guard(findCoordinatorApi, (access, context, request, serve) => {
+const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, request, serve) => {
   const keyType = context.apiVersion < keyTypesFrom ? CoordinatorType.GROUP : request.keyType;
   if (context.apiVersion < severalKeysFrom) {
     const refusal = coordinatorRefusal(access, context, keyType, request.key);
@@ -85,21 +85,21 @@ const findCoordinatorGuard = guard(findCoordinatorApi, (access, context, request
 });
 
 const classicGuards: readonly GuardEntry[] = [
-  guard(joinGroupApi, (access, context, request, serve) => {
+  defineGuard(joinGroupApi, (access, context, request, serve) => {
     if (mayReadGroup(access, context, request.groupId)) return serve(request);
     // The protocol name is null from version 7 on, and empty in earlier versions.
     return { errorCode, protocolName: context.apiVersion >= 7 ? null : '' };
   }),
-  guard(syncGroupApi, (access, context, request, serve) =>
+  defineGuard(syncGroupApi, (access, context, request, serve) =>
     mayReadGroup(access, context, request.groupId) ? serve(request) : { errorCode },
   ),
-  guard(heartbeatApi, (access, context, request, serve) =>
+  defineGuard(heartbeatApi, (access, context, request, serve) =>
     mayReadGroup(access, context, request.groupId) ? serve(request) : { errorCode },
   ),
-  guard(leaveGroupApi, (access, context, request, serve) =>
+  defineGuard(leaveGroupApi, (access, context, request, serve) =>
     mayReadGroup(access, context, request.groupId) ? serve(request) : { errorCode },
   ),
-  guard(listGroupsApi, (access, context, request, serve) => {
+  defineGuard(listGroupsApi, (access, context, request, serve) => {
     if (access.cluster(context, AclOperation.DESCRIBE)) return serve(request);
     return mapResponse(serve(request), (response) => ({
       ...response,
@@ -108,7 +108,7 @@ const classicGuards: readonly GuardEntry[] = [
       ),
     }));
   }),
-  guard(describeGroupsApi, (access, context, request, serve) => {
+  defineGuard(describeGroupsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.groups, (groupId) =>
       access.group(context, AclOperation.DESCRIBE, groupId),
     );
@@ -122,7 +122,7 @@ const classicGuards: readonly GuardEntry[] = [
       ],
     }));
   }),
-  guard(deleteGroupsApi, (access, context, request, serve) => {
+  defineGuard(deleteGroupsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.groupsNames, (groupId) =>
       access.group(context, AclOperation.DELETE, groupId),
     );
@@ -147,12 +147,12 @@ function consumerTopics({ members }: DescribedConsumerGroup): string[] {
 const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
 
 const consumerGuards: readonly GuardEntry[] = [
-  guard(consumerGroupHeartbeatApi, (access, context, request, serve) => {
+  defineGuard(consumerGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return { errorCode };
-    const isFine = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
-    return isFine ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
+    const isAuthorized = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
+    return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
-  guard(consumerGroupDescribeApi, (access, context, request, serve) => {
+  defineGuard(consumerGroupDescribeApi, (access, context, request, serve) => {
     const groups = authorizeGroupDescribe(access, context, request, consumerTopics, describedTopicHidden);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,

@@ -14,19 +14,22 @@ export type GuardContext = Requester & { readonly apiVersion: number };
 
 export type HandlerResult<Response> = Writable<Response> | null | Promise<Writable<Response> | null>;
 
-export type Guard<Request, Response> = (
+export type AuthorizationGuard<Request, Response> = (
   access: AccessControl,
   context: GuardContext,
   request: Request,
   serve: (request: Request) => HandlerResult<Response>,
 ) => HandlerResult<Response>;
 
-export type GuardEntry = { readonly api: Api; readonly guard: Guard<unknown, unknown> };
+export type GuardEntry = { readonly api: Api; readonly guard: AuthorizationGuard<unknown, unknown> };
 
-export function guard<Request, Response>(api: Api<Request, Response>, check: Guard<Request, Response>): GuardEntry {
+export function defineGuard<Request, Response>(
+  api: Api<Request, Response>,
+  check: AuthorizationGuard<Request, Response>,
+): GuardEntry {
   // The cast erases the request and response types so that one table can hold all guards. It is safe because a guard
   // only receives requests of the API that it is registered for.
-  return { api: api as Api, guard: check as unknown as Guard<unknown, unknown> };
+  return { api: api as Api, guard: check as unknown as AuthorizationGuard<unknown, unknown> };
 }
 
 export type AuthorizationError = { readonly errorCode: number; readonly errorMessage: string };
@@ -47,7 +50,7 @@ export function createClusterPermissionGuard<Request, Response>(
   operation: AclOperation,
   refused: (request: Request, refusal: AuthorizationError) => Writable<Response>,
 ): GuardEntry {
-  return guard(api, (access, context, request, serve) =>
+  return defineGuard(api, (access, context, request, serve) =>
     access.cluster(context, operation) ? serve(request) : refused(request, authorizationErrors.cluster),
   );
 }

@@ -7,7 +7,7 @@ import { createTestAccessControl, type TestAccessOptions } from '../access.test-
 import { AclOperation } from '../acl.ts';
 import { serveAuthorized } from '../guarded-routes.ts';
 
-export const alice = { principal: 'User:alice', clientAddress: '127.0.0.1' };
+export const aliceRequester = { principal: 'User:alice', clientAddress: '127.0.0.1' };
 
 export const operationBitsOf = (...operations: (keyof typeof AclOperation)[]): number =>
   operations.reduce((sum, operation) => sum | (1 << AclOperation[operation]), 0);
@@ -26,10 +26,17 @@ export async function sendAsAlice<Q, P>(
   const access = await createTestAccessControl(given);
   let served: Q | null = null;
   const decoded = api.request.decodeFrom(api.request.encodeToBuffer(apiVersion, request), apiVersion);
-  const answer = await serveAuthorized(access, listener, api.key, { ...alice, apiVersion }, decoded, (allowed) => {
-    served = allowed as Q;
-    return handler(allowed as Q);
-  });
+  const answer = await serveAuthorized(
+    access,
+    listener,
+    api.key,
+    { ...aliceRequester, apiVersion },
+    decoded,
+    (allowed) => {
+      served = allowed as Q;
+      return handler(allowed as Q);
+    },
+  );
   const encoded = api.response.encodeToBuffer(apiVersion, answer as Writable<P>);
   return { served, answer: api.response.decodeFrom(encoded, apiVersion) };
 }

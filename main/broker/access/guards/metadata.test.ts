@@ -13,8 +13,10 @@ describe('Metadata guard', () => {
   const all = (names: readonly string[]) => ({ topics: names.map((name) => ({ name, topicId: topicIdOf(name) })) });
 
   it('a request for all topics returns only those the client can describe', async () => {
-    const { answer } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: null }, () => all(topics));
-    expect(answer.topics.map(({ name }) => name)).toEqual(['mine']);
+    const { answer: response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: null }, () =>
+      all(topics),
+    );
+    expect(response.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
   it('v0 returns all topics for an empty list, but not when the list is empty only because every topic was denied', async () => {
@@ -27,21 +29,25 @@ describe('Metadata guard', () => {
   });
 
   it('does not reveal whether an unauthorized topic exists', async () => {
-    const asked = [{ name: 'other' }, { name: 'nowhere' }, { name: 'mine' }];
-    const { served, answer } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: asked }, () =>
-      all(['mine']),
+    const requested = [{ name: 'other' }, { name: 'nowhere' }, { name: 'mine' }];
+    const { served, answer: response } = await sendAsAlice(
+      { acls, topics },
+      metadataApi,
+      12,
+      { topics: requested },
+      () => all(['mine']),
     );
     expect(served?.topics?.map(({ name }) => name)).toEqual(['mine']);
-    expect(answer.topics.slice(1)).toMatchObject([
+    expect(response.topics.slice(1)).toMatchObject([
       { name: 'other', topicId: zeroUuid, errorCode: topicDenied, partitions: [] },
       { name: 'nowhere', topicId: zeroUuid, errorCode: topicDenied, partitions: [] },
     ]);
   });
 
   it('does not reveal the name of an unauthorized topic requested by id', async () => {
-    const asked = [{ name: null, topicId: topicIdOf('other') }];
-    const { answer } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: asked });
-    expect(answer.topics).toMatchObject([{ name: null, topicId: topicIdOf('other'), errorCode: topicDenied }]);
+    const requested = [{ name: null, topicId: topicIdOf('other') }];
+    const { answer: response } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: requested });
+    expect(response.topics).toMatchObject([{ name: null, topicId: topicIdOf('other'), errorCode: topicDenied }]);
   });
 
   it.each([
@@ -51,9 +57,9 @@ describe('Metadata guard', () => {
   ])('auto-creates a missing topic only with CREATE permission: %j', async (rights, mayCreate) => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC *', ...rights], topics };
     const request = { topics: [{ name: 'new' }], allowAutoTopicCreation: true };
-    const { served, answer } = await sendAsAlice(given, metadataApi, 12, request, () => all(['new']));
+    const { served, answer: response } = await sendAsAlice(given, metadataApi, 12, request, () => all(['new']));
     expect(served?.topics?.length).toBe(mayCreate ? 1 : 0);
-    if (!mayCreate) expect(answer.topics.at(-1)).toMatchObject({ name: 'new', errorCode: topicDenied });
+    if (!mayCreate) expect(response.topics.at(-1)).toMatchObject({ name: 'new', errorCode: topicDenied });
   });
 
   it('reports only the operations that the client is authorized for', async () => {
@@ -63,8 +69,8 @@ describe('Metadata guard', () => {
     expect(without.answer.topics[0]?.topicAuthorizedOperations).toBe(operationBitsOf('READ', 'DESCRIBE'));
     expect(without.answer.clusterAuthorizedOperations).toBe(0);
     const describes = [...acls, 'ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'];
-    const withRight = await sendAsAlice({ acls: describes, topics }, metadataApi, 9, request, handler);
-    expect(withRight.answer.clusterAuthorizedOperations).toBe(operationBitsOf('DESCRIBE'));
+    const withPermission = await sendAsAlice({ acls: describes, topics }, metadataApi, 9, request, handler);
+    expect(withPermission.answer.clusterAuthorizedOperations).toBe(operationBitsOf('DESCRIBE'));
   });
 });
 
@@ -76,27 +82,33 @@ describe('DescribeTopicPartitions guard', () => {
 
   it('a request for all topics returns only those the client can describe', async () => {
     const given = { acls: ['ALLOW User:alice READ on TOPIC mine'], topics };
-    const { answer } = await sendAsAlice(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
-    expect(answer.topics).toMatchObject([
+    const { answer: response } = await sendAsAlice(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
+    expect(response.topics).toMatchObject([
       { name: 'mine', topicAuthorizedOperations: operationBitsOf('READ', 'DESCRIBE') },
     ]);
   });
 
   it('a request for all topics returns nothing if the client can describe none', async () => {
-    const { served, answer } = await sendAsAlice({ topics }, describeTopicPartitionsApi, 0, { topics: [] }, handler);
+    const { served, answer: response } = await sendAsAlice(
+      { topics },
+      describeTopicPartitionsApi,
+      0,
+      { topics: [] },
+      handler,
+    );
     expect(served).toBeNull();
-    expect(answer).toMatchObject({ topics: [], nextCursor: null });
+    expect(response).toMatchObject({ topics: [], nextCursor: null });
   });
 
   it('denies an unauthorized topic requested by name', async () => {
-    const { answer } = await sendAsAlice(
+    const { answer: response } = await sendAsAlice(
       { topics },
       describeTopicPartitionsApi,
       0,
       { topics: [{ name: 'other' }] },
       handler,
     );
-    expect(answer.topics).toMatchObject([{ name: 'other', errorCode: topicDenied, topicId: zeroUuid }]);
+    expect(response.topics).toMatchObject([{ name: 'other', errorCode: topicDenied, topicId: zeroUuid }]);
   });
 });
 
@@ -111,8 +123,8 @@ describe('config guards', () => {
     async (resourceType, resourceName, code, on) => {
       const described = { resources: [{ resourceType, resourceName }] };
       const altered = { resources: [{ resourceType, resourceName, configs: [] }] };
-      const { answer } = await sendAsAlice({}, describeConfigsApi, 4, described);
-      expect(answer.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
+      const { answer: response } = await sendAsAlice({}, describeConfigsApi, 4, described);
+      expect(response.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
       const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${on}`] };
       const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${on}`] };
       const alter = async (given: TestAccessOptions) =>

@@ -18,7 +18,7 @@ import { AclOperation, clusterResourceName, ResourceType } from '../acl.ts';
 import {
   mapResponse,
   createClusterPermissionGuard,
-  guard,
+  defineGuard,
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
@@ -32,17 +32,17 @@ const clusterOperationsIn = (apiVersion: number): boolean => apiVersion >= 8 && 
 
 type MetadataTopic = NonNullable<Writable<MetadataResponse>['topics']>[number];
 
-const metadataGuard = guard(metadataApi, (access, context, request, serve) => {
+const metadataGuard = defineGuard(metadataApi, (access, context, request, serve) => {
   const mayDescribe = (name: string): boolean => access.topic(context, AclOperation.DESCRIBE, name);
   const wantsAllTopics = request.topics === null || (context.apiVersion === 0 && request.topics.length === 0);
   const { allowed, refused } = wantsAllTopics
     ? { allowed: null, refused: [] }
     : authorizeTopics(access, context, request.topics ?? [], request.allowAutoTopicCreation);
   // In version 0, an empty list means all topics.
-  const isNothingLeft = context.apiVersion === 0 && allowed?.length === 0;
-  const served = serve({ ...request, topics: isNothingLeft ? null : allowed });
+  const hasNoAllowedTopics = context.apiVersion === 0 && allowed?.length === 0;
+  const served = serve({ ...request, topics: hasNoAllowedTopics ? null : allowed });
   return mapResponse(served, (response) => {
-    const described = isNothingLeft ? [] : (response.topics ?? []);
+    const described = hasNoAllowedTopics ? [] : (response.topics ?? []);
     const shown = wantsAllTopics
       ? described.filter(({ name }) => typeof name === 'string' && mayDescribe(name))
       : described;
@@ -130,14 +130,14 @@ export function authorizeConfigResource(
 
 /** Guards that apply to both the client listener and the controller listener. */
 export const sharedDescribeGuards: readonly GuardEntry[] = [
-  guard(describeClusterApi, (access, context, request, serve) =>
+  defineGuard(describeClusterApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) =>
       request.includeClusterAuthorizedOperations
         ? { ...response, clusterAuthorizedOperations: clusterOperations(access, context) }
         : response,
     ),
   ),
-  guard(describeConfigsApi, (access, context, request, serve) => {
+  defineGuard(describeConfigsApi, (access, context, request, serve) => {
     const refusalOf = (resource: (typeof request.resources)[number]): AuthorizationError | null =>
       authorizeConfigResource(access, context, AclOperation.DESCRIBE_CONFIGS, resource);
     const { allowed, refused } = splitByAuthorization(request.resources, (resource) => refusalOf(resource) === null);
@@ -167,7 +167,7 @@ export const sharedDescribeGuards: readonly GuardEntry[] = [
 
 export const metadataGuards: readonly GuardEntry[] = [
   metadataGuard,
-  guard(describeTopicPartitionsApi, (access, context, request, serve) => {
+  defineGuard(describeTopicPartitionsApi, (access, context, request, serve) => {
     const wantsAllTopics = request.topics.length === 0;
     const requested = wantsAllTopics ? access.topicNames().map((name) => ({ name })) : request.topics;
     const { allowed, refused } = splitByAuthorization(requested, ({ name }) =>

@@ -11,11 +11,11 @@ describe('offset guards', () => {
   const named = (name: string, version: number) => (version >= 10 ? { topicId: topicIdOf(name) } : { name });
 
   it.each([7, 10])('OffsetCommit v%i commits only the topics that the client can read', async (version) => {
-    const asked = topics.map((name) => ({
+    const requested = topics.map((name) => ({
       ...named(name, version),
       partitions: [{ partitionIndex: 0, committedOffset: 1 }],
     }));
-    const request = { groupId: 'g', topics: asked };
+    const request = { groupId: 'g', topics: requested };
     const { served, answer } = await sendAsAlice({ acls, topics }, offsetCommitApi, version, request, (allowed) => ({
       topics: allowed.topics.map(({ name, topicId }) => ({
         name,
@@ -33,16 +33,16 @@ describe('offset guards', () => {
   it.each([1, 7, 8, 10])(
     'OffsetFetch v%i returns offsets only for topics that the client can describe',
     async (version) => {
-      const asked = topics.map((name) => ({ ...named(name, version), partitionIndexes: [0] }));
+      const requested = topics.map((name) => ({ ...named(name, version), partitionIndexes: [0] }));
       const request =
         version >= 8
           ? {
               groups: [
-                { groupId: 'h', topics: asked },
-                { groupId: 'g', topics: asked },
+                { groupId: 'h', topics: requested },
+                { groupId: 'g', topics: requested },
               ],
             }
-          : { groupId: 'g', topics: asked };
+          : { groupId: 'g', topics: requested };
       const rows = (list: readonly { readonly name: string; readonly topicId?: string }[] | null) =>
         (list ?? []).map(({ name, topicId }) => ({
           name,
@@ -54,8 +54,8 @@ describe('offset guards', () => {
           ? { groups: allowed.groups.map(({ groupId, topics: list }) => ({ groupId, topics: rows(list) })) }
           : { topics: rows(allowed.topics) },
       );
-      const answered = version >= 8 ? answer.groups.find(({ groupId }) => groupId === 'g')?.topics : answer.topics;
-      expect(answered?.map(({ partitions }) => [partitions[0]?.errorCode, partitions[0]?.committedOffset])).toEqual([
+      const returned = version >= 8 ? answer.groups.find(({ groupId }) => groupId === 'g')?.topics : answer.topics;
+      expect(returned?.map(({ partitions }) => [partitions[0]?.errorCode, partitions[0]?.committedOffset])).toEqual([
         [0, 3],
         [topicDenied, -1],
       ]);

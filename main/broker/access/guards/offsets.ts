@@ -15,7 +15,7 @@ import { AclOperation } from '../acl.ts';
 import { mayReadGroup } from './groups.ts';
 import {
   mapResponse,
-  guard,
+  defineGuard,
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
@@ -45,7 +45,7 @@ function mayUse(
 }
 
 export const offsetGuards: readonly GuardEntry[] = [
-  guard(offsetCommitApi, (access, context, request, serve) => {
+  defineGuard(offsetCommitApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) {
       const code = authorizationErrors.group.errorCode;
       return {
@@ -63,7 +63,7 @@ export const offsetGuards: readonly GuardEntry[] = [
       topics: [...topics, ...(response.topics ?? [])],
     }));
   }),
-  guard(offsetFetchApi, (access, context, request, serve) => {
+  defineGuard(offsetFetchApi, (access, context, request, serve) => {
     const requested: readonly RequestedGroup[] =
       context.apiVersion < severalGroupsFrom ? [singleGroup(request)] : request.groups;
     const filters = requested.map((group) => filterOf(access, context, group));
@@ -88,7 +88,7 @@ export const offsetGuards: readonly GuardEntry[] = [
       return { ...response, groups };
     });
   }),
-  guard(offsetDeleteApi, (access, context, request, serve) => {
+  defineGuard(offsetDeleteApi, (access, context, request, serve) => {
     if (!access.group(context, AclOperation.DELETE, request.groupId))
       return { errorCode: authorizationErrors.group.errorCode };
     const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
@@ -102,7 +102,7 @@ export const offsetGuards: readonly GuardEntry[] = [
         : response,
     );
   }),
-  guard(txnOffsetCommitApi, (access, context, request, serve) => {
+  defineGuard(txnOffsetCommitApi, (access, context, request, serve) => {
     const refusal = !access.transactionalId(context, AclOperation.WRITE, request.transactionalId)
       ? authorizationErrors.transactionalId
       : !mayReadGroup(access, context, request.groupId)

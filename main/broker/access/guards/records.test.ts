@@ -8,7 +8,7 @@ import { createTestAccessControl, topicIdOf } from '../access.test-kit.ts';
 import { serveAuthorized } from '../guarded-routes.ts';
 import { createFetchAccessCheck } from './records.ts';
 import { fetchApi, type FetchRequest } from '../../../wire/protocol/messages/fetch.ts';
-import { alice, sendAsAlice, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
+import { aliceRequester, sendAsAlice, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('Produce guard', () => {
   const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp: 1 }]);
@@ -23,15 +23,21 @@ describe('Produce guard', () => {
 
   it.each([7, 13])('v%i passes writable topics to the handler and denies the others', async (version) => {
     const topicData = [topic('other', version), topic('mine', version)];
-    const { served, answer } = await sendAsAlice(given, produceApi, version, { acks: -1, topicData }, (request) => ({
-      responses: request.topicData.map(({ name, topicId }) => ({
-        name,
-        topicId,
-        partitionResponses: [{ index: 0, errorCode: 0, baseOffset: 5 }],
-      })),
-    }));
+    const { served, answer: response } = await sendAsAlice(
+      given,
+      produceApi,
+      version,
+      { acks: -1, topicData },
+      (request) => ({
+        responses: request.topicData.map(({ name, topicId }) => ({
+          name,
+          topicId,
+          partitionResponses: [{ index: 0, errorCode: 0, baseOffset: 5 }],
+        })),
+      }),
+    );
     expect(served?.topicData).toHaveLength(1);
-    expect(answer.responses.map(({ partitionResponses }) => partitionResponses[0])).toMatchObject([
+    expect(response.responses.map(({ partitionResponses }) => partitionResponses[0])).toMatchObject([
       { errorCode: 0, baseOffset: 5 },
       { errorCode: topicDenied, baseOffset: -1 },
     ]);
@@ -40,11 +46,11 @@ describe('Produce guard', () => {
   it('with acks=0, writes the authorized topics and closes the connection', async () => {
     let written: readonly string[] = [];
     const topicData = [topic('other', 7), topic('mine', 7)];
-    const asked = sendAsAlice(given, produceApi, 7, { acks: 0, topicData }, (request) => {
+    const pending = sendAsAlice(given, produceApi, 7, { acks: 0, topicData }, (request) => {
       written = request.topicData.map(({ name }) => name);
       return { responses: [] };
     });
-    await expect(asked).rejects.toBeInstanceOf(CloseConnection);
+    await expect(pending).rejects.toBeInstanceOf(CloseConnection);
     expect(written).toEqual(['mine']);
   });
 
@@ -61,12 +67,12 @@ describe('Produce guard', () => {
       await Promise.resolve();
       throw new CloseConnection('it can not be written');
     };
-    const context = { ...alice, apiVersion: 7 };
+    const context = { ...aliceRequester, apiVersion: 7 };
     const decoded = produceApi.request.decodeFrom(encoded, 7);
-    const answer = serveAuthorized(access, 'client', produceApi.key, context, decoded, failing);
+    const response = serveAuthorized(access, 'client', produceApi.key, context, decoded, failing);
     // The handler's error must reach the caller. If it became an unhandled promise rejection, it would terminate the
     // process.
-    await expect(answer).rejects.toThrow('it can not be written');
+    await expect(response).rejects.toThrow('it can not be written');
   });
 
   it('transactional batches require WRITE on the transactional id, even for an authorized topic', async () => {
@@ -83,7 +89,7 @@ describe('Fetch authorization', () => {
   const refusal = async (acls: string[], request: Partial<FetchRequest> = {}) => {
     const access = await createTestAccessControl({ acls, topics: ['mine', 'other'] });
     const full = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(11, request as object), 11);
-    return createFetchAccessCheck(access, { ...alice, apiVersion: 11 }, { ...full, ...request });
+    return createFetchAccessCheck(access, { ...aliceRequester, apiVersion: 11 }, { ...full, ...request });
   };
 
   it('a consumer needs READ on the topic, whether it fetches by name or by id', async () => {
@@ -110,8 +116,8 @@ describe('OffsetForLeaderEpoch guard', () => {
     [['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], true],
   ])('with ACLs %j, the topic is served: %s', async (acls, isServed) => {
     const topics = [{ topic: 'foo', partitions: [{ partition: 0, leaderEpoch: 1 }] }];
-    const { served, answer } = await sendAsAlice({ acls }, offsetForLeaderEpochApi, 4, { topics });
+    const { served, answer: response } = await sendAsAlice({ acls }, offsetForLeaderEpochApi, 4, { topics });
     expect(served?.topics.length).toBe(isServed ? 1 : 0);
-    if (!isServed) expect(answer.topics[0]?.partitions[0]?.errorCode).toBe(topicDenied);
+    if (!isServed) expect(response.topics[0]?.partitions[0]?.errorCode).toBe(topicDenied);
   });
 });

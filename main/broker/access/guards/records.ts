@@ -18,7 +18,7 @@ import { AclOperation } from '../acl.ts';
 import {
   mapResponse,
   createClusterPermissionGuard,
-  guard,
+  defineGuard,
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
@@ -30,7 +30,7 @@ const magicOfTransactions = 2;
 const { errorCode } = authorizationErrors.topic;
 
 export const recordGuards: readonly GuardEntry[] = [
-  guard(produceApi, (access, context, request, serve) => {
+  defineGuard(produceApi, (access, context, request, serve) => {
     const { transactionalId, topicData } = request;
     const mayBeTransactional =
       transactionalId === null ||
@@ -57,7 +57,7 @@ export const recordGuards: readonly GuardEntry[] = [
     }
     return mapResponse(result, (response) => ({ ...response, responses: [...(response.responses ?? []), ...failed] }));
   }),
-  guard(listOffsetsApi, (access, context, request, serve) => {
+  defineGuard(listOffsetsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
       access.topic(context, AclOperation.DESCRIBE, name),
     );
@@ -71,7 +71,7 @@ export const recordGuards: readonly GuardEntry[] = [
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  guard(offsetForLeaderEpochApi, (access, context, request, serve) => {
+  defineGuard(offsetForLeaderEpochApi, (access, context, request, serve) => {
     // Followers are authorized by CLUSTER_ACTION, and consumers by DESCRIBE on the topic (KIP-320).
     if (access.cluster(context, AclOperation.CLUSTER_ACTION)) return serve(request);
     const { allowed, refused } = splitByAuthorization(request.topics, ({ topic }) =>
@@ -87,7 +87,7 @@ export const recordGuards: readonly GuardEntry[] = [
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  guard(deleteRecordsApi, (access, context, request, serve) => {
+  defineGuard(deleteRecordsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
       access.topic(context, AclOperation.DELETE, name),
     );
@@ -101,7 +101,7 @@ export const recordGuards: readonly GuardEntry[] = [
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  guard(describeProducersApi, (access, context, request, serve) => {
+  defineGuard(describeProducersApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
       access.topic(context, AclOperation.READ, name),
     );

@@ -23,7 +23,7 @@ import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './group
 import {
   mapResponse,
   createClusterPermissionGuard,
-  guard,
+  defineGuard,
   authorizationErrors,
   splitByAuthorization,
   type GuardEntry,
@@ -56,28 +56,28 @@ const describedTopicHidden = 'The group has described topic(s) that the client i
 const withoutMessage = { errorCode: authorizationErrors.group.errorCode } as const;
 
 const memberGuards: readonly GuardEntry[] = [
-  guard(shareGroupHeartbeatApi, (access, context, request, serve) => {
+  defineGuard(shareGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return withoutMessage;
-    const isFine = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
-    return isFine ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
+    const isAuthorized = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
+    return isAuthorized ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
-  guard(shareGroupDescribeApi, (access, context, request, serve) => {
+  defineGuard(shareGroupDescribeApi, (access, context, request, serve) => {
     const groups = authorizeGroupDescribe(access, context, request, assignedTopics, describedTopicHidden);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
     }));
   }),
-  guard(shareFetchApi, (access, context, request, serve) =>
+  defineGuard(shareFetchApi, (access, context, request, serve) =>
     request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : withoutMessage,
   ),
-  guard(shareAcknowledgeApi, (access, context, request, serve) =>
+  defineGuard(shareAcknowledgeApi, (access, context, request, serve) =>
     request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : withoutMessage,
   ),
 ];
 
 const offsetGuards: readonly GuardEntry[] = [
-  guard(describeShareGroupOffsetsApi, (access, context, request, serve) => {
+  defineGuard(describeShareGroupOffsetsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.groups, ({ groupId }) =>
       access.group(context, AclOperation.DESCRIBE, groupId),
     );
@@ -111,7 +111,7 @@ const offsetGuards: readonly GuardEntry[] = [
       ],
     }));
   }),
-  guard(alterShareGroupOffsetsApi, (access, context, request, serve) => {
+  defineGuard(alterShareGroupOffsetsApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return authorizationErrors.group;
     const { allowed, refused } = splitByAuthorization(request.topics, ({ topicName }) =>
       access.topic(context, AclOperation.READ, topicName),
@@ -127,7 +127,7 @@ const offsetGuards: readonly GuardEntry[] = [
       responses: [...(response.responses ?? []), ...failed],
     }));
   }),
-  guard(deleteShareGroupOffsetsApi, (access, context, request, serve) => {
+  defineGuard(deleteShareGroupOffsetsApi, (access, context, request, serve) => {
     if (!access.group(context, AclOperation.DELETE, request.groupId)) return authorizationErrors.group;
     const { allowed, refused } = splitByAuthorization(request.topics, ({ topicName }) =>
       access.topic(context, AclOperation.READ, topicName),

@@ -11,7 +11,7 @@ import {
 } from '../../../wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
-import { mapResponse, guard, authorizationErrors, type GuardEntry } from './guard.ts';
+import { mapResponse, defineGuard, authorizationErrors, type GuardEntry } from './guard.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
@@ -19,14 +19,14 @@ type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>[
 const usedTopicHidden = 'The described group uses topics that the client is not authorized to describe.';
 
 export const streamsGuards: readonly GuardEntry[] = [
-  guard(streamsGroupHeartbeatApi, (access, context, request, serve) => {
+  defineGuard(streamsGroupHeartbeatApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return { errorCode: authorizationErrors.group.errorCode };
     const topics = request.topology === null ? [] : requestedTopics(request.topology);
     return mayDescribeTopics(access, context, topics)
       ? serve(request)
       : { errorCode: authorizationErrors.topic.errorCode };
   }),
-  guard(streamsGroupDescribeApi, (access, context, request, serve) => {
+  defineGuard(streamsGroupDescribeApi, (access, context, request, serve) => {
     const groups = authorizeGroupDescribe(access, context, request, describedTopics, usedTopicHidden);
     return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,

@@ -6,11 +6,11 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { createDelegationTokenApi } from '../../../wire/protocol/messages/create-delegation-token.ts';
 import { describeDelegationTokenApi } from '../../../wire/protocol/messages/describe-delegation-token.ts';
 import { AclOperation } from '../acl.ts';
-import { mapResponse, guard, type GuardEntry } from './guard.ts';
+import { mapResponse, defineGuard, type GuardEntry } from './guard.ts';
 
 /** Guards for the controller listener, to which brokers forward CreateDelegationToken. */
 export const tokenCreationGuards: readonly GuardEntry[] = [
-  guard(createDelegationTokenApi, (access, context, request, serve) => {
+  defineGuard(createDelegationTokenApi, (access, context, request, serve) => {
     const { ownerPrincipalType, ownerPrincipalName } = request;
     const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : context.principal;
     const isAllowed = owner === context.principal || access.user(context, AclOperation.CREATE_TOKENS, owner);
@@ -35,15 +35,15 @@ export const tokenCreationGuards: readonly GuardEntry[] = [
 ];
 
 export const tokenGuards: readonly GuardEntry[] = [
-  guard(describeDelegationTokenApi, (access, context, request, serve) =>
+  defineGuard(describeDelegationTokenApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) => ({
       ...response,
       tokens: (response.tokens ?? []).filter((token) => {
         const owner = nameOf(token);
-        const isTheirs =
+        const isOwnerOrRenewer =
           owner === context.principal || (token.renewers ?? []).some((each) => nameOf(each) === context.principal);
         return (
-          isTheirs ||
+          isOwnerOrRenewer ||
           access.delegationToken(context, AclOperation.DESCRIBE, token.tokenId ?? '') ||
           access.user(context, AclOperation.DESCRIBE_TOKENS, owner)
         );

@@ -11,7 +11,7 @@ import type { AccessControl } from '../access.ts';
 import { AclOperation } from '../acl.ts';
 import {
   mapResponse,
-  guard,
+  defineGuard,
   authorizationErrors,
   splitByAuthorization,
   type GuardContext,
@@ -35,7 +35,7 @@ function namedOnce(names: readonly (string | null)[]): (name: string | null) => 
 }
 
 export const topicGuards: readonly GuardEntry[] = [
-  guard(createTopicsApi, (access, context, request, serve) => {
+  defineGuard(createTopicsApi, (access, context, request, serve) => {
     const mayCreateAll = access.cluster(context, AclOperation.CREATE);
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
     const { allowed, refused } = splitByAuthorization(
@@ -52,7 +52,7 @@ export const topicGuards: readonly GuardEntry[] = [
       topics: [...(response.topics ?? []).map((topic) => withoutHiddenConfigs(access, context, topic)), ...failed],
     }));
   }),
-  guard(deleteTopicsApi, (access, context, request, serve) => {
+  defineGuard(deleteTopicsApi, (access, context, request, serve) => {
     if (access.cluster(context, AclOperation.DELETE)) return serve(request);
     const refusedByName = (name: string): boolean =>
       !access.topic(context, AclOperation.DESCRIBE, name) ||
@@ -71,8 +71,8 @@ export const topicGuards: readonly GuardEntry[] = [
       ...topics.refused.map(({ name, topicId }) => {
         if (name !== null) return { name, topicId: zeroUuid, ...authorizationErrors.topic };
         const known = access.topicName(topicId) ?? '';
-        const mayKnow = access.topic(context, AclOperation.DESCRIBE, known);
-        return { name: mayKnow ? known : null, topicId, ...authorizationErrors.topic };
+        const mayDescribe = access.topic(context, AclOperation.DESCRIBE, known);
+        return { name: mayDescribe ? known : null, topicId, ...authorizationErrors.topic };
       }),
     ];
     return mapResponse(serve({ ...request, topicNames: names.allowed, topics: topics.allowed }), (response) => ({
@@ -80,7 +80,7 @@ export const topicGuards: readonly GuardEntry[] = [
       responses: [...(response.responses ?? []), ...failed],
     }));
   }),
-  guard(createPartitionsApi, (access, context, request, serve) => {
+  defineGuard(createPartitionsApi, (access, context, request, serve) => {
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
     const { allowed, refused } = splitByAuthorization(
       request.topics,
@@ -93,7 +93,7 @@ export const topicGuards: readonly GuardEntry[] = [
       results: [...(response.results ?? []), ...failed],
     }));
   }),
-  guard(alterConfigsApi, (access, context, request, serve) => {
+  defineGuard(alterConfigsApi, (access, context, request, serve) => {
     const { allowed, failed } = alterable(access, context, request.resources);
     if (failed.length === 0) return serve(request);
     return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
@@ -101,7 +101,7 @@ export const topicGuards: readonly GuardEntry[] = [
       responses: [...(response.responses ?? []), ...failed],
     }));
   }),
-  guard(incrementalAlterConfigsApi, (access, context, request, serve) => {
+  defineGuard(incrementalAlterConfigsApi, (access, context, request, serve) => {
     const { allowed, failed } = alterable(access, context, request.resources);
     if (failed.length === 0) return serve(request);
     return mapResponse(serve({ ...request, resources: allowed }), (response) => ({

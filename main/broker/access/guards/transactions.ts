@@ -12,18 +12,20 @@ import { listTransactionsApi } from '../../../wire/protocol/messages/list-transa
 import { writeTxnMarkersApi } from '../../../wire/protocol/messages/write-txn-markers.ts';
 import { AclOperation } from '../acl.ts';
 import { mayReadGroup } from './groups.ts';
-import { mapResponse, guard, authorizationErrors, splitByAuthorization, type GuardEntry } from './guard.ts';
+import { mapResponse, defineGuard, authorizationErrors, splitByAuthorization, type GuardEntry } from './guard.ts';
 
 /** From this version on, AddPartitionsToTxn is sent only by brokers. */
 const interBrokerVersionMin = 4;
 const { errorCode: transactionalIdCode } = authorizationErrors.transactionalId;
 
 export const transactionGuards: readonly GuardEntry[] = [
-  guard(initProducerIdApi, (access, context, request, serve) => {
+  defineGuard(initProducerIdApi, (access, context, request, serve) => {
     const { transactionalId } = request;
     if (transactionalId !== null) {
-      const may = (operation: AclOperation): boolean => access.transactionalId(context, operation, transactionalId);
-      const isAllowed = may(AclOperation.WRITE) && (!request.enable2Pc || may(AclOperation.TWO_PHASE_COMMIT));
+      const isAuthorized = (operation: AclOperation): boolean =>
+        access.transactionalId(context, operation, transactionalId);
+      const isAllowed =
+        isAuthorized(AclOperation.WRITE) && (!request.enable2Pc || isAuthorized(AclOperation.TWO_PHASE_COMMIT));
       return isAllowed ? serve(request) : { errorCode: transactionalIdCode, producerEpoch: -1 };
     }
     // WRITE on any topic is enough for an idempotent producer (KIP-679).
@@ -31,7 +33,7 @@ export const transactionGuards: readonly GuardEntry[] = [
       access.cluster(context, AclOperation.IDEMPOTENT_WRITE) || access.anyTopic(context, AclOperation.WRITE);
     return isAllowed ? serve(request) : { errorCode: authorizationErrors.cluster.errorCode, producerEpoch: -1 };
   }),
-  guard(addPartitionsToTxnApi, (access, context, request, serve) => {
+  defineGuard(addPartitionsToTxnApi, (access, context, request, serve) => {
     if (context.apiVersion >= interBrokerVersionMin) {
       if (access.cluster(context, AclOperation.CLUSTER_ACTION)) return serve(request);
       return { errorCode: authorizationErrors.cluster.errorCode };
@@ -57,7 +59,7 @@ export const transactionGuards: readonly GuardEntry[] = [
       return access.hasTopic(name) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     });
   }),
-  guard(addOffsetsToTxnApi, (access, context, request, serve) => {
+  defineGuard(addOffsetsToTxnApi, (access, context, request, serve) => {
     if (!access.transactionalId(context, AclOperation.WRITE, request.transactionalId)) {
       return { errorCode: transactionalIdCode };
     }
@@ -65,12 +67,12 @@ export const transactionGuards: readonly GuardEntry[] = [
       ? serve(request)
       : { errorCode: authorizationErrors.group.errorCode };
   }),
-  guard(endTxnApi, (access, context, request, serve) =>
+  defineGuard(endTxnApi, (access, context, request, serve) =>
     access.transactionalId(context, AclOperation.WRITE, request.transactionalId)
       ? serve(request)
       : { errorCode: transactionalIdCode },
   ),
-  guard(writeTxnMarkersApi, (access, context, request, serve) => {
+  defineGuard(writeTxnMarkersApi, (access, context, request, serve) => {
     const isAllowed =
       access.cluster(context, AclOperation.ALTER) || access.cluster(context, AclOperation.CLUSTER_ACTION);
     if (isAllowed) return serve(request);
@@ -87,7 +89,7 @@ export const transactionGuards: readonly GuardEntry[] = [
       })),
     };
   }),
-  guard(describeTransactionsApi, (access, context, request, serve) => {
+  defineGuard(describeTransactionsApi, (access, context, request, serve) => {
     const { allowed, refused } = splitByAuthorization(request.transactionalIds, (transactionalId) =>
       access.transactionalId(context, AclOperation.DESCRIBE, transactionalId),
     );
@@ -102,7 +104,7 @@ export const transactionGuards: readonly GuardEntry[] = [
       ],
     }));
   }),
-  guard(listTransactionsApi, (access, context, request, serve) =>
+  defineGuard(listTransactionsApi, (access, context, request, serve) =>
     mapResponse(serve(request), (response) => ({
       ...response,
       transactionStates: (response.transactionStates ?? []).filter(({ transactionalId }) =>

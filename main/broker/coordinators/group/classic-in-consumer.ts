@@ -15,7 +15,7 @@ import { type JoinReply, copyProtocols, type MemberProtocol } from './classic-gr
 import type { ConsumerGroup } from './consumer-group.ts';
 import { type ConsumerGroupMember, sortedNames } from './consumer-group-member.ts';
 import type { ConsumerHeartbeatHandler } from './consumer-heartbeat.ts';
-import type { MemberUpdate } from './consumer-member-update.ts';
+import type { ConsumerMemberUpdate } from './consumer-member-update.ts';
 import { type ConsumerMembership, requireStaticMember, throwIfInstanceFenced } from './consumer-membership.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { type GroupMigration, readSubscription, readEmbeddedProtocolVersion } from './group-migration.ts';
@@ -91,7 +91,7 @@ export class ClassicMemberAdapter {
       clientHost: client.clientHost,
       classic: { sessionTimeoutMs: request.sessionTimeoutMs, supportedProtocols: protocols },
     };
-    const progress: MemberUpdate = { group, before, after, records };
+    const progress: ConsumerMemberUpdate = { group, before, after, records };
     const namesChanged = heartbeat.recordSubscription(progress);
     const hasChanged = regexes.update(progress, client.mayDescribe) !== 'none' || namesChanged;
     const epoch = heartbeat.newEpochIfDue(progress, hasChanged);
@@ -119,7 +119,7 @@ export class ClassicMemberAdapter {
    * Downgrades the group, because the joining classic member replaces the last member that used the consumer protocol.
    */
   #downgrade(
-    progress: MemberUpdate,
+    progress: ConsumerMemberUpdate,
     holder: ConsumerGroupMember,
     hasChanged: boolean,
     reported: ReportedOwnedPartitions,
@@ -203,11 +203,12 @@ export class ClassicMemberAdapter {
     // A new target assignment is computed only during a ConsumerGroupHeartbeat or a JoinGroup. If an assignment is due
     // and all members use the classic protocol, ask this member to rejoin so that its JoinGroup triggers the
     // computation. In Kafka, the group would keep waiting for the assignment.
-    const isForgotten = group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
+    const needsJoinForTarget =
+      group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
     // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were
     // released.
     const mustRejoin =
-      isForgotten ||
+      needsJoinForTarget ||
       member.memberEpoch < group.assignmentEpoch ||
       member.state === 'unrevoked' ||
       (member.state === 'unreleased' && !group.isWaitingForOthers(member));

@@ -225,11 +225,11 @@ export class ClassicJoinHandler {
     };
     const { rebalanceTimeoutMs, sessionTimeoutMs } = request;
     group.update(member, { protocols, rebalanceTimeoutMs, sessionTimeoutMs }, reply);
-    const who = `static member ${memberId} with instance id ${groupInstanceId}`;
+    const memberLabel = `static member ${memberId} with instance id ${groupInstanceId}`;
     switch (group.state) {
       case 'Stable': {
         if (group.selectProtocol() !== group.protocolName) {
-          const what = `Group's selectedProtocol will change because ${who} joined with change of protocol`;
+          const what = `Group's selectedProtocol will change because ${memberLabel} joined with change of protocol`;
           return this.#rebalance.prepareOrComplete(group, `${what}; client reason: ${reasonOf(request)}`);
         }
         const assignments = new Map([...group.members.values()].map((each) => [each.memberId, each.assignment]));
@@ -249,7 +249,10 @@ export class ClassicJoinHandler {
       case 'CompletingRebalance':
         // Rebalance, because the leader may already be computing an assignment for the old member id, which would leave
         // the new id without partitions.
-        return this.#rebalance.prepare(group, `Updating metadata for ${who}; client reason: ${reasonOf(request)}`);
+        return this.#rebalance.prepare(
+          group,
+          `Updating metadata for ${memberLabel}; client reason: ${reasonOf(request)}`,
+        );
       case 'PreparingRebalance':
         return this.#rebalance.completeIfAllJoined(group);
       case 'Empty':

@@ -4,7 +4,7 @@ import {
   consumerProtocolAssignment,
   consumerProtocolSubscription,
 } from '../../../wire/protocol/messages/embedded-messages.ts';
-import { GroupHarness, subscription } from '../coordinators.test-kit.ts';
+import { GroupHarness, encodeSubscription } from '../coordinators.test-kit.ts';
 
 describe('JoinGroup', () => {
   it('a new member gets MEMBER_ID_REQUIRED and then joins with the issued id', async () => {
@@ -39,29 +39,29 @@ describe('JoinGroup', () => {
     const b = await harness.joinAsNew({ rebalanceTimeoutMs: 8000 });
     await harness.world.runFor(2000);
     const c = await harness.joinAsNew({ rebalanceTimeoutMs: 8000 });
-    const answers = await harness.settle(Promise.all([a.joined, b.joined, c.joined]));
-    expect(answers.map(({ generationId }) => generationId)).toEqual([1, 1, 1]);
+    const responses = await harness.settle(Promise.all([a.joined, b.joined, c.joined]));
+    expect(responses.map(({ generationId }) => generationId)).toEqual([1, 1, 1]);
     expect(harness.world.nowMs - startMs).toBeGreaterThan(5000);
     expect(harness.world.nowMs - startMs).toBeLessThanOrEqual(8001);
   });
 
   it('selects the protocol with the most votes among those that all members support', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '100' });
-    const metadata = subscription('orders');
+    const metadata = encodeSubscription('orders');
     const named = (...names: string[]) => ({ protocols: names.map((name) => ({ name, metadata })) });
     const joins = [
       await harness.joinAsNew(named('roundrobin', 'range')),
       await harness.joinAsNew(named('range', 'roundrobin', 'sticky')),
       await harness.joinAsNew(named('roundrobin', 'sticky', 'range')),
     ];
-    const answers = await harness.settle(Promise.all(joins.map(({ joined }) => joined)));
-    expect(answers.map(({ protocolName }) => protocolName)).toEqual(['roundrobin', 'roundrobin', 'roundrobin']);
+    const responses = await harness.settle(Promise.all(joins.map(({ joined }) => joined)));
+    expect(responses.map(({ protocolName }) => protocolName)).toEqual(['roundrobin', 'roundrobin', 'roundrobin']);
   });
 
   it('rejects a member with an incompatible protocol or protocol type', async () => {
     const harness = await GroupHarness.create();
     await harness.stableGroup();
-    const protocols = [{ name: 'sticky', metadata: subscription('orders') }];
+    const protocols = [{ name: 'sticky', metadata: encodeSubscription('orders') }];
     const refused = await harness.settle(harness.join({ protocols }));
     expect(refused.errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     const connect = await harness.settle(harness.join({ protocolType: 'connect' }));
@@ -113,16 +113,16 @@ describe('rebalancing', () => {
     const third = await harness.joinAsNew();
     expect(await harness.settle(harness.heartbeat(a, generationId))).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
     const rejoins = [harness.join({ memberId: a }), harness.join({ memberId: b }), third.joined];
-    const answers = await harness.settle(Promise.all(rejoins));
-    expect(answers.map((answer) => answer.generationId)).toEqual([3, 3, 3]);
-    expect(answers.map((answer) => answer.members?.length)).toEqual([3, 0, 0]);
+    const responses = await harness.settle(Promise.all(rejoins));
+    expect(responses.map((response) => response.generationId)).toEqual([3, 3, 3]);
+    expect(responses.map((response) => response.members?.length)).toEqual([3, 0, 0]);
   });
 
   it('removes a leader that does not rejoin in time and elects another member', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();
     const rejoined = await harness.settle(
-      harness.join({ memberId: b, protocols: [{ name: 'range', metadata: subscription('orders', 'bills') }] }),
+      harness.join({ memberId: b, protocols: [{ name: 'range', metadata: encodeSubscription('orders', 'bills') }] }),
     );
     expect(rejoined).toMatchObject({ errorCode: 0, leader: b });
     expect(rejoined.members).toHaveLength(1);
@@ -148,8 +148,8 @@ describe('rebalancing', () => {
     expect(await harness.state()).toBe('Stable');
     const again = harness.join({ memberId: a });
     expect(await harness.state()).toBe('PreparingRebalance');
-    const answers = await harness.settle(Promise.all([again, harness.join({ memberId: b })]));
-    expect(answers[0]).toMatchObject({ generationId: generationId + 1 });
+    const responses = await harness.settle(Promise.all([again, harness.join({ memberId: b })]));
+    expect(responses[0]).toMatchObject({ generationId: generationId + 1 });
   });
 
   it('removes a member whose session expires', async () => {
@@ -285,10 +285,10 @@ describe('group journal events', () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup((index) => assignmentOf('orders', index === 0 ? [0, 1] : [2]));
     void harness.join({ memberId: a, protocols: [{ name: 'range', metadata: owning('orders', [1]) }] });
-    void harness.join({ memberId: b, protocols: [{ name: 'range', metadata: subscription('orders') }] });
+    void harness.join({ memberId: b, protocols: [{ name: 'range', metadata: encodeSubscription('orders') }] });
     await harness.world.runFor(10);
-    const told = harness.events.flatMap((event) => (event.kind === 'group.memberHolds' ? [event] : []));
-    expect(told.map(({ memberId, told: how, partitions }) => [memberId, how, partitions])).toEqual([
+    const reported = harness.events.flatMap((event) => (event.kind === 'group.memberHolds' ? [event] : []));
+    expect(reported.map(({ memberId, told: how, partitions }) => [memberId, how, partitions])).toEqual([
       [a, 'assigned', [{ topic: 'orders', partitions: [0, 1] }]],
       [b, 'assigned', [{ topic: 'orders', partitions: [2] }]],
       [a, 'rejoined', [{ topic: 'orders', partitions: [1] }]],

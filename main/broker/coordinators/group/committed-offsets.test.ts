@@ -9,16 +9,16 @@ describe('committed offsets', () => {
   it('are acknowledged and become visible only after the high watermark passes them', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
-    let answered: number | null = null;
+    let responseCode: number | null = null;
     void harness.commit(7).then((code) => {
-      answered = code;
+      responseCode = code;
     });
     await harness.world.runFor(10);
-    expect(answered).toBeNull();
+    expect(responseCode).toBeNull();
     expect(await harness.committedOffset()).toBe(-1);
     harness.log.commit();
     await harness.world.runFor(1);
-    expect(answered).toBe(ErrorCode.NONE);
+    expect(responseCode).toBe(ErrorCode.NONE);
     expect(await harness.committedOffset()).toBe(7);
   });
 
@@ -101,8 +101,8 @@ describe('committed offsets', () => {
     ];
     const request = { groupId: 'group', generationIdOrMemberEpoch: -1, memberId: '', groupInstanceId: null };
     const whole = { ...request, retentionTimeMs: -1, topics };
-    const answer = await harness.settle(harness.coordinator.commitOffsets(whole, topics, 9));
-    expect(answer.topics?.[0]?.partitions?.map(({ errorCode }) => errorCode)).toEqual([
+    const response = await harness.settle(harness.coordinator.commitOffsets(whole, topics, 9));
+    expect(response.topics?.[0]?.partitions?.map(({ errorCode }) => errorCode)).toEqual([
       ErrorCode.OFFSET_METADATA_TOO_LARGE,
       ErrorCode.NONE,
     ]);

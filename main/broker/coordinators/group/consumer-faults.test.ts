@@ -19,16 +19,16 @@ async function beat(harness: GroupHarness, client: Client): Promise<void> {
   const isNew = client.epoch === 0;
   const first = { rebalanceTimeoutMs: 10_000, subscribedTopicNames: ['orders'], topicPartitions: [] };
   const again = { topicPartitions: owned(client.held) };
-  const answer = await harness.beat({
+  const response = await harness.beat({
     memberId: client.memberId,
     memberEpoch: client.epoch,
     ...(isNew ? first : again),
   });
-  switch (answer.errorCode ?? ErrorCode.NONE) {
+  switch (response.errorCode ?? ErrorCode.NONE) {
     case ErrorCode.NONE:
-      client.epoch = answer.memberEpoch ?? 0;
-      if (answer.assignment !== null && answer.assignment !== undefined) {
-        const topic = answer.assignment.topicPartitions?.find((each) => each.topicId === topicId);
+      client.epoch = response.memberEpoch ?? 0;
+      if (response.assignment !== null && response.assignment !== undefined) {
+        const topic = response.assignment.topicPartitions?.find((each) => each.topicId === topicId);
         client.assigned = [...(topic?.partitions ?? [])];
       }
       // Like a real client, revoke partitions first and take new ones in the next step.
@@ -55,16 +55,16 @@ it('no partition is ever owned by two members, and all are assigned in the end',
     const { random } = harness.world.runtimeFor(2);
     let clients: Client[] = [];
     for (let step = 0; step < 150; step++) {
-      const dice = random.next();
+      const roll = random.next();
       const client = clients[random.below(Math.max(1, clients.length))];
-      if (clients.length === 0 || (dice < 0.06 && clients.length < 5)) {
+      if (clients.length === 0 || (roll < 0.06 && clients.length < 5)) {
         clients.push({ memberId: `m${seed}-${step}`, epoch: 0, held: [], assigned: [] });
-      } else if (client !== undefined && dice < 0.08) {
+      } else if (client !== undefined && roll < 0.08) {
         await harness.beat({ memberId: client.memberId, memberEpoch: -1 });
         clients = clients.filter((each) => each !== client);
-      } else if (dice < 0.11) {
+      } else if (roll < 0.11) {
         await harness.failOver();
-      } else if (dice < 0.14) {
+      } else if (roll < 0.14) {
         harness.log.appendError = harness.log.appendError === null ? ErrorCode.NOT_ENOUGH_REPLICAS : null;
       } else if (client !== undefined) {
         await beat(harness, client);

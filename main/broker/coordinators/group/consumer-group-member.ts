@@ -20,7 +20,7 @@ export type OwnedPartitions = ReadonlyMap<string, ReadonlyMap<number, number>>;
  */
 export type ConsumerMemberState = 'stable' | 'unrevoked' | 'unreleased' | 'unknown';
 
-export type ClassicMetadata = NonNullable<ConsumerGroupMemberMetadataValue['classicMemberMetadata']>;
+export type ClassicMemberMetadata = NonNullable<ConsumerGroupMemberMetadataValue['classicMemberMetadata']>;
 
 export type ConsumerGroupMember = {
   readonly memberId: string;
@@ -35,7 +35,7 @@ export type ConsumerGroupMember = {
   readonly rebalanceTimeoutMs: number;
   readonly serverAssignor: string | null;
   /** Null for a member that uses the consumer protocol. */
-  readonly classic: ClassicMetadata | null;
+  readonly classic: ClassicMemberMetadata | null;
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
   readonly state: ConsumerMemberState;
@@ -84,7 +84,7 @@ export function sortedNames(names: Iterable<string>): string[] {
   return [...new Set(names)].sort();
 }
 
-export function isReconciledTo(member: ConsumerGroupMember, epoch: number): boolean {
+export function isReconciledToEpoch(member: ConsumerGroupMember, epoch: number): boolean {
   return member.state === 'stable' && member.memberEpoch === epoch;
 }
 
@@ -110,16 +110,16 @@ export function isSameMemberMetadata(a: ConsumerGroupMember, b: ConsumerGroupMem
     a.subscribedTopicRegex === b.subscribedTopicRegex &&
     a.rebalanceTimeoutMs === b.rebalanceTimeoutMs &&
     a.serverAssignor === b.serverAssignor &&
-    sameNames(a.subscribedTopicNames, b.subscribedTopicNames) &&
+    areNamesEqual(a.subscribedTopicNames, b.subscribedTopicNames) &&
     sameClassic(a.classic, b.classic)
   );
 }
 
-export function sameNames(a: readonly string[], b: readonly string[]): boolean {
+export function areNamesEqual(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((name, index) => name === b[index]);
 }
 
-function sameClassic(a: ClassicMetadata | null, b: ClassicMetadata | null): boolean {
+function sameClassic(a: ClassicMemberMetadata | null, b: ClassicMemberMetadata | null): boolean {
   if (a === null || b === null) return a === b;
   return (
     a.sessionTimeoutMs === b.sessionTimeoutMs &&
@@ -131,7 +131,7 @@ function sameClassic(a: ClassicMetadata | null, b: ClassicMetadata | null): bool
   );
 }
 
-export function sameOwnedPartitions(a: OwnedPartitions, b: OwnedPartitions): boolean {
+export function areOwnedPartitionsEqual(a: OwnedPartitions, b: OwnedPartitions): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
   for (const [topicId, partitions] of a) {
@@ -179,7 +179,7 @@ export function applyMemberMetadataRecord(
  * Copies a classic-protocol member's metadata buffers, because the member outlives the request frame or log chunk that
  * they point into.
  */
-function copyClassicMetadata({ sessionTimeoutMs, supportedProtocols }: ClassicMetadata): ClassicMetadata {
+function copyClassicMetadata({ sessionTimeoutMs, supportedProtocols }: ClassicMemberMetadata): ClassicMemberMetadata {
   return {
     sessionTimeoutMs,
     supportedProtocols: supportedProtocols.map(({ name, metadata }) => ({ name, metadata: Buffer.from(metadata) })),

@@ -61,7 +61,7 @@ export function targetAssignmentRecord(
   };
 }
 
-export function targetEpochRecord(
+export function targetAssignmentEpochRecord(
   groupId: string,
   assignmentEpoch: number,
   assignmentTimestamp: number,
@@ -96,7 +96,11 @@ function stored(owned: OwnedPartitions) {
   });
 }
 
-export function regexRecord(groupId: string, regularExpression: string, regex: ResolvedRegex): GroupCoordinatorRecord {
+export function resolvedRegexRecord(
+  groupId: string,
+  regularExpression: string,
+  regex: ResolvedRegex,
+): GroupCoordinatorRecord {
   return {
     name: 'ConsumerGroupRegularExpression',
     key: { groupId, regularExpression },
@@ -107,7 +111,7 @@ export function regexRecord(groupId: string, regularExpression: string, regex: R
 
 // ── tombstones ──
 
-export function regexTombstone(groupId: string, regularExpression: string): GroupCoordinatorRecord {
+export function resolvedRegexTombstone(groupId: string, regularExpression: string): GroupCoordinatorRecord {
   return { name: 'ConsumerGroupRegularExpression', key: { groupId, regularExpression }, ...tombstone };
 }
 
@@ -153,7 +157,7 @@ export function consumerGroupTombstones(
       key: { groupId, memberId },
       ...tombstone,
     })),
-    ...[...regexes].map((regex) => regexTombstone(groupId, regex)),
+    ...[...regexes].map((regex) => resolvedRegexTombstone(groupId, regex)),
     ...(hasSubscriptionMetadata ? [subscriptionMetadataTombstone(groupId)] : []),
     { name: 'ConsumerGroupMetadata', key, ...tombstone },
   ];

@@ -13,7 +13,7 @@ import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import {
   type ConsumerGroupMember,
   emptyTargetAssignment,
-  isReconciledTo,
+  isReconciledToEpoch,
   newConsumerGroupMember,
   noPartitions,
   type TopicPartitions,
@@ -26,7 +26,7 @@ export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable
 
 export type ConsumerGroupRecord = Extract<GroupCoordinatorRecord, { name: `ConsumerGroup${string}` }>;
 
-export type UndoReplay = () => void;
+export type ReplayUndoCallback = () => void;
 
 type CommitTopics = OffsetCommitRequest['topics'];
 
@@ -105,7 +105,7 @@ export class ConsumerGroup {
     if (this.isEmpty) return 'Empty';
     if (this.epoch > this.assignmentEpoch) return 'Assigning';
     for (const member of this.#members.values()) {
-      if (!isReconciledTo(member, this.assignmentEpoch)) return 'Reconciling';
+      if (!isReconciledToEpoch(member, this.assignmentEpoch)) return 'Reconciling';
     }
     return 'Stable';
   }
@@ -219,7 +219,7 @@ export class ConsumerGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ConsumerGroupRecord): UndoReplay {
+  apply(record: ConsumerGroupRecord): ReplayUndoCallback {
     switch (record.name) {
       case 'ConsumerGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -263,7 +263,7 @@ export class ConsumerGroup {
   #applyCurrent({
     key,
     value,
-  }: Extract<ConsumerGroupRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): UndoReplay {
+  }: Extract<ConsumerGroupRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): ReplayUndoCallback {
     const { memberId } = key;
     const known = this.#members.get(memberId);
     if (value !== null) {
@@ -276,7 +276,7 @@ export class ConsumerGroup {
     return this.setMember(memberId, { ...known, ...released, pendingRevocation: noPartitions });
   }
 
-  setEpoch(epoch: number, metadataHash: bigint): UndoReplay {
+  setEpoch(epoch: number, metadataHash: bigint): ReplayUndoCallback {
     // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
     // change whose record was not written.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
@@ -284,20 +284,20 @@ export class ConsumerGroup {
     return () => void Object.assign(this, before);
   }
 
-  setAssignmentEpoch(assignmentEpoch: number, assignmentTimestampMs: number): UndoReplay {
+  setAssignmentEpoch(assignmentEpoch: number, assignmentTimestampMs: number): ReplayUndoCallback {
     const before = { assignmentEpoch: this.assignmentEpoch, assignmentTimestampMs: this.assignmentTimestampMs };
     Object.assign(this, { assignmentEpoch, assignmentTimestampMs });
     return () => void Object.assign(this, before);
   }
 
-  setTarget(memberId: string, target: TopicPartitions | null): UndoReplay {
+  setTarget(memberId: string, target: TopicPartitions | null): ReplayUndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);
     return () => void this.setTarget(memberId, before);
   }
 
-  setMember(memberId: string, member: ConsumerGroupMember | null): UndoReplay {
+  setMember(memberId: string, member: ConsumerGroupMember | null): ReplayUndoCallback {
     const before = this.#members.get(memberId) ?? null;
     if (before !== null) this.#forget(before);
     if (member === null) this.#members.delete(memberId);
@@ -310,7 +310,7 @@ export class ConsumerGroup {
     return () => void this.setMember(memberId, before);
   }
 
-  #setRegex(regex: string, resolved: ResolvedRegex | null): UndoReplay {
+  #setRegex(regex: string, resolved: ResolvedRegex | null): ReplayUndoCallback {
     const before = this.#regexes.get(regex) ?? null;
     if (resolved === null) this.#regexes.delete(regex);
     else this.#regexes.set(regex, resolved);

@@ -17,11 +17,11 @@ import { ConsumerGroup } from './consumer-group.ts';
 import {
   type ConsumerGroupMember,
   emptyTargetAssignment,
-  isReconciledTo,
+  isReconciledToEpoch,
   isSameMemberMetadata,
   type OwnedPartitions,
-  sameNames,
-  sameOwnedPartitions,
+  areNamesEqual,
+  areOwnedPartitionsEqual,
   sortedNames,
   type TopicPartitions,
 } from './consumer-group-member.ts';
@@ -31,7 +31,7 @@ import {
   subscriptionMetadataTombstone,
 } from './consumer-group-records.ts';
 import type { ConsumerMembership } from './consumer-membership.ts';
-import type { MemberUpdate } from './consumer-member-update.ts';
+import type { ConsumerMemberUpdate } from './consumer-member-update.ts';
 import { resolveConsumerGroupSettings } from './group-config.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import type { GroupMigration } from './group-migration.ts';
@@ -83,7 +83,7 @@ export class ConsumerHeartbeatHandler {
    */
   heartbeat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
     try {
-      return request.memberEpoch < 0 ? this.#leave(request) : this.#beat(client, request);
+      return request.memberEpoch < 0 ? this.#leave(request) : this.#handleHeartbeat(client, request);
     } catch (error) {
       if (!(error instanceof CoordinatorError)) throw error;
       return { records: [], response: { errorCode: error.code, errorMessage: error.message } };
@@ -129,7 +129,7 @@ export class ConsumerHeartbeatHandler {
     return group;
   }
 
-  #beat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
+  #handleHeartbeat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupCoordinatorResult<Response> {
     const { groupId, memberEpoch, instanceId, topicPartitions: reported } = request;
     const records: GroupCoordinatorRecord[] = [];
     const isNew = memberEpoch === 0;
@@ -139,7 +139,7 @@ export class ConsumerHeartbeatHandler {
     const joining = { memberId, memberEpoch, instanceId, reported, isNew, isClassic: false };
     const before = this.#membership.memberFor(group, joining, records);
     const after = updated(before, client, request);
-    const progress: MemberUpdate = { group, before, after, records };
+    const progress: ConsumerMemberUpdate = { group, before, after, records };
     const namesChanged = this.recordSubscription(progress);
     const regexChange = this.#regexes.update(progress, client.mayDescribe);
     const hasChanged = namesChanged || regexChange !== 'none';
@@ -151,7 +151,7 @@ export class ConsumerHeartbeatHandler {
       request.rebalanceTimeoutMs !== -1 &&
       (request.subscribedTopicNames !== null || request.subscribedTopicRegex !== null) &&
       reported !== null;
-    const includesAssignment = isNew || isFull || !sameOwnedPartitions(before.assigned, member.assigned);
+    const includesAssignment = isNew || isFull || !areOwnedPartitionsEqual(before.assigned, member.assigned);
     const { heartbeatIntervalMs } = resolveConsumerGroupSettings(this.#context.config, this.#context.image(), groupId);
     return {
       records,
@@ -167,17 +167,17 @@ export class ConsumerHeartbeatHandler {
   // ── steps shared with a classic JoinGroup to a consumer group ──
 
   /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topic names changed. */
-  recordSubscription({ group, before, after, records }: MemberUpdate): boolean {
+  recordSubscription({ group, before, after, records }: ConsumerMemberUpdate): boolean {
     if (group.members.has(after.memberId) && isSameMemberMetadata(before, after)) return false;
     records.push(memberMetadataRecord(group.groupId, after));
-    return !sameNames(before.subscribedTopicNames, after.subscribedTopicNames);
+    return !areNamesEqual(before.subscribedTopicNames, after.subscribedTopicNames);
   }
 
   /**
    * Returns the group epoch, after bumping it if the member's subscription or the metadata of the subscribed topics has
    * changed.
    */
-  newEpochIfDue({ group, before, after, records }: MemberUpdate, isDue: boolean): number {
+  newEpochIfDue({ group, before, after, records }: ConsumerMemberUpdate, isDue: boolean): number {
     const { clock } = this.#context;
     if (!isDue && clock.wallMs() < group.metadataRefreshAtMs) return group.epoch;
     const subscription = computeGroupSubscription(membersAfterChanges(group, [{ before, after }]), group.regexes);
@@ -209,7 +209,7 @@ export class ConsumerHeartbeatHandler {
   }
 
   /** Returns the member's target assignment, after computing a new one for the group if it is due. */
-  targetIfDue({ group, before, after, records }: MemberUpdate, epoch: number): Target {
+  targetIfDue({ group, before, after, records }: ConsumerMemberUpdate, epoch: number): Target {
     const last: Target = { epoch: group.assignmentEpoch, partitions: group.targetFor(after) };
     if (!this.isTargetDue(group, epoch)) return last;
     const { config, clock } = this.#context;
@@ -227,13 +227,13 @@ export class ConsumerHeartbeatHandler {
 
   /** Moves the member one step towards its target assignment and returns the updated member. */
   reconciled(
-    { group, after, records }: MemberUpdate,
+    { group, after, records }: ConsumerMemberUpdate,
     target: Target,
     hasSubscriptionChanged: boolean,
     reported: ReportedOwnedPartitions,
   ): ConsumerGroupMember {
     const { groupId } = group;
-    if (!hasSubscriptionChanged && isReconciledTo(after, target.epoch)) return after;
+    if (!hasSubscriptionChanged && isReconciledToEpoch(after, target.epoch)) return after;
     const member = reconcileMemberAssignment({
       member: after,
       targetEpoch: target.epoch,
@@ -259,8 +259,8 @@ function isSameProgress(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean
     (a.memberEpoch === b.memberEpoch &&
       a.previousMemberEpoch === b.previousMemberEpoch &&
       a.state === b.state &&
-      sameOwnedPartitions(a.assigned, b.assigned) &&
-      sameOwnedPartitions(a.pendingRevocation, b.pendingRevocation))
+      areOwnedPartitionsEqual(a.assigned, b.assigned) &&
+      areOwnedPartitionsEqual(a.pendingRevocation, b.pendingRevocation))
   );
 }
 

@@ -5,7 +5,7 @@ import type { ConsumerGroup } from './consumer-group.ts';
 import type { ConsumerGroupMember } from './consumer-group-member.ts';
 
 /** A member before and after applying a request, with the records generated so far. */
-export type MemberUpdate = {
+export type ConsumerMemberUpdate = {
   readonly group: ConsumerGroup;
   readonly before: ConsumerGroupMember;
   readonly after: ConsumerGroupMember;

@@ -17,7 +17,7 @@ import {
   groupEpochRecord,
   memberMetadataRecord,
   memberTombstones,
-  regexTombstone,
+  resolvedRegexTombstone,
   targetAssignmentRecord,
 } from './consumer-group-records.ts';
 import { createConsumerMemberTimers } from './consumer-timers.ts';
@@ -117,8 +117,8 @@ export class ConsumerMembership {
     if (memberEpoch !== leaveGroupStaticMemberEpoch) return this.fence(group, [member], 'the member left');
     // A static member that leaves temporarily stays in the group, with its target assignment, until its session
     // expires.
-    const away = { ...member, memberEpoch: leaveGroupStaticMemberEpoch, pendingRevocation: noPartitions };
-    return { records: [currentAssignmentRecord(group.groupId, away)], response: null };
+    const departed = { ...member, memberEpoch: leaveGroupStaticMemberEpoch, pendingRevocation: noPartitions };
+    return { records: [currentAssignmentRecord(group.groupId, departed)], response: null };
   }
 
   /**
@@ -147,7 +147,7 @@ export class ConsumerMembership {
     const subscription = computeGroupSubscription(membersAfterChanges(group, changes), group.regexes);
     for (const regex of new Set(members.map(({ subscribedTopicRegex }) => subscribedTopicRegex))) {
       if (regex !== '' && !subscription.regexCounts.has(regex) && group.regexes.has(regex)) {
-        records.push(regexTombstone(groupId, regex));
+        records.push(resolvedRegexTombstone(groupId, regex));
       }
     }
     const hash = this.#hashes.of(subscription.topicNames, this.#context.image());

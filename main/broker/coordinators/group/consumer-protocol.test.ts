@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { configResourceKey, ConfigResourceType } from '../../metadata/settings-image.ts';
 import { consumerProtocolAssignment } from '../../../wire/protocol/messages/embedded-messages.ts';
-import { type HeartbeatResult, GroupHarness, subscription, topicIdOf } from '../coordinators.test-kit.ts';
+import { type HeartbeatResult, GroupHarness, encodeSubscription, topicIdOf } from '../coordinators.test-kit.ts';
 
 const orders = topicIdOf('orders');
 /** Disables the assignment interval, so that tests do not have to wait for it. */
@@ -71,9 +71,9 @@ describe('a joining member', () => {
     const waiting = await harness.beat({ memberId: 'b', memberEpoch: 3 });
     expect(waiting.memberEpoch).toBe(3);
     expect(assigned(waiting)).toBeNull();
-    const told = await harness.beat({ memberId: 'a', memberEpoch: 2 });
-    expect(told.memberEpoch).toBe(2);
-    expect(assigned(told)).toEqual([0, 1]);
+    const observed = await harness.beat({ memberId: 'a', memberEpoch: 2 });
+    expect(observed.memberEpoch).toBe(2);
+    expect(assigned(observed)).toEqual([0, 1]);
     expect(await stateOf(harness)).toBe('Reconciling');
     // ConsumerGroupDescribe still lists the partitions that are pending revocation.
     const { members } = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
@@ -94,14 +94,14 @@ describe('a joining member', () => {
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
     await harness.beat({ memberId: 'b', memberEpoch: 3, topicPartitions: [] });
-    const told = harness.events.flatMap((event) => {
+    const observed = harness.events.flatMap((event) => {
       if (event.kind === 'group.memberJoined') return [`${event.memberId} joined`];
       if (event.kind === 'group.memberHolds') {
         return [`${event.memberId} holds ${event.partitions.flatMap(({ partitions }) => partitions).join(',')}`];
       }
       return event.kind === 'group.stable' ? [`stable at ${event.generation}`] : [];
     });
-    expect(told).toEqual([
+    expect(observed).toEqual([
       'a joined',
       'a holds 0,1,2,3',
       'stable at 2',
@@ -338,7 +338,7 @@ describe('protocol migration', () => {
     const assignedPartitions = [{ topic: 'orders', partitions }];
     return Buffer.concat([Buffer.alloc(2), consumerProtocolAssignment.encodeToBuffer(0, { assignedPartitions })]);
   };
-  const protocols = [{ name: 'range', metadata: subscription('orders') }];
+  const protocols = [{ name: 'range', metadata: encodeSubscription('orders') }];
 
   async function classicGroup(): Promise<{ harness: GroupHarness; a: string; b: string }> {
     const harness = await withTopic(4);

@@ -2,23 +2,23 @@
 
 import type { KeyedTimers } from '../runtime/keyed-timers.ts';
 
-type Act = () => void;
+type TimerAction = () => void;
 
 export function createConsumerMemberTimers(timers: KeyedTimers) {
   // NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
   const key = (kind: string, groupId: string, memberId: string): string => `${kind}\0${groupId}\0${memberId}`;
   return {
-    session: (groupId: string, memberId: string, ms: number, act: Act): void =>
-      timers.schedule(key('session', groupId, memberId), ms, act),
-    rebalance: (groupId: string, memberId: string, ms: number, act: Act): void =>
-      timers.schedule(key('rebalance', groupId, memberId), ms, act),
+    session: (groupId: string, memberId: string, ms: number, action: TimerAction): void =>
+      timers.schedule(key('session', groupId, memberId), ms, action),
+    rebalance: (groupId: string, memberId: string, ms: number, action: TimerAction): void =>
+      timers.schedule(key('rebalance', groupId, memberId), ms, action),
     cancelRebalance: (groupId: string, memberId: string): void => timers.cancel(key('rebalance', groupId, memberId)),
-    joinUnlessSet: (groupId: string, memberId: string, ms: number, act: Act): void => {
-      if (!timers.has(key('rejoin', groupId, memberId))) timers.schedule(key('rejoin', groupId, memberId), ms, act);
+    joinUnlessSet: (groupId: string, memberId: string, ms: number, action: TimerAction): void => {
+      if (!timers.has(key('rejoin', groupId, memberId))) timers.schedule(key('rejoin', groupId, memberId), ms, action);
     },
     cancelJoin: (groupId: string, memberId: string): void => timers.cancel(key('rejoin', groupId, memberId)),
-    sync: (groupId: string, memberId: string, ms: number, act: Act): void =>
-      timers.schedule(key('resync', groupId, memberId), ms, act),
+    sync: (groupId: string, memberId: string, ms: number, action: TimerAction): void =>
+      timers.schedule(key('resync', groupId, memberId), ms, action),
     cancelSync: (groupId: string, memberId: string): void => timers.cancel(key('resync', groupId, memberId)),
     cancelAll: (groupId: string, memberId: string): void => {
       for (const kind of ['session', 'rebalance', 'rejoin', 'resync']) timers.cancel(key(kind, groupId, memberId));

@@ -31,7 +31,7 @@ import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { PartitionHost } from '../../replication/contract.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
-import { responseFromSettleCallback, responseFromReplyCallback, type MaybePromise } from '../runtime/responses.ts';
+import { responseFromCompletionCallback, responseFromReplyCallback, type MaybePromise } from '../runtime/responses.ts';
 import { toCoordinatorErrorCode } from '../runtime/coordinator-error.ts';
 import type { TransactionMarker } from '../runtime/coordinator-partition.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
@@ -318,9 +318,9 @@ export class GroupCoordinator {
       topics: machine.offsets.fetch(query, layer, requireStable),
     });
     if (!requireStable && isCertain) {
-      const look = (machine: GroupStateMachine): FetchedOffsets => fetch(machine, 'committed');
-      return responseFromSettleCallback<FetchedOffsets>(
-        (settle) => this.#runtime.read(partition, look, settle),
+      const readCommitted = (machine: GroupStateMachine): FetchedOffsets => fetch(machine, 'committed');
+      return responseFromCompletionCallback<FetchedOffsets>(
+        (settle) => this.#runtime.read(partition, readCommitted, settle),
         failed,
       );
     }
@@ -333,7 +333,7 @@ export class GroupCoordinator {
       isReplayed: false,
       response: fetch(machine, 'newest'),
     });
-    return responseFromSettleCallback<FetchedOffsets>(
+    return responseFromCompletionCallback<FetchedOffsets>(
       (settle) => this.#runtime.write(partition, operation, settle),
       failed,
     );
@@ -352,7 +352,7 @@ export class GroupCoordinator {
       buildTxnOffsetCommitErrorResponse(request, toCoordinatorErrorCode(code));
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return failed(errorCode);
-    return responseFromSettleCallback<Writable<TxnOffsetCommitResponse>>(
+    return responseFromCompletionCallback<Writable<TxnOffsetCommitResponse>>(
       (settle) =>
         this.#runtime.writeInTransaction(
           this.partitionFor(groupId),
@@ -402,7 +402,7 @@ export class GroupCoordinator {
 
   describeGroup(groupId: string, apiVersion: number): MaybePromise<DescribedGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
-    return responseFromSettleCallback<DescribedGroup>(
+    return responseFromCompletionCallback<DescribedGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describe(groupId, apiVersion), settle),
       (code) => ({ groupId, errorCode: toCoordinatorErrorCode(code) }),
@@ -412,7 +412,7 @@ export class GroupCoordinator {
   describeConsumerGroup(groupId: string): MaybePromise<DescribedConsumerGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID };
-    return responseFromSettleCallback<DescribedConsumerGroup>(
+    return responseFromCompletionCallback<DescribedConsumerGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describeConsumerGroup(groupId), settle),
       (code) => ({ groupId, errorCode: toCoordinatorErrorCode(code) }),
@@ -454,7 +454,7 @@ export class GroupCoordinator {
     operation: (machine: GroupStateMachine) => GroupCoordinatorResult<Response>,
     failed: (errorCode: number) => Response,
   ): MaybePromise<Response> {
-    return responseFromSettleCallback<Response>(
+    return responseFromCompletionCallback<Response>(
       (settle) => this.#runtime.write(partition, operation, settle),
       (code) => failed(toCoordinatorErrorCode(code)),
     );

@@ -24,7 +24,7 @@ import {
   groupEpochRecord,
   memberMetadataRecord,
   targetAssignmentRecord,
-  targetEpochRecord,
+  targetAssignmentEpochRecord,
 } from './consumer-group-records.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, groupMetadataRecord, groupTombstone } from './group-records.ts';
@@ -91,7 +91,7 @@ export class GroupMigration {
       ...members.map((member) => memberMetadataRecord(groupId, member)),
       groupEpochRecord(groupId, group.epoch, hash),
       ...members.map((member) => targetAssignmentRecord(groupId, member.memberId, targetOf(member))),
-      targetEpochRecord(groupId, group.assignmentEpoch, group.assignmentTimestampMs),
+      targetAssignmentEpochRecord(groupId, group.assignmentEpoch, group.assignmentTimestampMs),
       ...members.map((member) => currentAssignmentRecord(groupId, member)),
     ];
     return { group, records };

@@ -15,7 +15,7 @@ import type { Group } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
 
-type Told = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];
+type OwnershipChangeCause = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];
 type Partition = { readonly topic: string; readonly partition: number };
 type Member = { readonly memberId: string; readonly clientId: string };
 type NewerGroup = ConsumerGroup | ShareGroup | StreamsGroup;
@@ -103,7 +103,13 @@ export class PartitionOwnershipTracker {
     return [...resolvePartitionTopicNames(member.assigned, this.#image()), ...pending];
   }
 
-  #journalOwnership(group: Group, member: Member, epoch: number, told: Told, held: readonly Partition[]): void {
+  #journalOwnership(
+    group: Group,
+    member: Member,
+    epoch: number,
+    cause: OwnershipChangeCause,
+    held: readonly Partition[],
+  ): void {
     const { memberId, clientId } = member;
     const partitions = byTopic(held);
     const text = JSON.stringify(partitions);
@@ -114,7 +120,7 @@ export class PartitionOwnershipTracker {
     if (before === text || (before === '' && held.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;
-    const entry = { kind: 'group.memberHolds', groupId, memberId, clientId, epoch, told, partitions } as const;
+    const entry = { kind: 'group.memberHolds', groupId, memberId, clientId, epoch, told: cause, partitions } as const;
     group.lastEvent = this.#journal.record(entry, group.lastEvent);
   }
 

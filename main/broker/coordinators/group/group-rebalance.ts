@@ -235,12 +235,12 @@ export class GroupRebalance {
   }
 
   #propagate(group: ClassicGroup, errorCode: number): void {
-    const isFine = errorCode === ErrorCode.NONE;
+    const isSuccess = errorCode === ErrorCode.NONE;
     for (const member of [...group.members.values()]) {
       const wasWaiting = group.respondToSync(member, {
         errorCode,
-        protocolType: isFine ? group.protocolType : null,
-        protocolName: isFine ? group.protocolName : null,
+        protocolType: isSuccess ? group.protocolType : null,
+        protocolName: isSuccess ? group.protocolName : null,
         assignment: member.assignment,
       });
       // Restart the member's session timer, because the session was exempt from expiry while the member waited for its

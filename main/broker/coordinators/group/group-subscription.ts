@@ -50,11 +50,11 @@ export function computeGroupSubscription(
   }
   const topicNames = new Set(nameCounts.keys());
   for (const regex of regexCounts.keys()) for (const topic of regexes.get(regex)?.topics ?? []) topicNames.add(topic);
-  const everyone = members.length;
+  const memberCount = members.length;
   const isHomogeneous =
     regexCounts.size === 0
-      ? [...nameCounts.values()].every((count) => count === everyone)
-      : regexCounts.size === 1 && nameCounts.size === 0 && [...regexCounts.values()][0] === everyone;
+      ? [...nameCounts.values()].every((count) => count === memberCount)
+      : regexCounts.size === 1 && nameCounts.size === 0 && [...regexCounts.values()][0] === memberCount;
   return { topicNames, regexCounts, isHomogeneous };
 }
 

@@ -103,15 +103,15 @@ describe('loading a log written by Kafka', () => {
 
   it('restores topic ids, so an offset is not returned for another topic with the same name', async () => {
     const harness = await load('billing');
-    const ask = async (topicId: string): Promise<number | undefined> => {
+    const send = async (topicId: string): Promise<number | undefined> => {
       const topics = [{ name: 'plain', topicId, partitionIndexes: [0] }];
       const query = { groupId: 'billing', memberId: null, memberEpoch: -1, topics };
       const { topics: answered } = await harness.settle(harness.coordinator.fetchOffsets(query, false));
       return answered[0]?.partitions[0]?.committedOffset;
     };
-    expect(await ask('9s2TR477Rue951-uql9d_g')).toBe(290);
-    expect(await ask(zeroUuid)).toBe(290);
-    expect(await ask('w4rW4epcRP-l5PpXeeaNhA')).toBe(-1);
+    expect(await send('9s2TR477Rue951-uql9d_g')).toBe(290);
+    expect(await send(zeroUuid)).toBe(290);
+    expect(await send('w4rW4epcRP-l5PpXeeaNhA')).toBe(-1);
   });
 });
 

@@ -85,9 +85,9 @@ class Script {
     return groupIds[this.#random.below(groupIds.length)] ?? 'a';
   }
 
-  #expect<T>(answer: Promise<T>, then: (value: T) => void): void {
+  #expect<T>(reply: Promise<T>, then: (value: T) => void): void {
     this.#open++;
-    void answer.then((value) => {
+    void reply.then((value) => {
       this.#open--;
       then(value);
     });
@@ -119,12 +119,12 @@ class Script {
     const known = this.#members[this.#random.below(this.#members.length + 1)];
     const groupInstanceId = this.#random.below(4) === 0 ? `till-${this.#random.below(2)}` : null;
     const request = known === undefined ? { groupInstanceId } : { memberId: known.memberId };
-    const handle = (answer: JoinResult): void => {
-      const memberId = answer.memberId ?? '';
-      if (answer.errorCode === ErrorCode.MEMBER_ID_REQUIRED) this.#expect(this.harness.join({ memberId }), handle);
-      if (answer.errorCode !== ErrorCode.NONE) return;
+    const handle = (reply: JoinResult): void => {
+      const memberId = reply.memberId ?? '';
+      if (reply.errorCode === ErrorCode.MEMBER_ID_REQUIRED) this.#expect(this.harness.join({ memberId }), handle);
+      if (reply.errorCode !== ErrorCode.NONE) return;
       this.#members = this.#members.filter((member) => member.memberId !== memberId).slice(-4);
-      this.#members.push({ memberId, generationId: answer.generationId ?? -1, isLeader: answer.leader === memberId });
+      this.#members.push({ memberId, generationId: reply.generationId ?? -1, isLeader: reply.leader === memberId });
     };
     this.#expect(this.harness.join({ ...request, sessionTimeoutMs: 5000, rebalanceTimeoutMs: 8000 }), handle);
   }

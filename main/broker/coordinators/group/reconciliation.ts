@@ -18,7 +18,7 @@ import {
 export type ReportedOwnedPartitions =
   readonly { readonly topicId: string; readonly partitions: readonly number[] }[] | null;
 
-export type ReconcileInput = {
+export type MemberReconciliationInput = {
   readonly member: ConsumerGroupMember;
   readonly targetEpoch: number;
   readonly target: TopicPartitions;
@@ -33,7 +33,7 @@ export type ReconcileInput = {
 };
 
 /** Returns the member's next state, or the same object if nothing changes. */
-export function reconcileMemberAssignment(input: ReconcileInput): ConsumerGroupMember {
+export function reconcileMemberAssignment(input: MemberReconciliationInput): ConsumerGroupMember {
   const { member, targetEpoch, hasSubscriptionChanged, reported } = input;
   switch (member.state) {
     case 'stable':
@@ -73,7 +73,7 @@ function stillHolds(reported: ReportedOwnedPartitions, revoked: OwnedPartitions)
  * Revokes the member's partitions of topics that it no longer subscribes to. Unlike a full reconciliation step, this
  * assigns nothing and does not advance the member epoch.
  */
-function dropUnsubscribed({ member, subscribedTopicIds, reported }: ReconcileInput): ConsumerGroupMember {
+function dropUnsubscribed({ member, subscribedTopicIds, reported }: MemberReconciliationInput): ConsumerGroupMember {
   const gone = [...member.assigned].filter(([topicId]) => !subscribedTopicIds.has(topicId));
   if (gone.length === 0) return member;
   const assigned = new Map([...member.assigned].filter(([topicId]) => subscribedTopicIds.has(topicId)));
@@ -87,7 +87,7 @@ function dropUnsubscribed({ member, subscribedTopicIds, reported }: ReconcileInp
     : { ...moved, assigned };
 }
 
-function advance(input: ReconcileInput, memberEpoch: number): ConsumerGroupMember {
+function advance(input: MemberReconciliationInput, memberEpoch: number): ConsumerGroupMember {
   const { member, target, targetEpoch, subscribedTopicIds, isOwned, reported } = input;
   const kept = new Map<string, Map<number, number>>();
   const toRevoke = new Map<string, Map<number, number>>();

@@ -6,10 +6,10 @@ import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/gro
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
-import { sameNames } from './consumer-group-member.ts';
-import { regexRecord, regexTombstone, type ResolvedRegex } from './consumer-group-records.ts';
+import { areNamesEqual } from './consumer-group-member.ts';
+import { resolvedRegexRecord, resolvedRegexTombstone, type ResolvedRegex } from './consumer-group-records.ts';
 import type { ConsumerMembership } from './consumer-membership.ts';
-import type { MemberUpdate } from './consumer-member-update.ts';
+import type { ConsumerMemberUpdate } from './consumer-member-update.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from './group-records.ts';
 import { membersAfterChanges, type TopicMetadataHashes, computeGroupSubscription } from './group-subscription.ts';
@@ -63,7 +63,7 @@ export class RegexSubscriptions {
    * Handles a change of the member's regex. `mayDescribe` filters the topics that it may match; null allows all. Throws
    * INVALID_REGULAR_EXPRESSION.
    */
-  update(progress: MemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
+  update(progress: ConsumerMemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
     const { group, before, after, records } = progress;
     const was = before.subscribedTopicRegex;
     const is = after.subscribedTopicRegex;
@@ -72,7 +72,7 @@ export class RegexSubscriptions {
     let isUnknown = false;
     if (was !== is) {
       change = 'changed';
-      if (was !== '' && subscribers(was) === 1) records.push(regexTombstone(group.groupId, was));
+      if (was !== '' && subscribers(was) === 1) records.push(resolvedRegexTombstone(group.groupId, was));
       if (is === '') change = 'resolved';
       else if (subscribers(is) === 0) {
         compile(is);
@@ -84,7 +84,7 @@ export class RegexSubscriptions {
   }
 
   #refreshIfDue(
-    { group, before, after }: MemberUpdate,
+    { group, before, after }: ConsumerMemberUpdate,
     isUnknown: boolean,
     mayDescribe: ClientIdentity['mayDescribe'],
   ): void {
@@ -153,10 +153,10 @@ export class RegexSubscriptions {
       const topics = matched
         .filter((name) => image.topics.byName.has(name) && (mayDescribe === null || mayDescribe(name)))
         .sort();
-      if (!sameNames(group.regexes.get(regex)?.topics ?? [], topics)) hasChanged = true;
+      if (!areNamesEqual(group.regexes.get(regex)?.topics ?? [], topics)) hasChanged = true;
       const entry = { topics, version, timestampMs };
       resolved.set(regex, entry);
-      records.push(regexRecord(groupId, regex, entry));
+      records.push(resolvedRegexRecord(groupId, regex, entry));
     }
     const { topicNames } = computeGroupSubscription([...group.members.values()], resolved);
     const hash = this.#hashes.of(topicNames, image);

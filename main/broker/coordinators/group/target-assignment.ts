@@ -14,7 +14,7 @@ import {
   isSameTargetAssignment,
   type TopicPartitions,
 } from './consumer-group-member.ts';
-import { targetAssignmentRecord, targetEpochRecord } from './consumer-group-records.ts';
+import { targetAssignmentRecord, targetAssignmentEpochRecord } from './consumer-group-records.ts';
 import { resolveTopicIds, memberSubscribedTopics } from './group-subscription.ts';
 
 const assignors: ReadonlyMap<string, Assignor> = new Map([
@@ -91,6 +91,6 @@ export function computeTargetAssignment(input: TargetAssignmentInput): TargetAss
       records.push(targetAssignmentRecord(group.groupId, memberId, after));
     }
   }
-  records.push(targetEpochRecord(group.groupId, epoch, nowMs));
+  records.push(targetAssignmentEpochRecord(group.groupId, epoch, nowMs));
   return { records, targets };
 }

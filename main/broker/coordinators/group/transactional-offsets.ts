@@ -69,15 +69,15 @@ function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: 
   }
   // TxnOffsetCommit before version 3 carries no generation, member id or instance id, so its sender cannot be validated
   // as a member.
-  const saysNothing = generationId < 0 && memberId === '' && groupInstanceId === null;
+  const hasNoMemberInfo = generationId < 0 && memberId === '' && groupInstanceId === null;
   if (group instanceof ClassicGroup) {
     if (group.state === 'Dead') throw new CoordinatorError(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-    if (saysNothing || (generationId < 0 && group.isEmpty)) return;
+    if (hasNoMemberInfo || (generationId < 0 && group.isEmpty)) return;
     group.validateMember(memberId, groupInstanceId);
     if (generationId !== group.generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     return;
   }
-  if (saysNothing) return;
+  if (hasNoMemberInfo) return;
   try {
     group.validateOffsetCommit(memberId, generationId, offsetCommitValidationVersion, topics);
   } catch (error) {

@@ -24,7 +24,7 @@ import type { CompressionType } from '../../../wire/records/compression-type.ts'
 import { buildEndTransactionMarker } from '../../../wire/records/control-records.ts';
 import { ReplicationError, type PartitionHost, type TransactionalAppendOptions } from '../../replication/contract.ts';
 import { DiskError, type Clock, type Timer } from '../../../runtime/runtime.ts';
-import { CommitQueue } from './commit-queue.ts';
+import { CoordinatorCommitWaitQueue } from './commit-queue.ts';
 import { CoordinatorError } from './coordinator-error.ts';
 import { KeyedTimers } from './keyed-timers.ts';
 import { PartitionLoader } from './partition-loader.ts';
@@ -48,7 +48,7 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
-export type SettleCallback<Response> = (errorCode: number, response: Response | null) => void;
+export type CompletionCallback<Response> = (errorCode: number, response: Response | null) => void;
 
 /** Identifies the client transaction that records are written in. */
 export type TransactionContext = {
@@ -88,9 +88,9 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    */
   readonly #onForeignRecords: () => void;
   readonly #timers: KeyedTimers;
-  readonly #commits: CommitQueue;
+  readonly #commits: CoordinatorCommitWaitQueue;
   /** The read operations that are waiting for the high watermark to reach `#readableFrom`. */
-  readonly #reads: CommitQueue;
+  readonly #reads: CoordinatorCommitWaitQueue;
   #machine: M | null = null;
   #stopWatching: () => void = () => {};
   #highWatermark = 0;
@@ -116,8 +116,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#options = options;
     this.#onForeignRecords = onForeignRecords;
     this.#timers = new KeyedTimers(options.clock);
-    this.#commits = new CommitQueue(options.clock);
-    this.#reads = new CommitQueue(options.clock);
+    this.#commits = new CoordinatorCommitWaitQueue(options.clock);
+    this.#reads = new CoordinatorCommitWaitQueue(options.clock);
   }
 
   /** The state machine, or null unless the partition is active. */
@@ -203,7 +203,10 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /** Runs `operation` on the latest state. `settle` is called exactly once, possibly before this method returns. */
-  write<Response>(operation: (machine: M) => CoordinatorResult<R, Response>, settle: SettleCallback<Response>): void {
+  write<Response>(
+    operation: (machine: M) => CoordinatorResult<R, Response>,
+    settle: CompletionCallback<Response>,
+  ): void {
     const machine = this.#machine;
     if (this.state !== 'active' || machine === null) {
       settle(this.#inactiveCode(), null);
@@ -245,14 +248,14 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    * the producer is fenced, so the records are replayed only after the append and never need a rollback.
    */
   writeInTransaction<Response>(
-    terms: TransactionContext,
+    transaction: TransactionContext,
     operation: (machine: M) => CoordinatorResult<R, Response>,
-    settle: SettleCallback<Response>,
+    settle: CompletionCallback<Response>,
   ): void {
     this.#flush();
     const machine = this.machine;
     if (machine === null) return settle(this.#inactiveCode(), null);
-    const { producerId, producerEpoch, verificationGuard } = terms;
+    const { producerId, producerEpoch, verificationGuard } = transaction;
     try {
       const { records, response } = operation(machine);
       const batch = { producerId, producerEpoch, baseSequence: 0, isTransactional: true };
@@ -292,9 +295,15 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    * Appends a batch to the log immediately and returns its first offset. The caller must first flush the batch that is
    * being accumulated. Errors from the log propagate to the caller.
    */
-  #append(records: Buffer, terms: TransactionalAppendOptions): number {
+  #append(records: Buffer, transaction: TransactionalAppendOptions): number {
     const { host, topic } = this.#options;
-    const { firstOffset, lastOffset, committed } = host.append(topic, this.partition, records, this.leaderEpoch, terms);
+    const { firstOffset, lastOffset, committed } = host.append(
+      topic,
+      this.partition,
+      records,
+      this.leaderEpoch,
+      transaction,
+    );
     committed.catch((error: unknown) => this.#commitFailed(error));
     if (firstOffset !== this.#nextOffset) {
       this.#onForeignRecords();
@@ -313,7 +322,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /** Runs a read-only operation. It waits only after a load, until the high watermark reaches `#readableFrom`. */
-  read<Response>(query: (machine: M) => Response, settle: SettleCallback<Response>): void {
+  read<Response>(query: (machine: M) => Response, settle: CompletionCallback<Response>): void {
     const now = (errorCode: number): void => {
       const machine = this.#machine;
       if (errorCode !== ErrorCode.NONE || machine === null) settle(errorCode || ErrorCode.NOT_COORDINATOR, null);
@@ -458,7 +467,11 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 }
 
-function runQuery<M, Response>(query: (machine: M) => Response, machine: M, settle: SettleCallback<Response>): void {
+function runQuery<M, Response>(
+  query: (machine: M) => Response,
+  machine: M,
+  settle: CompletionCallback<Response>,
+): void {
   let response: Response;
   try {
     response = query(machine);

@@ -8,7 +8,7 @@ import {
   CoordinatorPartition,
   type CoordinatorPartitionOptions,
   type TransactionMarker,
-  type SettleCallback,
+  type CompletionCallback,
   type TransactionContext,
 } from './coordinator-partition.ts';
 import type { CoordinatorResult, StateMachine } from './state-machine.ts';
@@ -62,7 +62,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
   write<Response>(
     partition: number,
     operation: (machine: M) => CoordinatorResult<R, Response>,
-    settle: SettleCallback<Response>,
+    settle: CompletionCallback<Response>,
   ): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR, null);
@@ -74,7 +74,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     for (const partition of [...this.#partitions.values()]) partition.writeOnceLoaded(operation);
   }
 
-  read<Response>(partition: number, query: (machine: M) => Response, settle: SettleCallback<Response>): void {
+  read<Response>(partition: number, query: (machine: M) => Response, settle: CompletionCallback<Response>): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR, null);
     else known.read(query, settle);
@@ -83,13 +83,13 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
   /** Writes the records in their own batch within a client's transaction. See CoordinatorPartition. */
   writeInTransaction<Response>(
     partition: number,
-    terms: TransactionContext,
+    transaction: TransactionContext,
     operation: (machine: M) => CoordinatorResult<R, Response>,
-    settle: SettleCallback<Response>,
+    settle: CompletionCallback<Response>,
   ): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR, null);
-    else known.writeInTransaction(terms, operation, settle);
+    else known.writeInTransaction(transaction, operation, settle);
   }
 
   /** Ends a client's transaction in this partition. */

@@ -2,19 +2,19 @@
 // allocating a promise.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import type { SettleCallback } from './coordinator-partition.ts';
+import type { CompletionCallback } from './coordinator-partition.ts';
 
 export type MaybePromise<T> = T | Promise<T>;
 
 /** Runs `start` and returns the response that it settles with, or `failed(errorCode)` on an error. */
-export function responseFromSettleCallback<Response>(
-  start: (settle: SettleCallback<Response>) => void,
+export function responseFromCompletionCallback<Response>(
+  start: (settle: CompletionCallback<Response>) => void,
   failed: (errorCode: number) => Response,
 ): MaybePromise<Response> {
   return responseFromReplyCallback<Response>((reply) =>
     start((errorCode, response) => {
-      const isFine = errorCode === ErrorCode.NONE && response !== null;
-      reply(isFine ? response : failed(errorCode === ErrorCode.NONE ? ErrorCode.UNKNOWN_SERVER_ERROR : errorCode));
+      const isSuccess = errorCode === ErrorCode.NONE && response !== null;
+      reply(isSuccess ? response : failed(errorCode === ErrorCode.NONE ? ErrorCode.UNKNOWN_SERVER_ERROR : errorCode));
     }),
   );
 }

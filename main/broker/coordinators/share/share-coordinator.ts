@@ -172,13 +172,13 @@ export class ShareCoordinator {
   }
 
   async read({ groupId, topics }: ReadShareGroupStateRequest): Promise<Writable<ReadShareGroupStateResponse>> {
-    const needsProof = this.#options.isLeadershipCertain?.() === false;
+    const mustVerifyLeadership = this.#options.isLeadershipCertain?.() === false;
     return {
       results: await this.#perPartition(
         groupId,
         topics,
         'read',
-        (machine, key, { leaderEpoch }) => machine.read(key, leaderEpoch, needsProof),
+        (machine, key, { leaderEpoch }) => machine.read(key, leaderEpoch, mustVerifyLeadership),
         ({ state }) => ({
           stateEpoch: state.stateEpoch,
           startOffset: state.startOffset,
@@ -255,13 +255,13 @@ export class ShareCoordinator {
 
   // ── housekeeping ──
 
-  #every(intervalMs: number, act: () => void): void {
+  #every(intervalMs: number, action: () => void): void {
     const { clock } = this.#options;
     const index = this.#timers.length;
     const arm = (): void => {
       this.#timers[index] = clock.at(clock.monotonicMs() + intervalMs, () => {
         if (!this.#isActive) return;
-        act();
+        action();
         arm();
       });
     };

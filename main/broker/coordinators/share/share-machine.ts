@@ -10,10 +10,10 @@ import type { Clock } from '../../../runtime/runtime.ts';
 import type { CoordinatorResult, StateMachine } from '../runtime/state-machine.ts';
 import type { ShareCoordinatorConfig } from './share-coordinator-config.ts';
 import {
-  snapshotRecord,
+  shareSnapshotRecord,
   applyShareRecord,
-  stateTombstone,
-  updateRecord,
+  shareStateTombstone,
+  shareUpdateRecord,
   type SharePartitionKey,
   type ShareState,
 } from './share-state.ts';
@@ -116,7 +116,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     }
     if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
     const nowMs = this.#options.clock.wallMs();
-    const record = snapshotRecord(key, {
+    const record = shareSnapshotRecord(key, {
       snapshotEpoch: known === null ? 0 : known.snapshotEpoch + 1,
       stateEpoch,
       leaderEpoch: 0,
@@ -145,13 +145,13 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
 
   /**
    * Returns a share partition's state to its new leader and stores that leader's epoch, which fences late writes from
-   * previous leaders. If `needsProof` is true, a record is written even if the epoch is unchanged, because replicating
+   * previous leaders. If `mustVerifyLeadership` is true, a record is written even if the epoch is unchanged, because replicating
    * it proves that this coordinator still leads its own partition.
    */
   read(
     key: SharePartitionKey,
     leaderEpoch: number,
-    needsProof: boolean,
+    mustVerifyLeadership: boolean,
   ): ShareDecision<{ readonly state: ShareState }> {
     const state = this.#states.get(idOf(key)) ?? null;
     if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
@@ -162,7 +162,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
     const response = { ...done, state };
     const isKnown = leaderEpoch === -1 || state.leaderEpochMax === leaderEpoch;
-    if (isKnown && !needsProof) return { records: [], response };
+    if (isKnown && !mustVerifyLeadership) return { records: [], response };
     const { stateEpoch, startOffset, deliveryCompleteCount } = state;
     const write = { stateEpoch, leaderEpoch, startOffset, deliveryCompleteCount, stateBatches: [] };
     return {
@@ -180,7 +180,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   delete(key: SharePartitionKey): ShareDecision<object> {
     if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
     if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
-    return { records: this.#states.has(idOf(key)) ? [stateTombstone(key)] : [], response: done };
+    return { records: this.#states.has(idOf(key)) ? [shareStateTombstone(key)] : [], response: done };
   }
 
   // ── housekeeping ──
@@ -188,7 +188,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   /** Returns tombstones for all share state of the given deleted topics. */
   tombstonesOf(topicIds: ReadonlySet<string>): ShareCoordinatorRecord[] {
     const gone = [...this.#states.values()].filter(({ key }) => topicIds.has(key.topicId));
-    return gone.map(({ key }) => stateTombstone(key));
+    return gone.map(({ key }) => shareStateTombstone(key));
   }
 
   /**
@@ -205,7 +205,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
       .map((state) =>
-        snapshotRecord(state.key, { ...state, snapshotEpoch: state.snapshotEpoch + 1, writeTimestampMs: nowMs }),
+        shareSnapshotRecord(state.key, { ...state, snapshotEpoch: state.snapshotEpoch + 1, writeTimestampMs: nowMs }),
       );
   }
 
@@ -226,7 +226,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     const { config, clock } = this.#options;
     const { deliveryCompleteCount, stateBatches } = write;
     if (state.updateCount < config.snapshotUpdateRecordsPerSnapshot) {
-      return updateRecord(state.key, {
+      return shareUpdateRecord(state.key, {
         snapshotEpoch: state.snapshotEpoch,
         leaderEpoch,
         startOffset: write.startOffset,
@@ -236,7 +236,7 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     }
     const startOffset = write.startOffset === -1 ? state.startOffset : write.startOffset;
     const nowMs = clock.wallMs();
-    return snapshotRecord(state.key, {
+    return shareSnapshotRecord(state.key, {
       snapshotEpoch: state.snapshotEpoch + 1,
       stateEpoch: state.stateEpoch,
       leaderEpoch,

@@ -98,7 +98,7 @@ type Snapshot = Pick<
   | 'writeTimestampMs'
 >;
 
-export function snapshotRecord(key: SharePartitionKey, state: Snapshot): ShareCoordinatorRecord {
+export function shareSnapshotRecord(key: SharePartitionKey, state: Snapshot): ShareCoordinatorRecord {
   return {
     name: 'ShareSnapshot',
     key: plain(key),
@@ -118,7 +118,7 @@ export function snapshotRecord(key: SharePartitionKey, state: Snapshot): ShareCo
 
 type Update = Pick<ShareState, 'snapshotEpoch' | 'leaderEpoch' | 'startOffset' | 'deliveryCompleteCount' | 'batches'>;
 
-export function updateRecord(key: SharePartitionKey, state: Update): ShareCoordinatorRecord {
+export function shareUpdateRecord(key: SharePartitionKey, state: Update): ShareCoordinatorRecord {
   return {
     name: 'ShareUpdate',
     key: plain(key),
@@ -133,7 +133,7 @@ export function updateRecord(key: SharePartitionKey, state: Update): ShareCoordi
   };
 }
 
-export function stateTombstone(key: SharePartitionKey): ShareCoordinatorRecord {
+export function shareStateTombstone(key: SharePartitionKey): ShareCoordinatorRecord {
   return { name: 'ShareSnapshot', key: plain(key), valueVersion: tombstoneVersion, value: null };
 }
 

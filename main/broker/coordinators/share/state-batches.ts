@@ -11,15 +11,15 @@ export type StateBatch = {
 };
 
 /**
- * Overlays `added` on `soFar` and drops offsets below `startOffset`, unless that is −1. Both `soFar` and the result are
+ * Overlays `added` on `existing` and drops offsets below `startOffset`, unless that is −1. Both `existing` and the result are
  * sorted and free of overlaps.
  */
 export function combineStateBatches(
-  soFar: readonly StateBatch[],
+  existing: readonly StateBatch[],
   added: readonly StateBatch[],
   startOffset: number,
 ): readonly StateBatch[] {
-  let batches: readonly StateBatch[] = soFar;
+  let batches: readonly StateBatch[] = existing;
   for (const batch of added) batches = overlay(batches, batch);
   return joined(startOffset === -1 ? batches : batches.flatMap((batch) => from(batch, startOffset)));
 }
@@ -46,7 +46,7 @@ function overlay(batches: readonly StateBatch[], added: StateBatch): readonly St
     const last = Math.min(batch.lastOffset, rest.lastOffset);
     if (batch.firstOffset < first) result.push(part(batch, batch.firstOffset, first - 1));
     if (rest.firstOffset < first) result.push(part(rest, rest.firstOffset, first - 1));
-    result.push(part(isFurther(batch, rest) ? batch : rest, first, last));
+    result.push(part(takesPrecedence(batch, rest) ? batch : rest, first, last));
     if (batch.lastOffset > last) result.push(part(batch, last + 1, batch.lastOffset));
     rest = rest.lastOffset > last ? part(rest, last + 1, rest.lastOffset) : null;
   }
@@ -54,7 +54,7 @@ function overlay(batches: readonly StateBatch[], added: StateBatch): readonly St
   return result;
 }
 
-function isFurther(a: StateBatch, b: StateBatch): boolean {
+function takesPrecedence(a: StateBatch, b: StateBatch): boolean {
   if (a.deliveryCount !== b.deliveryCount) return a.deliveryCount > b.deliveryCount;
   return a.deliveryState > b.deliveryState;
 }

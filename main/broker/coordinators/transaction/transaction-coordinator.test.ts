@@ -9,7 +9,7 @@ const soon = 200;
 const fenced = { errorCode: ErrorCode.PRODUCER_FENCED };
 const invalidState = { errorCode: ErrorCode.INVALID_TXN_STATE };
 const concurrent = { errorCode: ErrorCode.CONCURRENT_TRANSACTIONS };
-const fine = { errorCode: ErrorCode.NONE };
+const noError = { errorCode: ErrorCode.NONE };
 
 /** Creates a coordinator with an open transaction on one partition. */
 async function withOpenTransaction(version = 2): Promise<{ harness: TransactionHarness; producer: Producer }> {
@@ -22,9 +22,9 @@ async function withOpenTransaction(version = 2): Promise<{ harness: TransactionH
 describe('InitProducerId', () => {
   it('allocates one producer id per transactional id and bumps the epoch on each later call', async () => {
     const harness = await TransactionHarness.create();
-    expect(await harness.init()).toEqual({ ...fine, producerId: 1000, producerEpoch: 0 });
-    expect(await harness.init()).toEqual({ ...fine, producerId: 1000, producerEpoch: 1 });
-    expect(await harness.init(null, 60_000, 'other')).toEqual({ ...fine, producerId: 1001, producerEpoch: 0 });
+    expect(await harness.init()).toEqual({ ...noError, producerId: 1000, producerEpoch: 0 });
+    expect(await harness.init()).toEqual({ ...noError, producerId: 1000, producerEpoch: 1 });
+    expect(await harness.init(null, 60_000, 'other')).toEqual({ ...noError, producerId: 1001, producerEpoch: 0 });
   });
 
   it('rejects an out-of-range timeout and an empty transactional id', async () => {
@@ -39,7 +39,7 @@ describe('InitProducerId', () => {
     const first = await harness.init();
     const second = await harness.init(first);
     expect(second).toMatchObject({ producerEpoch: 1 });
-    expect(await harness.init(first)).toMatchObject({ ...fine, producerEpoch: 1 });
+    expect(await harness.init(first)).toMatchObject({ ...noError, producerEpoch: 1 });
     await harness.init();
     expect(await harness.init(second)).toMatchObject(fenced);
     expect(await harness.init({ producerId: 7, producerEpoch: 0 })).toMatchObject(fenced);
@@ -50,7 +50,7 @@ describe('InitProducerId', () => {
     expect(await harness.init()).toMatchObject(concurrent);
     await harness.world.runFor(soon);
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
-    expect(await harness.init()).toMatchObject({ ...fine, producerEpoch: 2 });
+    expect(await harness.init()).toMatchObject({ ...noError, producerEpoch: 2 });
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
     expect(await harness.end(producer, true)).toMatchObject(fenced);
   });
@@ -63,29 +63,29 @@ describe('InitProducerId', () => {
     await harness.failOver();
     expect(await harness.add(last)).toBe(ErrorCode.NONE);
     const next = { producerId: 1001, producerEpoch: 0 };
-    expect(await harness.end(last, true)).toMatchObject({ ...fine, ...next });
+    expect(await harness.end(last, true)).toMatchObject({ ...noError, ...next });
     await harness.world.runFor(soon);
     expect(harness.markers.at(-1)).toBe('COMMIT orders-0 by 1000/32767 v2');
     expect(harness.states().at(-1)).toMatchObject({ ...next, previousProducerId: 1000 });
     // Retry the same EndTxn, as if its response had been lost.
-    expect(await harness.end(last, true)).toMatchObject({ ...fine, ...next });
+    expect(await harness.end(last, true)).toMatchObject({ ...noError, ...next });
     expect(await harness.add(next)).toBe(ErrorCode.NONE);
-    expect(await harness.end(next, true)).toMatchObject({ ...fine, producerId: 1001, producerEpoch: 1 });
+    expect(await harness.end(next, true)).toMatchObject({ ...noError, producerId: 1001, producerEpoch: 1 });
   });
 });
 
 describe('EndTxn with transaction version 2', () => {
   it('writes the markers with a bumped epoch and returns the same response to a retry', async () => {
     const { harness, producer } = await withOpenTransaction();
-    expect(await harness.end(producer, true)).toEqual({ ...fine, producerId: 1000, producerEpoch: 1 });
+    expect(await harness.end(producer, true)).toEqual({ ...noError, producerId: 1000, producerEpoch: 1 });
     await harness.world.runFor(soon);
     expect(harness.markers).toEqual(['COMMIT orders-0 by 1000/1 v2']);
     expect(await harness.state()).toBe('CompleteCommit');
-    expect(await harness.end(producer, true)).toEqual({ ...fine, producerId: 1000, producerEpoch: 1 });
+    expect(await harness.end(producer, true)).toEqual({ ...noError, producerId: 1000, producerEpoch: 1 });
     expect(await harness.end(producer, false)).toMatchObject(invalidState);
     const next = { producerId: 1000, producerEpoch: 1 };
     expect(await harness.end(next, true)).toMatchObject(invalidState);
-    expect(await harness.end(next, false)).toMatchObject({ ...fine, producerEpoch: 2 });
+    expect(await harness.end(next, false)).toMatchObject({ ...noError, producerEpoch: 2 });
     await harness.world.runFor(soon);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toHaveLength(1);
@@ -95,7 +95,7 @@ describe('EndTxn with transaction version 2', () => {
     const harness = await TransactionHarness.create();
     const producer = await harness.init();
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
-    expect(await harness.end(producer, false)).toMatchObject({ ...fine, producerEpoch: 1 });
+    expect(await harness.end(producer, false)).toMatchObject({ ...noError, producerEpoch: 1 });
   });
 
   it('returns CONCURRENT_TRANSACTIONS for any epoch while the previous transaction is completing', async () => {
@@ -108,7 +108,7 @@ describe('EndTxn with transaction version 2', () => {
     expect(await harness.init()).toMatchObject(concurrent);
     harness.leader = 2;
     await harness.world.runFor(soon);
-    expect(await harness.end({ ...producer, producerEpoch: 1 }, false)).toMatchObject(fine);
+    expect(await harness.end({ ...producer, producerEpoch: 1 }, false)).toMatchObject(noError);
   });
 
   it('rejects a wrong producer id, epoch or transactional id', async () => {
@@ -123,13 +123,13 @@ describe('EndTxn with transaction version 2', () => {
 describe('EndTxn before transaction version 2', () => {
   it('keeps the producer epoch, and accepts a retry only if it repeats the same commit or abort', async () => {
     const { harness, producer } = await withOpenTransaction(0);
-    expect(await harness.end(producer, true, 0)).toMatchObject(fine);
+    expect(await harness.end(producer, true, 0)).toMatchObject(noError);
     await harness.world.runFor(soon);
     expect(harness.markers).toEqual(['COMMIT orders-0 by 1000/0 v0']);
-    expect(await harness.end(producer, true, 0)).toMatchObject(fine);
+    expect(await harness.end(producer, true, 0)).toMatchObject(noError);
     expect(await harness.end(producer, false, 0)).toMatchObject(invalidState);
     expect(await harness.add(producer, 'orders', 1, 0)).toBe(ErrorCode.NONE);
-    expect(await harness.end(producer, false, 0)).toMatchObject(fine);
+    expect(await harness.end(producer, false, 0)).toMatchObject(noError);
     await harness.world.runFor(soon);
     expect(harness.markers.at(-1)).toBe('ABORT orders-1 by 1000/0 v0');
   });
@@ -147,7 +147,7 @@ describe('transaction markers', () => {
     async (code) => {
       const { harness, producer } = await withOpenTransaction();
       harness.markerCode = code;
-      expect(await harness.end(producer, true)).toMatchObject(fine);
+      expect(await harness.end(producer, true)).toMatchObject(noError);
       await harness.world.runFor(soon);
       expect(await harness.state()).toBe('PrepareCommit');
       harness.markerCode = ErrorCode.NONE;
@@ -215,7 +215,7 @@ describe('transaction markers', () => {
     await harness.failOver(kept);
     await harness.world.runFor(soon);
     expect(harness.markers).toEqual([]);
-    expect(await harness.end(producer, false)).toMatchObject(fine);
+    expect(await harness.end(producer, false)).toMatchObject(noError);
     await harness.world.runFor(soon);
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
   });
@@ -268,18 +268,18 @@ describe('timeouts, expiry and write failures', () => {
     expect(await harness.end(producer, true)).toEqual({ errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE });
     harness.log.appendError = null;
     expect(await harness.state()).toBe('Ongoing');
-    expect(await harness.end(producer, true)).toMatchObject({ ...fine, producerEpoch: 1 });
+    expect(await harness.end(producer, true)).toMatchObject({ ...noError, producerEpoch: 1 });
   });
 });
 
 describe('transaction verification', () => {
   it('returns the partitions of an open transaction, and rejects a wrong producer id or epoch', async () => {
     const { harness, producer } = await withOpenTransaction();
-    const ask = (change: object) =>
+    const send = (change: object) =>
       harness.world.settle(harness.coordinator.verify({ transactionalId: 'id', ...producer, ...change }));
-    expect(await ask({})).toMatchObject({ partitions: new Map([['orders', new Set([0])]]) });
-    expect(await ask({ producerEpoch: 4 })).toMatchObject(fenced);
-    expect(await ask({ producerId: 4 })).toMatchObject({ errorCode: ErrorCode.INVALID_PRODUCER_ID_MAPPING });
+    expect(await send({})).toMatchObject({ partitions: new Map([['orders', new Set([0])]]) });
+    expect(await send({ producerEpoch: 4 })).toMatchObject(fenced);
+    expect(await send({ producerId: 4 })).toMatchObject({ errorCode: ErrorCode.INVALID_PRODUCER_ID_MAPPING });
   });
 });
 
@@ -292,7 +292,7 @@ describe('ListTransactions', () => {
     await harness.world.runFor(5000);
     expect(harness.list().ids).toEqual(['shop-1', 'stock-2']);
     expect(harness.list({ stateFilters: ['Ongoing', 'Sleeping'] })).toEqual({
-      ...fine,
+      ...noError,
       unknownStateFilters: ['Sleeping'],
       ids: ['shop-1'],
     });

@@ -31,7 +31,7 @@ import {
   type ProducerIdAndEpoch,
   type TransactionIdentity,
 } from './transaction-machine.ts';
-import { TransactionMarkers, type TransactionMarkersOptions } from './transaction-markers.ts';
+import { TransactionMarkerSender, type TransactionMarkerSenderOptions } from './transaction-markers.ts';
 import type { TransactionMetadata, TransactionPartitions } from './transaction-metadata.ts';
 import type { TransactionCoordinatorResult } from './transaction-records.ts';
 
@@ -42,7 +42,7 @@ const loadChunkBytesMax = 256 * 1024;
 const retryBackoffMs = 100;
 const transactionVersionFeature = 'transaction.version';
 
-export type TransactionCoordinatorOptions = Pick<TransactionMarkersOptions, 'leaderOf' | 'send'> & {
+export type TransactionCoordinatorOptions = Pick<TransactionMarkerSenderOptions, 'leaderOf' | 'send'> & {
   readonly nodeId: number;
   readonly config: TransactionCoordinatorConfig;
   readonly host: PartitionHost;
@@ -60,7 +60,7 @@ export type TransactionCoordinatorOptions = Pick<TransactionMarkersOptions, 'lea
 };
 
 type DescribedTransaction = NonNullable<Writable<DescribeTransactionsResponse>['transactionStates']>[number];
-type Settled<T> =
+type OperationResult<T> =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly value: T }
   | { readonly errorCode: number; readonly value: null };
 
@@ -72,14 +72,14 @@ export type VerificationResult =
 export class TransactionCoordinator {
   readonly #options: TransactionCoordinatorOptions;
   readonly #runtime: CoordinatorRuntime<TransactionCoordinatorRecord, TransactionStateMachine>;
-  readonly #markers: TransactionMarkers;
+  readonly #markers: TransactionMarkerSender;
   readonly #timers: Timer[] = [];
   #isActive = true;
 
   constructor(options: TransactionCoordinatorOptions) {
     this.#options = options;
     const { config, host, clock, journal, leaderOf, send, onLoadFailed } = options;
-    this.#markers = new TransactionMarkers({
+    this.#markers = new TransactionMarkerSender({
       clock,
       leaderOf,
       send,
@@ -326,20 +326,20 @@ export class TransactionCoordinator {
   #write<T>(
     partition: number,
     operation: (machine: TransactionStateMachine) => TransactionCoordinatorResult<T>,
-  ): Promise<Settled<T>> {
+  ): Promise<OperationResult<T>> {
     return new Promise((resolve) =>
       this.#runtime.write(partition, operation, (code, value) => resolve(settled(code, value))),
     );
   }
 
-  #read<T>(partition: number, query: (machine: TransactionStateMachine) => T): Promise<Settled<T>> {
+  #read<T>(partition: number, query: (machine: TransactionStateMachine) => T): Promise<OperationResult<T>> {
     return new Promise((resolve) =>
       this.#runtime.read(partition, query, (code, value) => resolve(settled(code, value))),
     );
   }
 }
 
-function settled<T>(code: number, value: T | null): Settled<T> {
+function settled<T>(code: number, value: T | null): OperationResult<T> {
   if (code !== ErrorCode.NONE) return { errorCode: toCoordinatorErrorCode(code), value: null };
   // Cast instead of checking for null, because null is a valid response of a successful operation.
   return { errorCode: ErrorCode.NONE, value: value as T };

@@ -5,7 +5,7 @@ import { TransactionHarness } from './transactions.test-kit.ts';
 
 const soon = 200;
 
-async function told(harness: TransactionHarness) {
+async function journaledEvents(harness: TransactionHarness) {
   await harness.world.runFor(soon);
   return harness.events.flatMap((entry) => (entry.kind.startsWith('transaction.') ? [entry] : []));
 }
@@ -16,7 +16,7 @@ it('journals each step of a transaction, from begin to completion', async () => 
   await harness.add(producer, 'orders', 0);
   await harness.add(producer, 'orders', 1);
   await harness.end(producer, true);
-  expect(await told(harness)).toMatchObject([
+  expect(await journaledEvents(harness)).toMatchObject([
     { kind: 'transaction.began', transactionalId: 'id', partitions: [{ topic: 'orders', partitions: [0] }] },
     { kind: 'transaction.partitionsAdded', partitions: [{ topic: 'orders', partitions: [1] }] },
     { kind: 'transaction.prepared', decision: 'commit', by: 'client' },
@@ -31,7 +31,7 @@ it('journals the abort and the fencing when a new producer instance takes over',
   await harness.init();
   await harness.world.runFor(soon);
   await harness.init();
-  expect((await told(harness)).slice(1)).toMatchObject([
+  expect((await journaledEvents(harness)).slice(1)).toMatchObject([
     { kind: 'transaction.prepared', decision: 'abort', by: 'successor' },
     { kind: 'transaction.completed', decision: 'abort', by: 'successor' },
     { kind: 'transaction.fenced', producerId: zombie.producerId },
@@ -43,7 +43,7 @@ it('journals an abort caused by a timeout', async () => {
   const producer = await harness.init(null, 500);
   await harness.add(producer, 'orders', 0);
   await harness.world.runFor(5000);
-  expect(await told(harness)).toContainEqual(
+  expect(await journaledEvents(harness)).toContainEqual(
     expect.objectContaining({ kind: 'transaction.completed', decision: 'abort', by: 'timeout' }),
   );
 });
@@ -60,7 +60,7 @@ it('journals only a sample of frequent commits, but every abort', async () => {
   };
   for (let number = 0; number < 10; number++) await run(true);
   await run(false);
-  const all = await told(harness);
+  const all = await journaledEvents(harness);
   expect(all.filter(({ kind }) => kind === 'transaction.began')).toHaveLength(4);
   expect(all.at(-1)).toMatchObject({ kind: 'transaction.completed', decision: 'abort', untold: 6 });
 });
@@ -75,6 +75,6 @@ it('always journals the commit of a long-running transaction', async () => {
     producer = { ...producer, producerEpoch };
     await harness.world.runFor(10);
   }
-  const ends = (await told(harness)).filter(({ kind }) => kind === 'transaction.completed');
+  const ends = (await journaledEvents(harness)).filter(({ kind }) => kind === 'transaction.completed');
   expect(ends.slice(4, 5)).toMatchObject([{ decision: 'commit', untold: 4 }]);
 });

@@ -205,13 +205,13 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
       const next = decideFencingAbort(known, this.#options.transactionVersion(), freshId, nowMs);
       return this.#step(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
     }
-    const isUsedUp = isEpochExhausted(known.producerEpoch);
-    if (isUsedUp && (expected === null || expected.producerEpoch === known.producerEpoch)) {
+    const isExhausted = isEpochExhausted(known.producerEpoch);
+    if (isExhausted && (expected === null || expected.producerEpoch === known.producerEpoch)) {
       return this.#begin(rotateProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
     }
     // The stored epoch is exhausted and differs from the epoch in the request, so a newer producer instance owns this
     // transactional id. Fence the requester instead of allocating a new producer id.
-    if (isUsedUp) throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
+    if (isExhausted) throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     return this.#begin(bumpProducerEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
   }
 
@@ -308,8 +308,8 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     const before = this.#options.clock.wallMs() - this.#options.config.transactionalIdExpirationMs;
     const expired: string[] = [];
     for (const { transactionalId, state, lastUpdateMs } of this.#all()) {
-      const isAtRest = state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort';
-      if (!isAtRest || lastUpdateMs > before || this.#isPending(transactionalId)) continue;
+      const isExpirable = state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort';
+      if (!isExpirable || lastUpdateMs > before || this.#isPending(transactionalId)) continue;
       if (expired.length === expiredMax) return { records: expired.map(transactionTombstone), response: true };
       expired.push(transactionalId);
     }

@@ -13,7 +13,7 @@ import { supportsEpochBump, type TransactionMetadata } from './transaction-metad
 /** The broker id of a partition's leader, null if it currently has none, or 'gone' if the partition was deleted. */
 export type PartitionLeaderLookupResult = number | null | 'gone';
 
-export type TransactionMarkersOptions = {
+export type TransactionMarkerSenderOptions = {
   readonly clock: Clock;
   readonly leaderOf: (topic: string, partition: number) => PartitionLeaderLookupResult;
   readonly send: (brokerId: number, request: WriteTxnMarkersRequest) => Promise<WriteTxnMarkersResponse>;
@@ -28,7 +28,7 @@ type Job = {
   readonly decided: TransactionMetadata;
   /** Partitions whose marker is not known to be written. */
   readonly remaining: Map<string, Set<number>>;
-  isOver: boolean;
+  isFinished: boolean;
 };
 
 /** The partitions of one prepared transaction whose markers are sent to the same broker. */
@@ -41,8 +41,8 @@ type Marker = WriteTxnMarkersRequest['markers'][number];
 const retryBackoffMs = 50;
 const partsPerRequestMax = 1000;
 
-export class TransactionMarkers {
-  readonly #options: TransactionMarkersOptions;
+export class TransactionMarkerSender {
+  readonly #options: TransactionMarkerSenderOptions;
   readonly #jobs = new Map<string, Job>();
   readonly #destinations = new Map<number, Destination>();
   /** Markers whose write failed or whose partition has no leader. They are sent again at the next retry. */
@@ -50,7 +50,7 @@ export class TransactionMarkers {
   #retry: Timer | null = null;
   #isClosed = false;
 
-  constructor(options: TransactionMarkersOptions) {
+  constructor(options: TransactionMarkerSenderOptions) {
     this.#options = options;
   }
 
@@ -62,7 +62,7 @@ export class TransactionMarkers {
     if (this.#isClosed) return;
     this.#cancel(decided.transactionalId);
     const remaining = new Map([...decided.partitions].map(([topic, ids]) => [topic, new Set(ids)]));
-    const job: Job = { partition, decided, remaining, isOver: false };
+    const job: Job = { partition, decided, remaining, isFinished: false };
     this.#jobs.set(decided.transactionalId, job);
     this.#dispatch(job, new Map([...remaining].map(([topic, ids]) => [topic, [...ids]])));
     this.#completeIfDone(job);
@@ -92,7 +92,7 @@ export class TransactionMarkers {
 
   #cancel(transactionalId: string): void {
     const job = this.#jobs.get(transactionalId);
-    if (job !== undefined) job.isOver = true;
+    if (job !== undefined) job.isFinished = true;
     this.#jobs.delete(transactionalId);
   }
 
@@ -128,7 +128,7 @@ export class TransactionMarkers {
 
   async #work(broker: number, destination: Destination): Promise<void> {
     while (!this.#isClosed && destination.queue.length > 0) {
-      const parts = destination.queue.splice(0, partsPerRequestMax).filter(({ job }) => !job.isOver);
+      const parts = destination.queue.splice(0, partsPerRequestMax).filter(({ job }) => !job.isFinished);
       await this.#sendParts(broker, parts);
     }
     destination.isBusy = false;
@@ -159,7 +159,7 @@ export class TransactionMarkers {
 
   #settle(part: Part, codes: ReadonlyMap<string, number>): void {
     const { job } = part;
-    if (job.isOver) return;
+    if (job.isFinished) return;
     const failed = new Map<string, number[]>();
     for (const [topic, ids] of part.partitions) {
       for (const id of ids) {
@@ -175,19 +175,19 @@ export class TransactionMarkers {
   }
 
   #completeIfDone(job: Job): void {
-    if (job.isOver || job.remaining.size > 0) return;
+    if (job.isFinished || job.remaining.size > 0) return;
     this.#cancel(job.decided.transactionalId);
     this.#options.onComplete(job.partition, job.decided);
   }
 
   #later(part: Part): void {
-    if (this.#isClosed || part.job.isOver) return;
+    if (this.#isClosed || part.job.isFinished) return;
     this.#waiting.push(part);
     const { clock } = this.#options;
     this.#retry ??= clock.at(clock.monotonicMs() + retryBackoffMs, () => {
       this.#retry = null;
       for (const { job, partitions } of this.#waiting.splice(0)) {
-        if (job.isOver) continue;
+        if (job.isFinished) continue;
         this.#dispatch(job, partitions);
         this.#completeIfDone(job);
       }

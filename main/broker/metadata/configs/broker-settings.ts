@@ -4,7 +4,7 @@
 import { logConfigFromSettings, type LogConfig } from '../../log/log-config.ts';
 import type { MetadataImage } from '../metadata-image.ts';
 import { configValues, ConfigResourceType } from '../settings-image.ts';
-import { configValueError, parseListSetting, parseNumberSetting } from './config-definition.ts';
+import { findConfigValueError, parseListSetting, parseNumberSetting } from './config-definition.ts';
 import { brokerConfigs, brokerConfigValue, effectiveTopicConfig, type BrokerConfigLayers } from './config-schema.ts';
 
 export class InvalidSettingsError extends Error {
@@ -27,7 +27,7 @@ export class BrokerSettings {
     const fixed = new Map<string, string>();
     for (const [name, value] of Object.entries(properties)) {
       const definition = brokerConfigs.get(name);
-      const error = definition === undefined ? null : configValueError(definition, value);
+      const error = definition === undefined ? null : findConfigValueError(definition, value);
       if (error !== null) throw new InvalidSettingsError(error);
       fixed.set(name, value);
     }

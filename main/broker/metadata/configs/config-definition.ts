@@ -35,7 +35,7 @@ export function parseListSetting(value: string): string[] {
 }
 
 /** Returns Kafka's error message if `value` is invalid for the setting, or null. */
-export function configValueError(definition: ConfigDefinition, value: string): string | null {
+export function findConfigValueError(definition: ConfigDefinition, value: string): string | null {
   return typeError(definition, value.trim()) ?? rangeError(definition, value.trim());
 }
 
@@ -83,8 +83,8 @@ function rangeError(definition: ConfigDefinition, value: string): string | null 
   if (except !== null) {
     const [, least, most, other] = except;
     const number = Number(value);
-    const isRight = number === Number(other) || (number >= Number(least) && number <= Number(most));
-    return isRight
+    const isValid = number === Number(other) || (number >= Number(least) && number <= Number(most));
+    return isValid
       ? null
       : invalid(definition, value, `Value must be between ${least} and ${most} or equal to ${other}`);
   }
@@ -133,12 +133,12 @@ function offsetResetError(definition: ConfigDefinition, value: string): string |
 function listError(definition: ConfigDefinition, value: string, rule: string): string | null {
   const elements = parseListSetting(value);
   if (rule === throttledReplicas) {
-    const isRight =
+    const isValid =
       elements.length === 0 ||
       (elements.length === 1 && elements[0] === '*') ||
       elements.every((element) => /^\d+:\d+$/.test(element));
     const what = `${definition.name} must be the literal '*' or a list of replicas in the following format: ${throttledReplicas}`;
-    return isRight ? null : invalid(definition, `[${elements.join(', ')}]`, what);
+    return isValid ? null : invalid(definition, `[${elements.join(', ')}]`, what);
   }
   if (rule === 'non-empty list') return null;
   const allowed = choices(rule);

@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { MetadataDelta } from '../metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata-image.ts';
 import { BrokerSettings, InvalidSettingsError, topicLogConfig } from './broker-settings.ts';
-import { configValueError } from './config-definition.ts';
+import { findConfigValueError } from './config-definition.ts';
 import { brokerConfigs, requireConfigDefinition, effectiveTopicConfig, topicConfigs } from './config-schema.ts';
 import { describeBrokerConfigs, describeTopicConfigs } from './described-configs.ts';
 
 const layersOf = (fixed: Readonly<Record<string, string>>) => new BrokerSettings({ 'node.id': '1', ...fixed }).layers();
 const topicError = (name: string, value: string) =>
-  configValueError(requireConfigDefinition(topicConfigs, name), value);
+  findConfigValueError(requireConfigDefinition(topicConfigs, name), value);
 
 function imageWith(
   ...settings: (readonly [type: number, resource: string, name: string, value: string])[]
@@ -88,7 +88,7 @@ describe('validation', () => {
     for (const definition of [...topicConfigs.values(), ...brokerConfigs.values()]) {
       if (definition.default === undefined || definition.default === null) continue;
       // Some of Kafka's defaults are empty lists under a "non-empty list" rule, and must still be accepted.
-      expect([definition.name, configValueError(definition, definition.default)]).toEqual([definition.name, null]);
+      expect([definition.name, findConfigValueError(definition, definition.default)]).toEqual([definition.name, null]);
     }
   });
 

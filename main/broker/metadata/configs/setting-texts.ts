@@ -36,14 +36,14 @@ function brokerText(texts: SettingDescriptions, name: string): string | null {
   if (bound !== undefined && groupConfigs.has(bounded)) {
     return `The ${bound === 'min' ? 'minimum' : 'maximum'} value of ${bounded} that a group may set.`;
   }
-  for (const [whose, definitions, theirs] of [
+  for (const [resourceKind, definitions, descriptions] of [
     ['Topics', topicConfigs, texts.topic],
     ['Groups', groupConfigs, texts.group],
   ] as const) {
-    const heir = [...definitions.values()].find((each) => brokerFallbackSettingName(each) === name);
-    const text = heir === undefined ? undefined : theirs[heir.name];
-    if (heir !== undefined && text !== undefined)
-      return `${whose} use this value unless they set ${heir.name}. ${text}`;
+    const inheritingSetting = [...definitions.values()].find((each) => brokerFallbackSettingName(each) === name);
+    const text = inheritingSetting === undefined ? undefined : descriptions[inheritingSetting.name];
+    if (inheritingSetting !== undefined && text !== undefined)
+      return `${resourceKind} use this value unless they set ${inheritingSetting.name}. ${text}`;
   }
   return null;
 }

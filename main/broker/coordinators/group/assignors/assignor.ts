@@ -22,9 +22,9 @@ export type AssignmentSpec = {
 /** Returns the new target assignment of each member, keyed by member id. */
 export type Assignor = (spec: AssignmentSpec) => Map<string, TopicPartitions>;
 
-export type MutablePartitions = Map<string, Set<number>>;
+export type MutableTopicPartitions = Map<string, Set<number>>;
 
-export function addPartition(target: MutablePartitions, topicId: string, partition: number): void {
+export function addPartition(target: MutableTopicPartitions, topicId: string, partition: number): void {
   const partitions = target.get(topicId);
   if (partitions === undefined) target.set(topicId, new Set([partition]));
   else partitions.add(partition);

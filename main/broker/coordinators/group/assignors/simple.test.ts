@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TopicPartitions } from '../consumer-group-member.ts';
-import { assignSimple } from './simple.ts';
+import { runSimpleShareAssignor } from './simple.ts';
 
 const topic = 'orders';
 const partitions = (count: number): TopicPartitions =>
@@ -17,18 +17,18 @@ const sizes = (targets: ReadonlyMap<string, TopicPartitions>): number[] =>
   [...targets.values()].map((target) => target.get(topic)?.size ?? 0);
 
 it('divides the partitions when there are fewer members than partitions', () => {
-  const targets = assignSimple(members(2), partitions(5), true);
+  const targets = runSimpleShareAssignor(members(2), partitions(5), true);
   expect(sizes(targets).sort()).toEqual([2, 3]);
   expect(new Set([...targets.values()].flatMap((each) => [...(each.get(topic) ?? [])])).size).toBe(5);
 });
 
 it('shares partitions so that every member gets one when there are more members than partitions', () => {
-  expect(sizes(assignSimple(members(5), partitions(2), true))).toEqual([2, 1, 1, 1, 1]);
+  expect(sizes(runSimpleShareAssignor(members(5), partitions(2), true))).toEqual([2, 1, 1, 1, 1]);
 });
 
 it('keeps existing assignments as far as balance allows', () => {
-  const before = assignSimple(members(2), partitions(6), true);
-  const after = assignSimple(members(3, before), partitions(6), true);
+  const before = runSimpleShareAssignor(members(2), partitions(6), true);
+  const after = runSimpleShareAssignor(members(3, before), partitions(6), true);
   expect(sizes(after)).toEqual([2, 2, 2]);
   for (const memberId of ['m0', 'm1']) {
     const kept = [...(after.get(memberId)?.get(topic) ?? [])];
@@ -42,7 +42,7 @@ it('assigns only initialized partitions, and only to their subscribers', () => {
     ...member,
     subscribedTopicIds: new Set(index === 0 ? [topic, 'audit', 'unready'] : [topic]),
   }));
-  const targets = assignSimple(mixed, all, false);
+  const targets = runSimpleShareAssignor(mixed, all, false);
   expect(targets.get('m0')?.get('audit')).toEqual(new Set([0]));
   expect(targets.get('m1')?.has('audit')).toBe(false);
   expect(targets.get('m0')?.has('unready')).toBe(false);

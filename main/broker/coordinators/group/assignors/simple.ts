@@ -3,7 +3,7 @@
 // assignments are kept as far as that allows. Pure and deterministic.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
-import { addPartition, type MutablePartitions } from './assignor.ts';
+import { addPartition, type MutableTopicPartitions } from './assignor.ts';
 
 export type ShareAssignorMember = {
   readonly memberId: string;
@@ -20,12 +20,12 @@ type Share = { readonly memberId: string; readonly wanted: number; readonly slot
  * Returns target assignments keyed by member id. `assignable` holds the partitions whose share state is initialized,
  * keyed by topic id.
  */
-export function assignSimple(
+export function runSimpleShareAssignor(
   members: readonly ShareAssignorMember[],
   assignable: TopicPartitions,
   isHomogeneous: boolean,
 ): Map<string, TopicPartitions> {
-  const targets = new Map<string, MutablePartitions>(members.map(({ memberId }) => [memberId, new Map()]));
+  const targets = new Map<string, MutableTopicPartitions>(members.map(({ memberId }) => [memberId, new Map()]));
   const topicIds = new Set(members.flatMap(({ subscribedTopicIds }) => [...subscribedTopicIds]));
   if (isHomogeneous) shareOut(members, topicIds, assignable, targets);
   else {
@@ -42,7 +42,7 @@ function shareOut(
   members: readonly ShareAssignorMember[],
   topicIds: ReadonlySet<string>,
   assignable: TopicPartitions,
-  targets: ReadonlyMap<string, MutablePartitions>,
+  targets: ReadonlyMap<string, MutableTopicPartitions>,
 ): void {
   const slots: Slot[] = [...topicIds].flatMap((topicId) =>
     [...(assignable.get(topicId) ?? [])]

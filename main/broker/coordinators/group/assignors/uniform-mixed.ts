@@ -3,7 +3,7 @@
 // subscribers, until no move improves the balance or the round limit is reached.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
-import { addPartition, type AssignmentSpec, type MutablePartitions } from './assignor.ts';
+import { addPartition, type AssignmentSpec, type MutableTopicPartitions } from './assignor.ts';
 
 /** The maximum number of balancing passes over all topics, as in Kafka. */
 const balanceRoundsMax = 16;
@@ -17,7 +17,7 @@ type Topic = {
   readonly owners: Int32Array;
 };
 
-export function assignUniformMixed({ members, partitionCount }: AssignmentSpec): Map<string, TopicPartitions> {
+export function assignUniformHeterogeneous({ members, partitionCount }: AssignmentSpec): Map<string, TopicPartitions> {
   const subscribers = new Map<string, number[]>();
   for (const [index, { subscribedTopicIds }] of members.entries()) {
     for (const topicId of subscribedTopicIds) {
@@ -47,7 +47,7 @@ export function assignUniformMixed({ members, partitionCount }: AssignmentSpec):
   for (const topic of topics) fill(topic, loads);
   balance(topics, loads);
 
-  const targets = members.map((): MutablePartitions => new Map());
+  const targets = members.map((): MutableTopicPartitions => new Map());
   for (const { topicId, owners } of topics) {
     for (const [partition, owner] of owners.entries()) {
       const target = targets[owner];

@@ -2,11 +2,11 @@
 // assignments are kept as far as that allows. Groups with different subscriptions use uniform-mixed.ts.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
-import { addPartition, type AssignmentSpec, type MutablePartitions } from './assignor.ts';
-import { assignUniformMixed } from './uniform-mixed.ts';
+import { addPartition, type AssignmentSpec, type MutableTopicPartitions } from './assignor.ts';
+import { assignUniformHeterogeneous } from './uniform-mixed.ts';
 
 export function assignUniform(spec: AssignmentSpec): Map<string, TopicPartitions> {
-  return spec.isHomogeneous ? assignHomogeneous(spec) : assignUniformMixed(spec);
+  return spec.isHomogeneous ? assignHomogeneous(spec) : assignUniformHeterogeneous(spec);
 }
 
 function assignHomogeneous({ members, partitionCount }: AssignmentSpec): Map<string, TopicPartitions> {
@@ -18,11 +18,11 @@ function assignHomogeneous({ members, partitionCount }: AssignmentSpec): Map<str
   const extraCount = total % Math.max(1, members.length);
 
   const isTaken = new Map([...counts].map(([topicId, count]) => [topicId, new Uint8Array(count)]));
-  const targets = new Map<string, MutablePartitions>();
-  const unfilled: { target: MutablePartitions; room: number }[] = [];
+  const targets = new Map<string, MutableTopicPartitions>();
+  const unfilled: { target: MutableTopicPartitions; room: number }[] = [];
   for (const [index, { memberId, target: before }] of members.entries()) {
     let room = quota + (index < extraCount ? 1 : 0);
-    const target: MutablePartitions = new Map();
+    const target: MutableTopicPartitions = new Map();
     for (const [topicId, partitions] of before) {
       const taken = isTaken.get(topicId);
       if (taken === undefined) continue;

@@ -5,7 +5,7 @@ import type {
   ShareGroupCurrentMemberAssignmentValue,
   ShareGroupMemberMetadataValue,
 } from '../../../../wire/protocol/messages/share-group-records.ts';
-import { sameNames, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
+import { areNamesEqual, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
 
 export type ShareGroupMember = {
   readonly memberId: string;
@@ -50,7 +50,7 @@ export function isSameShareMember(a: ShareGroupMember, b: ShareGroupMember): boo
     a.rackId === b.rackId &&
     a.clientId === b.clientId &&
     a.clientHost === b.clientHost &&
-    sameNames(a.subscribedTopicNames, b.subscribedTopicNames)
+    areNamesEqual(a.subscribedTopicNames, b.subscribedTopicNames)
   );
 }
 

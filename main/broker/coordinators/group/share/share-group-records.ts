@@ -19,11 +19,15 @@ export function shareMemberRecord(groupId: string, member: ShareGroupMember): Gr
   };
 }
 
-export function shareEpochRecord(groupId: string, epoch: number, metadataHash: bigint): GroupCoordinatorRecord {
+export function shareGroupEpochRecord(groupId: string, epoch: number, metadataHash: bigint): GroupCoordinatorRecord {
   return { name: 'ShareGroupMetadata', key: { groupId }, valueVersion, value: { epoch, metadataHash } };
 }
 
-export function shareTargetRecord(groupId: string, memberId: string, target: TopicPartitions): GroupCoordinatorRecord {
+export function shareTargetAssignmentRecord(
+  groupId: string,
+  memberId: string,
+  target: TopicPartitions,
+): GroupCoordinatorRecord {
   return {
     name: 'ShareGroupTargetAssignmentMember',
     key: { groupId, memberId },
@@ -32,7 +36,7 @@ export function shareTargetRecord(groupId: string, memberId: string, target: Top
   };
 }
 
-export function shareTargetEpochRecord(
+export function shareTargetAssignmentEpochRecord(
   groupId: string,
   assignmentEpoch: number,
   assignmentTimestamp: number,

@@ -7,7 +7,7 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { emptyTargetAssignment, type TopicPartitions } from '../consumer-group-member.ts';
-import type { UndoReplay } from '../consumer-group.ts';
+import type { ReplayUndoCallback } from '../consumer-group.ts';
 import {
   newShareGroupMember,
   type ShareGroupMember,
@@ -98,7 +98,7 @@ export class ShareGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ShareGroupRecord, nowMs: number): UndoReplay {
+  apply(record: ShareGroupRecord, nowMs: number): ReplayUndoCallback {
     switch (record.name) {
       case 'ShareGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -144,7 +144,7 @@ export class ShareGroup {
     values: Partial<
       Pick<ShareGroup, 'epoch' | 'metadataHash' | 'assignmentEpoch' | 'assignmentTimestampMs' | 'topics'>
     >,
-  ): UndoReplay {
+  ): ReplayUndoCallback {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
@@ -153,14 +153,14 @@ export class ShareGroup {
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 
-  #setMember(memberId: string, member: ShareGroupMember | null): UndoReplay {
+  #setMember(memberId: string, member: ShareGroupMember | null): ReplayUndoCallback {
     const before = this.#members.get(memberId) ?? null;
     if (member === null) this.#members.delete(memberId);
     else this.#members.set(memberId, member);
     return () => void this.#setMember(memberId, before);
   }
 
-  #setTarget(memberId: string, target: TopicPartitions | null): UndoReplay {
+  #setTarget(memberId: string, target: TopicPartitions | null): ReplayUndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

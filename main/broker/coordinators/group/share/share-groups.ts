@@ -53,7 +53,7 @@ export type ShareGroupsOptions = {
   readonly partitionFor: (groupId: string) => number;
 };
 
-type Settled<T> =
+type OperationResult<T> =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly value: T }
   | { readonly errorCode: number; readonly errorMessage: string; readonly value: null };
 
@@ -86,8 +86,8 @@ export class ShareGroups {
     request: ShareGroupHeartbeatRequest,
   ): Promise<Writable<ShareGroupHeartbeatResponse>> {
     if (!isShareMemberId(request.memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
-    const mistake = validateShareHeartbeat(request);
-    if (mistake !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: mistake };
+    const validationError = validateShareHeartbeat(request);
+    if (validationError !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: validationError };
     const { groupId } = request;
     const outcome = await this.#write<ShareHeartbeatOutcome>(groupId, (machine) =>
       machine.shareHeartbeat.heartbeat(client, request),
@@ -291,7 +291,7 @@ export class ShareGroups {
   #write<T>(
     groupId: string,
     operation: (machine: GroupStateMachine) => GroupCoordinatorResult<T>,
-  ): Promise<Settled<T>> {
+  ): Promise<OperationResult<T>> {
     const { runtime, partitionFor } = this.#options;
     // Capture any CoordinatorError that the operation throws, because the runtime passes only the error code to the
     // callback and the response also needs the message.
@@ -312,7 +312,7 @@ export class ShareGroups {
     );
   }
 
-  #read<T>(groupId: string, query: (machine: GroupStateMachine) => T): Promise<Settled<T>> {
+  #read<T>(groupId: string, query: (machine: GroupStateMachine) => T): Promise<OperationResult<T>> {
     const { runtime, partitionFor } = this.#options;
     return new Promise((resolve) =>
       runtime.read(partitionFor(groupId), query, (code, value) => resolve(settled(code, value, null))),
@@ -320,7 +320,7 @@ export class ShareGroups {
   }
 }
 
-function settled<T>(code: number, value: T | null, refusal: CoordinatorError | null): Settled<T> {
+function settled<T>(code: number, value: T | null, refusal: CoordinatorError | null): OperationResult<T> {
   if (code === ErrorCode.NONE) return { errorCode: ErrorCode.NONE, value: value as T };
   const errorCode = toCoordinatorErrorCode(code);
   return { errorCode, errorMessage: refusal?.message ?? errorName(errorCode), value: null };

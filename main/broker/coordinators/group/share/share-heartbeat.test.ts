@@ -8,16 +8,16 @@ it('the group epoch stabilizes after a topic is recreated while the group has no
   let memberEpoch = 0;
   const beat = async (): Promise<number> => {
     const shares = present(harness.coordinator.shares, 'share groups');
-    const answer = await harness.settle(
+    const response = await harness.settle(
       shares.heartbeat(
         { clientId: 'client', clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: null },
         { groupId: 'workers', memberId: 'a', memberEpoch, rackId: null, subscribedTopicNames: ['jobs'] },
       ),
     );
-    expect(answer.errorCode ?? 0).toBe(0);
+    expect(response.errorCode ?? 0).toBe(0);
     // Wait longer than the assignment interval.
     await harness.world.runFor(5000);
-    return (memberEpoch = answer.memberEpoch ?? -1);
+    return (memberEpoch = response.memberEpoch ?? -1);
   };
   const rest = async (): Promise<void> => {
     for (let count = 0; count < 4; count++) await beat();

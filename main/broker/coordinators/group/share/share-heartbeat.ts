@@ -11,8 +11,8 @@ import type {
 } from '../../../../wire/protocol/messages/share-group-heartbeat.ts';
 import type { Writable } from '../../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { assignSimple } from '../assignors/simple.ts';
-import { sameNames, isSameTargetAssignment, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
+import { runSimpleShareAssignor } from '../assignors/simple.ts';
+import { areNamesEqual, isSameTargetAssignment, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
 import { isBlank } from '../heartbeat-validation.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
@@ -32,10 +32,10 @@ import {
 } from './share-group-member.ts';
 import {
   shareAssignmentRecord,
-  shareEpochRecord,
+  shareGroupEpochRecord,
   shareMemberRecord,
-  shareTargetEpochRecord,
-  shareTargetRecord,
+  shareTargetAssignmentEpochRecord,
+  shareTargetAssignmentRecord,
   toStoredPartitions,
 } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
@@ -44,7 +44,7 @@ import {
   type PartitionIndexesByTopic,
   shareTopicsRecord,
   toPartitionIndexesByTopic,
-  uninitializedPartitions,
+  findUninitializedPartitions,
   markPartitionsInitializing,
 } from './share-topics.ts';
 
@@ -102,7 +102,7 @@ export class ShareHeartbeatHandler {
     request: ShareGroupHeartbeatRequest,
   ): GroupCoordinatorResult<ShareHeartbeatOutcome> {
     try {
-      return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
+      return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#handleHeartbeat(client, request);
     } catch (error) {
       if (!(error instanceof CoordinatorError)) throw error;
       const response = { errorCode: error.code, errorMessage: error.message };
@@ -140,7 +140,10 @@ export class ShareHeartbeatHandler {
     return new ShareGroup(groupId);
   }
 
-  #beat(client: ClientIdentity, request: ShareGroupHeartbeatRequest): GroupCoordinatorResult<ShareHeartbeatOutcome> {
+  #handleHeartbeat(
+    client: ClientIdentity,
+    request: ShareGroupHeartbeatRequest,
+  ): GroupCoordinatorResult<ShareHeartbeatOutcome> {
     const { groupId, memberId, memberEpoch } = request;
     const { config } = this.#context;
     const records: GroupCoordinatorRecord[] = [];
@@ -174,7 +177,7 @@ export class ShareHeartbeatHandler {
   #recordSubscription({ group, before, after, records }: MemberUpdate): boolean {
     if (group.members.has(after.memberId) && isSameShareMember(before, after)) return false;
     records.push(shareMemberRecord(group.groupId, after));
-    return !sameNames(before.subscribedTopicNames, after.subscribedTopicNames);
+    return !areNamesEqual(before.subscribedTopicNames, after.subscribedTopicNames);
   }
 
   /** Whether a subscribed topic has initialized partitions that the target assignment does not include yet. */
@@ -207,7 +210,7 @@ export class ShareHeartbeatHandler {
     const reason = isDue ? 'a subscription changed or partitions were initialized' : 'the subscribed topics changed';
     const entry = { kind: 'group.rebalancing', groupId: group.groupId, generation: epoch, reason } as const;
     group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
-    records.push(shareEpochRecord(group.groupId, epoch, metadataHash));
+    records.push(shareGroupEpochRecord(group.groupId, epoch, metadataHash));
     return { epoch, isNewEpoch: true, subscription };
   }
 
@@ -231,10 +234,10 @@ export class ShareHeartbeatHandler {
     for (const [memberId, target] of targets) {
       const known = group.targets.get(memberId);
       if (known === undefined || !isSameTargetAssignment(known, target)) {
-        records.push(shareTargetRecord(group.groupId, memberId, target));
+        records.push(shareTargetAssignmentRecord(group.groupId, memberId, target));
       }
     }
-    records.push(shareTargetEpochRecord(group.groupId, epoch, nowMs));
+    records.push(shareTargetAssignmentEpochRecord(group.groupId, epoch, nowMs));
     return { epoch, partitions: targets.get(after.memberId) ?? new Map() };
   }
 
@@ -261,8 +264,8 @@ export class ShareHeartbeatHandler {
     { topicNames }: ConsumerGroupSubscription,
   ): ShareHeartbeatOutcome['initialize'] {
     const { config, clock, image } = this.#context;
-    const terms = { nowMs: clock.monotonicMs(), retryIntervalMs: config.share.initializeRetryIntervalMs };
-    const added = uninitializedPartitions(group.topics, topicNames, image(), terms);
+    const retryOptions = { nowMs: clock.monotonicMs(), retryIntervalMs: config.share.initializeRetryIntervalMs };
+    const added = findUninitializedPartitions(group.topics, topicNames, image(), retryOptions);
     if (added.size === 0) return null;
     records.push(shareTopicsRecord(group.groupId, markPartitionsInitializing(group.topics, added), image()));
     return { stateEpoch, partitions: toPartitionIndexesByTopic(added) };
@@ -321,5 +324,5 @@ function computeTargets(
     subscribedTopicIds: resolveTopicIds(subscribedTopicNames, image),
     target: group.targetOf(memberId),
   }));
-  return assignSimple(sharing, toPartitionIndexesByTopic(group.topics.initialized), isHomogeneous);
+  return runSimpleShareAssignor(sharing, toPartitionIndexesByTopic(group.topics.initialized), isHomogeneous);
 }

@@ -8,7 +8,7 @@ import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { type TopicMetadataHashes, computeGroupSubscription } from '../group-subscription.ts';
 import { resolveShareGroupSettings } from './share-group-config.ts';
 import { toMemberSubscription, type ShareGroupMember } from './share-group-member.ts';
-import { shareEpochRecord, shareMemberTombstones } from './share-group-records.ts';
+import { shareGroupEpochRecord, shareMemberTombstones } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
 
 /** Delay before retrying a member removal that could not be written. */
@@ -44,7 +44,7 @@ export class ShareMembership {
     const entry = { kind: 'group.rebalancing', groupId, generation: epoch, reason } as const;
     group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
     return {
-      records: [...shareMemberTombstones(groupId, memberId), shareEpochRecord(groupId, epoch, hash)],
+      records: [...shareMemberTombstones(groupId, memberId), shareGroupEpochRecord(groupId, epoch, hash)],
       response: null,
     };
   }

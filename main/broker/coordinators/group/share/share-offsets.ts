@@ -12,7 +12,7 @@ import type { GroupContext } from '../group-context.ts';
 import type { GroupCoordinatorResult } from '../group-records.ts';
 import { ShareGroup } from './share-group.ts';
 import {
-  markAllForDeletion,
+  markAllTopicsDeleting,
   hasAnyTopic,
   type PartitionIndexesByTopic,
   type ShareTopicPartitions,
@@ -122,7 +122,7 @@ export class ShareOffsets {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
     refuseMembers(group);
-    const { topics, partitions } = markAllForDeletion(group.topics, this.#image);
+    const { topics, partitions } = markAllTopicsDeleting(group.topics, this.#image);
     if (partitions.size === 0) return { records: [], response: null };
     return { records: [this.#record(groupId, topics)], response: partitions };
   }

@@ -79,7 +79,7 @@ export function shareTopicsRecord(
  * Returns the subscribed partitions that have no share state yet. This includes partitions whose initialization started
  * so long ago that it is assumed to have failed.
  */
-export function uninitializedPartitions(
+export function findUninitializedPartitions(
   topics: ShareStatePartitionMetadata,
   subscribedNames: Iterable<string>,
   image: MetadataImage,
@@ -162,7 +162,7 @@ export function hasAnyTopic(topics: ShareStatePartitionMetadata, topicIds: Reado
  * Marks all of the group's state for deletion. Topics that were already being deleted and still exist are included
  * again.
  */
-export function markAllForDeletion(
+export function markAllTopicsDeleting(
   topics: ShareStatePartitionMetadata,
   image: MetadataImage,
 ): { readonly topics: ShareStatePartitionMetadata; readonly partitions: PartitionIndexesByTopic } {

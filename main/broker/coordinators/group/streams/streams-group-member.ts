@@ -66,12 +66,12 @@ export function newStreamsGroupMember(memberId: string): StreamsGroupMember {
   };
 }
 
-export function isReconciledTo({ state, memberEpoch }: StreamsGroupMember, epoch: number): boolean {
+export function isReconciledToEpoch({ state, memberEpoch }: StreamsGroupMember, epoch: number): boolean {
   return state === 'stable' && memberEpoch === epoch;
 }
 
 /** Whether the metadata that the member reports about itself is unchanged. */
-export function isSameMetadata(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
+export function isSameStreamsMemberMetadata(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
   return JSON.stringify(toMemberMetadataValue(a)) === JSON.stringify(toMemberMetadataValue(b));
 }
 

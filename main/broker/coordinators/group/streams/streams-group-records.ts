@@ -15,7 +15,7 @@ export type StreamsGroupEpochMetadata = {
   readonly assignmentConfigs: ReadonlyMap<string, string>;
 };
 
-export function streamsEpochRecord(
+export function streamsGroupEpochRecord(
   groupId: string,
   { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs }: StreamsGroupEpochMetadata,
 ): GroupCoordinatorRecord {
@@ -41,7 +41,11 @@ export function streamsTopologyRecord(groupId: string, value: Topology): GroupCo
   return { name: 'StreamsGroupTopology', key: { groupId }, valueVersion, value };
 }
 
-export function streamsTargetRecord(groupId: string, memberId: string, target: TasksByRole): GroupCoordinatorRecord {
+export function streamsTargetAssignmentRecord(
+  groupId: string,
+  memberId: string,
+  target: TasksByRole,
+): GroupCoordinatorRecord {
   return {
     name: 'StreamsGroupTargetAssignmentMember',
     key: { groupId, memberId },
@@ -54,7 +58,7 @@ export function streamsTargetRecord(groupId: string, memberId: string, target: T
   };
 }
 
-export function streamsTargetEpochRecord(
+export function streamsTargetAssignmentEpochRecord(
   groupId: string,
   assignmentEpoch: number,
   assignmentTimestamp: number,

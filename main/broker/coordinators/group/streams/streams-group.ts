@@ -11,9 +11,9 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { OffsetCommitRequest } from '../../../../wire/protocol/messages/offset-commit.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import type { UndoReplay } from '../consumer-group.ts';
+import type { ReplayUndoCallback } from '../consumer-group.ts';
 import {
-  isReconciledTo,
+  isReconciledToEpoch,
   newStreamsGroupMember,
   type StreamsGroupMember,
   applyStreamsAssignmentRecord,
@@ -93,7 +93,7 @@ export class StreamsGroup {
     if (this.topology?.epoch !== this.validatedTopologyEpoch) return 'NotReady';
     if (this.epoch > this.assignmentEpoch) return 'Assigning';
     for (const member of this.#members.values()) {
-      if (!isReconciledTo(member, this.assignmentEpoch)) return 'Reconciling';
+      if (!isReconciledToEpoch(member, this.assignmentEpoch)) return 'Reconciling';
     }
     return 'Stable';
   }
@@ -211,7 +211,7 @@ export class StreamsGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: StreamsRecord): UndoReplay {
+  apply(record: StreamsRecord): ReplayUndoCallback {
     switch (record.name) {
       case 'StreamsGroupMetadata': {
         const { epoch, metadataHash, validatedTopologyEpoch, lastAssignmentConfigs } = record.value ?? nothing;
@@ -255,7 +255,7 @@ export class StreamsGroup {
     return this.#members.get(memberId) ?? newStreamsGroupMember(memberId);
   }
 
-  #assign(values: Partial<Recorded>): UndoReplay {
+  #assign(values: Partial<Recorded>): ReplayUndoCallback {
     const { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs, topology } = this;
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
@@ -272,7 +272,7 @@ export class StreamsGroup {
       });
   }
 
-  #setMember(memberId: string, member: StreamsGroupMember | null): UndoReplay {
+  #setMember(memberId: string, member: StreamsGroupMember | null): ReplayUndoCallback {
     const before = this.#members.get(memberId) ?? null;
     if (member === null) this.#members.delete(memberId);
     else this.#members.set(memberId, member);
@@ -280,7 +280,7 @@ export class StreamsGroup {
     return () => void this.#setMember(memberId, before);
   }
 
-  #setTarget(memberId: string, target: TasksByRole | null): UndoReplay {
+  #setTarget(memberId: string, target: TasksByRole | null): ReplayUndoCallback {
     const before = this.#targets.get(memberId) ?? null;
     if (target === null) this.#targets.delete(memberId);
     else this.#targets.set(memberId, target);

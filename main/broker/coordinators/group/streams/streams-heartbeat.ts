@@ -14,10 +14,10 @@ import { ClassicGroup } from '../classic-group.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, groupTombstone } from '../group-records.ts';
 import type { TopicMetadataHashes } from '../group-subscription.ts';
-import { isSameMetadata, newStreamsGroupMember, type StreamsGroupMember } from './streams-group-member.ts';
+import { isSameStreamsMemberMetadata, newStreamsGroupMember, type StreamsGroupMember } from './streams-group-member.ts';
 import {
   streamsAssignmentRecord,
-  streamsEpochRecord,
+  streamsGroupEpochRecord,
   streamsMemberRecord,
   streamsTopologyRecord,
 } from './streams-group-records.ts';
@@ -29,7 +29,7 @@ import { type StreamsTargetAssignment, StreamsTargetAssignments } from './stream
 import {
   type TasksWithEpochs,
   isTaskSubset,
-  sameTasksWithEpochs,
+  areTasksWithEpochsEqual,
   toStoredTasks,
   toTaskSet,
   type TasksByRole,
@@ -39,8 +39,8 @@ import {
   type ConfiguredTopology,
   type InternalTopic,
   listRequiredTopics,
-  sameTopology,
-  StreamsStatus,
+  isSameTopology,
+  StreamsStatusCode,
   type Topology,
 } from './topology.ts';
 import { listPartitionsByUserEndpoint } from './user-endpoints.ts';
@@ -77,7 +77,7 @@ export class StreamsHeartbeatHandler {
    */
   heartbeat(client: ClientIdentity, request: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
     try {
-      return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
+      return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#handleHeartbeat(client, request);
     } catch (error) {
       if (!(error instanceof CoordinatorError)) throw error;
       const response = { errorCode: error.code, errorMessage: error.message };
@@ -113,7 +113,7 @@ export class StreamsHeartbeatHandler {
     return new StreamsGroup(groupId);
   }
 
-  #beat(client: ClientIdentity, request: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
+  #handleHeartbeat(client: ClientIdentity, request: Request): GroupCoordinatorResult<StreamsHeartbeatOutcome> {
     const { groupId, memberId, memberEpoch } = request;
     const records: GroupCoordinatorRecord[] = [];
     const isJoining = memberEpoch === 0;
@@ -153,7 +153,7 @@ export class StreamsHeartbeatHandler {
     const { group, before, after, records } = progress;
     const { groupId } = group;
     const reasons: string[] = [];
-    if (!group.members.has(after.memberId) || !isSameMetadata(before, after)) {
+    if (!group.members.has(after.memberId) || !isSameStreamsMemberMetadata(before, after)) {
       records.push(streamsMemberRecord(groupId, after));
       reasons.push('a member joined or changed its metadata');
     }
@@ -168,7 +168,7 @@ export class StreamsHeartbeatHandler {
     if (reason === undefined) return { epoch: group.epoch, configured };
     const epoch = this.#membership.nextEpoch(group, reason);
     const epochState = { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs: configs };
-    records.push(streamsEpochRecord(groupId, epochState));
+    records.push(streamsGroupEpochRecord(groupId, epochState));
     group.metadataRefreshAtMs = this.#context.clock.wallMs() + metadataRefreshIntervalMs;
     return { epoch, configured };
   }
@@ -187,9 +187,9 @@ export class StreamsHeartbeatHandler {
     }
     if (after.topologyEpoch < topology.epoch) {
       const statusDetail = `The member's topology epoch ${after.topologyEpoch} is behind the group's topology epoch ${topology.epoch}.`;
-      status.push({ statusCode: StreamsStatus.STALE_TOPOLOGY, statusDetail });
+      status.push({ statusCode: StreamsStatusCode.STALE_TOPOLOGY, statusDetail });
     }
-    if (requested !== null && requested.epoch >= topology.epoch && !sameTopology(topology, requested)) {
+    if (requested !== null && requested.epoch >= topology.epoch && !isSameTopology(topology, requested)) {
       throw new CoordinatorError(ErrorCode.INVALID_REQUEST, 'Topology updates are not supported yet.');
     }
     return topology;
@@ -235,7 +235,7 @@ export class StreamsHeartbeatHandler {
     { memberEpoch, endpointInformationEpoch: knownEndpointEpoch }: Request,
   ): Writable<StreamsGroupHeartbeatResponse> {
     const { groupId } = group;
-    const includesTasks = memberEpoch === 0 || !sameTasksWithEpochs(before.assigned, member.assigned);
+    const includesTasks = memberEpoch === 0 || !areTasksWithEpochsEqual(before.assigned, member.assigned);
     if (includesTasks && member.userEndpoint !== null) group.endpointEpoch++;
     const others = [...group.members.values()].filter(({ memberId }) => memberId !== member.memberId);
     const includesEndpoints = group.endpointEpoch !== knownEndpointEpoch;
@@ -270,7 +270,7 @@ function responseTasks({ active, standby, warmup }: TasksWithEpochs) {
 
 function shutdownStatus(memberId: string) {
   return {
-    statusCode: StreamsStatus.SHUTDOWN_APPLICATION,
+    statusCode: StreamsStatusCode.SHUTDOWN_APPLICATION,
     statusDetail: `Streams group member ${memberId} encountered a fatal error and requested a shutdown for the entire application.`,
   };
 }

@@ -3,7 +3,7 @@
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import type { StreamsGroup } from './streams-group.ts';
-import type { HeartbeatStatus } from './topology.ts';
+import type { StreamsHeartbeatStatus } from './topology.ts';
 
 /** A member before and after applying a request, with the records and response statuses generated so far. */
 export type StreamsMemberUpdate = {
@@ -11,5 +11,5 @@ export type StreamsMemberUpdate = {
   readonly before: StreamsGroupMember;
   readonly after: StreamsGroupMember;
   readonly records: GroupCoordinatorRecord[];
-  readonly status: HeartbeatStatus[];
+  readonly status: StreamsHeartbeatStatus[];
 };

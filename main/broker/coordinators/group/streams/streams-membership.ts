@@ -7,7 +7,7 @@ import type { GroupContext } from '../group-context.ts';
 import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { resolveStreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
-import { streamsEpochRecord, streamsMemberTombstones } from './streams-group-records.ts';
+import { streamsGroupEpochRecord, streamsMemberTombstones } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
 
 /** Delay before retrying a member removal that could not be written. */
@@ -37,7 +37,7 @@ export class StreamsMembership {
     return {
       records: [
         ...streamsMemberTombstones(groupId, memberId),
-        streamsEpochRecord(groupId, { ...group, epoch: this.nextEpoch(group, reason) }),
+        streamsGroupEpochRecord(groupId, { ...group, epoch: this.nextEpoch(group, reason) }),
       ],
       response: null,
     };

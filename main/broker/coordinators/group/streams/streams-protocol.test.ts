@@ -52,7 +52,7 @@ class Member {
     const { streams } = this.#harness.coordinator;
     if (streams === null) throw new Error('the coordinator has shut down');
     const none = { activeTasks: null, standbyTasks: null, warmupTasks: null };
-    const answer = streams.heartbeat(client, {
+    const reply = streams.heartbeat(client, {
       groupId: 'app',
       memberId: this.memberId,
       memberEpoch: this.epoch,
@@ -70,7 +70,7 @@ class Member {
       shutdownApplication: false,
       ...request,
     });
-    return this.#harness.settle(answer);
+    return this.#harness.settle(reply);
   }
 
   async join(request: Request = {}): Promise<Response> {
@@ -293,8 +293,8 @@ describe('heartbeat validation', () => {
     harness.createTopics({ words: 5 });
     await a.beat();
     expect(a.epoch).toBe(3);
-    const told = [{ subtopologyId: '0', partitions: [0, 1, 2, 3] }];
-    expect(await a.beat({ memberEpoch: 2, activeTasks: told })).toMatchObject({ memberEpoch: 3 });
+    const assignedTasks = [{ subtopologyId: '0', partitions: [0, 1, 2, 3] }];
+    expect(await a.beat({ memberEpoch: 2, activeTasks: assignedTasks })).toMatchObject({ memberEpoch: 3 });
     const never = [{ subtopologyId: '0', partitions: [9] }];
     expect(await a.beat({ memberEpoch: 2, activeTasks: never })).toMatchObject({
       errorCode: ErrorCode.FENCED_MEMBER_EPOCH,
@@ -359,17 +359,17 @@ it.each(Array.from({ length: 20 }, (_, seed) => seed))(
       expect(new Set(all).size).toBe(all.length);
     };
     for (let step = 0; step < 150; step++) {
-      const dice = random.next();
+      const roll = random.next();
       const members = [...alive.values()];
       const member = members[Math.floor(random.next() * members.length)];
-      if (dice < 0.12 || member === undefined) {
+      if (roll < 0.12 || member === undefined) {
         const newcomer = new Member(harness, `m${step}`);
         await newcomer.join();
         alive.set(newcomer.memberId, newcomer);
-      } else if (dice < 0.2) {
+      } else if (roll < 0.2) {
         await member.ask({ memberEpoch: -1 });
         alive.delete(member.memberId);
-      } else if (dice < 0.25) await harness.failOver();
+      } else if (roll < 0.25) await harness.failOver();
       else {
         await member.beat();
         expect(member.last.errorCode).toBeUndefined();

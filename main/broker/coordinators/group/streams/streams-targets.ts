@@ -7,22 +7,22 @@ import { type GroupCoordinatorResult, noOpResult } from '../group-records.ts';
 import { assignSticky } from './sticky-assignor.ts';
 import { resolveStreamsGroupSettings, type StreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
-import { streamsTargetEpochRecord, streamsTargetRecord } from './streams-group-records.ts';
+import { streamsTargetAssignmentEpochRecord, streamsTargetAssignmentRecord } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
 import type { StreamsMemberUpdate } from './streams-member-update.ts';
-import { noTasks, sameTasks, type TasksByRole } from './tasks.ts';
-import { type ConfiguredTopology, type HeartbeatStatus, StreamsStatus } from './topology.ts';
+import { noTasks, areTasksEqual, type TasksByRole } from './tasks.ts';
+import { type ConfiguredTopology, type StreamsHeartbeatStatus, StreamsStatusCode } from './topology.ts';
 
 export type StreamsTargetAssignment = { readonly epoch: number; readonly tasks: TasksByRole };
 
 const standbyConfig = 'num.standby.replicas';
 
-const isStarting: HeartbeatStatus = {
-  statusCode: StreamsStatus.ASSIGNMENT_DELAYED,
+const isStarting: StreamsHeartbeatStatus = {
+  statusCode: StreamsStatusCode.ASSIGNMENT_DELAYED,
   statusDetail: 'Assignment delayed due to the configured initial rebalance delay.',
 };
-const isTooSoon: HeartbeatStatus = {
-  statusCode: StreamsStatus.ASSIGNMENT_DELAYED,
+const isTooSoon: StreamsHeartbeatStatus = {
+  statusCode: StreamsStatusCode.ASSIGNMENT_DELAYED,
   statusDetail: 'Assignment delayed due to the configured assignment interval.',
 };
 
@@ -116,11 +116,11 @@ export class StreamsTargetAssignments {
     const records: GroupCoordinatorRecord[] = [];
     for (const [memberId, target] of targets) {
       const known = group.targets.get(memberId);
-      if (known === undefined || !sameTasks(known, target)) {
-        records.push(streamsTargetRecord(groupId, memberId, target));
+      if (known === undefined || !areTasksEqual(known, target)) {
+        records.push(streamsTargetAssignmentRecord(groupId, memberId, target));
       }
     }
-    records.push(streamsTargetEpochRecord(groupId, epoch, this.#context.clock.wallMs()));
+    records.push(streamsTargetAssignmentEpochRecord(groupId, epoch, this.#context.clock.wallMs()));
     return { records, targets };
   }
 }

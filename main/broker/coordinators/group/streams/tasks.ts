@@ -35,11 +35,11 @@ export function hasNoTasks({ active, standby, warmup }: TasksByRole | TasksWithE
   return active.size === 0 && standby.size === 0 && warmup.size === 0;
 }
 
-export function sameTasks(a: TasksByRole, b: TasksByRole): boolean {
+export function areTasksEqual(a: TasksByRole, b: TasksByRole): boolean {
   return sameSet(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
 }
 
-export function sameTasksWithEpochs(a: TasksWithEpochs, b: TasksWithEpochs): boolean {
+export function areTasksWithEpochsEqual(a: TasksWithEpochs, b: TasksWithEpochs): boolean {
   return sameEpochs(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
 }
 

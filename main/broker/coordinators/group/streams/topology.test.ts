@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { GroupHarness } from '../../coordinators.test-kit.ts';
-import { configureTopology, sameTopology, type Topology } from './topology.ts';
+import { configureTopology, isSameTopology, type Topology } from './topology.ts';
 
 type Part = Partial<Topology['subtopologies'][number]>;
 
@@ -108,7 +108,7 @@ describe('configureTopology', () => {
 
   it('sameTopology ignores the order of subtopologies', () => {
     const reversed = { ...counting, subtopologies: [...counting.subtopologies].reverse() };
-    expect(sameTopology(counting, reversed)).toBe(true);
-    expect(sameTopology(counting, topologyOf({ sourceTopics: ['words'] }))).toBe(false);
+    expect(isSameTopology(counting, reversed)).toBe(true);
+    expect(isSameTopology(counting, topologyOf({ sourceTopics: ['words'] }))).toBe(false);
   });
 });

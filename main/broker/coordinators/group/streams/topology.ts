@@ -11,7 +11,7 @@ type Subtopology = Topology['subtopologies'][number];
 type TopicInfo = Subtopology['stateChangelogTopics'][number];
 
 /** Status codes in StreamsGroupHeartbeat responses. */
-export const StreamsStatus = {
+export const StreamsStatusCode = {
   STALE_TOPOLOGY: 0,
   MISSING_SOURCE_TOPICS: 1,
   INCORRECTLY_PARTITIONED_TOPICS: 2,
@@ -20,7 +20,7 @@ export const StreamsStatus = {
   ASSIGNMENT_DELAYED: 5,
 } as const;
 
-export type HeartbeatStatus = { readonly statusCode: number; readonly statusDetail: string };
+export type StreamsHeartbeatStatus = { readonly statusCode: number; readonly statusDetail: string };
 
 export type InternalTopic = {
   readonly name: string;
@@ -45,7 +45,7 @@ export type ConfiguredTopology = {
   readonly subtopologies: ReadonlyMap<string, ConfiguredSubtopology> | null;
   readonly missingTopics: readonly InternalTopic[];
   /** Null if the topology is ready to run. */
-  readonly problem: HeartbeatStatus | null;
+  readonly problem: StreamsHeartbeatStatus | null;
 };
 
 type Counts = Map<string, number>;
@@ -84,7 +84,7 @@ export function subtopologyInputTopics({ subtopologies }: Topology, subtopologyI
   return found === undefined ? [] : [...found.sourceTopics, ...found.repartitionSourceTopics.map(({ name }) => name)];
 }
 
-export function sameTopology(a: Topology, b: Topology): boolean {
+export function isSameTopology(a: Topology, b: Topology): boolean {
   const sorted = ({ epoch, subtopologies }: Topology): string =>
     JSON.stringify([epoch, [...subtopologies].sort((x, y) => (x.subtopologyId < y.subtopologyId ? -1 : 1))]);
   return sorted(a) === sorted(b);
@@ -106,7 +106,7 @@ export function configureTopology(topology: Topology, image: MetadataImage): Con
       missingTopics.length === 0
         ? null
         : {
-            statusCode: StreamsStatus.MISSING_INTERNAL_TOPICS,
+            statusCode: StreamsStatusCode.MISSING_INTERNAL_TOPICS,
             statusDetail: `Internal topics are missing: ${summary(missingTopics.map(({ name }) => name))}`,
           };
     return { epoch, subtopologies, missingTopics, problem };
@@ -124,7 +124,7 @@ function refuseMissingSources({ subtopologies }: Topology, image: MetadataImage)
   }
   if (missing.size === 0) return;
   const names = summary([...missing].sort());
-  throw new Misconfigured(StreamsStatus.MISSING_SOURCE_TOPICS, `Source topics ${names} are missing.`);
+  throw new Misconfigured(StreamsStatusCode.MISSING_SOURCE_TOPICS, `Source topics ${names} are missing.`);
 }
 
 // ── partition counts of internal topics ──
@@ -167,7 +167,7 @@ function repartitionCounts(subtopologies: readonly Subtopology[], image: Metadat
   };
   for (let isOpen = true; isOpen;) {
     isOpen = false;
-    let isFurther = false;
+    let madeProgress = false;
     for (const subtopology of subtopologies) {
       for (const sink of subtopology.repartitionSinkTopics) {
         if (counts.has(sink)) continue;
@@ -175,11 +175,11 @@ function repartitionCounts(subtopologies: readonly Subtopology[], image: Metadat
         if (count === null) isOpen = true;
         else {
           counts.set(sink, count);
-          isFurther = true;
+          madeProgress = true;
         }
       }
     }
-    if (isOpen && !isFurther) {
+    if (isOpen && !madeProgress) {
       throw invalid(
         'Failed to compute number of partitions for all repartition topics. There may be loops in the topology that cannot be resolved.',
       );
@@ -220,7 +220,7 @@ function enforceCopartitioning(
     if (first !== undefined && rest.every((each) => each === first)) return first;
     const listed = [...names].sort().map((name) => `${name}=${count(name)}`);
     throw new Misconfigured(
-      StreamsStatus.INCORRECTLY_PARTITIONED_TOPICS,
+      StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS,
       `Following topics do not have the same number of partitions: [{${listed.join(', ')}}]`,
     );
   };
@@ -232,7 +232,7 @@ function enforceCopartitioning(
   for (const name of internal) {
     if (fixed.has(name) && count(name) !== wanted) {
       throw new Misconfigured(
-        StreamsStatus.INCORRECTLY_PARTITIONED_TOPICS,
+        StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS,
         `Number of partitions [${count(name)}] of repartition topic [${name}] doesn't match number of partitions [${wanted}] of the source topic.`,
       );
     }
@@ -276,7 +276,7 @@ function missingInternalTopics(subtopologies: Iterable<ConfiguredSubtopology>, i
       if (existing === undefined) missing.set(topic.name, topic);
       else if (existing.partitions.size !== topic.partitions) {
         throw new Misconfigured(
-          StreamsStatus.INCORRECTLY_PARTITIONED_TOPICS,
+          StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS,
           `Existing topic ${topic.name} has different number of partitions: expected ${topic.partitions}, found ${existing.partitions.size}`,
         );
       }
