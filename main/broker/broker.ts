@@ -132,7 +132,7 @@ class BrokerNode implements RunningBroker {
     this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
-    // Log recovery adds journal events before the Telemetry object is created, so the journal reaches it through this
+    // Log recovery adds journal events before the TelemetryReporter is created, so the journal reaches it through this
     // holder, which is filled in later.
     const reporting: { telemetry: TelemetryReporter | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {

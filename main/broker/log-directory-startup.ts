@@ -141,7 +141,7 @@ function bootstrapCheckpoint(wallMs: number): Buffer {
     {
       encode: encodeMetadataRecord,
       decode: () => {
-        throw new Error('the bootstrap checkpoint is never decoded here');
+        throw new Error('this codec only encodes the bootstrap checkpoint');
       },
     },
   );

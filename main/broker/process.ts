@@ -21,7 +21,7 @@ import { StartupError } from './startup-error.ts';
 
 const configFile = process.argv[2];
 if (configFile === undefined || process.send === undefined) {
-  console.error('A broker process is started by highwater itself: highwater up');
+  console.error('A broker process cannot be started directly. Run: highwater up');
   process.exit(2);
 }
 

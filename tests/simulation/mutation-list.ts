@@ -57,8 +57,8 @@ export const mutations: readonly SourceMutation[] = [
     name: 'duplicates-taken-again',
     bug: 'a duplicate batch is not detected',
     file: 'main/broker/log/producer-checks.ts',
-    from: 'duplicate = known === null ? null : findDuplicate(known, batch);',
-    to: 'duplicate = known === null || batch.producerId >= 0 ? null : findDuplicate(known, batch);',
+    from: 'duplicate = known === null ? null : findDuplicateBatch(known, batch);',
+    to: 'duplicate = known === null || batch.producerId >= 0 ? null : findDuplicateBatch(known, batch);',
   },
   {
     name: 'sequences-unchecked',

@@ -58,7 +58,7 @@ const openApis: ReadonlySet<string> = new Set([
  */
 const authorizedByHandler: ReadonlySet<string> = new Set(['Fetch']);
 
-export type ApiAuthorizationMode = 'guarded' | 'open' | 'forwarded' | 'asked-inside';
+export type ApiAuthorizationMode = 'guarded' | 'open' | 'forwarded' | 'checked-by-handler';
 
 /** Returns how an API is authorized on a listener, or null if no rule is defined for it. */
 export function getApiAuthorizationMode(
@@ -68,7 +68,7 @@ export function getApiAuthorizationMode(
   if (guards[listener].has(api.key)) return 'guarded';
   if (openApis.has(api.name)) return 'open';
   if (listener === 'controller') return null;
-  if (authorizedByHandler.has(api.name)) return 'asked-inside';
+  if (authorizedByHandler.has(api.name)) return 'checked-by-handler';
   // The request is forwarded with the client's principal, and the controller authorizes it.
   return guards.controller.has(api.key) ? 'forwarded' : null;
 }

@@ -1,10 +1,10 @@
-// A minimal schemaless protobuf reader, sufficient for OTLP. Throws MalformedProtobuf for truncated input or an
+// A minimal schemaless protobuf reader, sufficient for OTLP. Throws MalformedProtobufError for truncated input or an
 // unsupported wire type.
 
 import { readVarint64 } from '../../core/base-128.ts';
 
 export class MalformedProtobufError extends Error {
-  override readonly name = 'MalformedProtobuf';
+  override readonly name = 'MalformedProtobufError';
 }
 
 export type ProtobufField =
@@ -53,7 +53,7 @@ function varint(message: Buffer, cursor: { at: number }): bigint {
 function take(message: Buffer, cursor: { at: number }, length: number): Buffer {
   const end = cursor.at + length;
   if (end > message.length)
-    throw new MalformedProtobufError(`${length} bytes announced, ${message.length - cursor.at} there`);
+    throw new MalformedProtobufError(`a field declares ${length} bytes, but only ${message.length - cursor.at} remain`);
   const bytes = message.subarray(cursor.at, end);
   cursor.at = end;
   return bytes;

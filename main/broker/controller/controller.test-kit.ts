@@ -61,7 +61,7 @@ export class ControllerHarness {
         deferredWrites: new DeferredWriteQueue(runtime.clock),
       },
       config: defaultRaftConfig,
-      transport: { send: () => Promise.reject(new Error('a quorum of one sends nothing')) },
+      transport: { send: () => Promise.reject(new Error('a single-voter quorum must not send requests')) },
       codec: { encode: encodeMetadataRecord, decode: decodeMetadataRecord },
       journal,
     });

@@ -20,12 +20,12 @@ function setUp() {
     });
   const commit = (lastOffset: number, epoch: number): void =>
     responses.committed({ lastOffset, epoch: toLeaderEpoch(epoch) }, () => undefined, notController);
-  return { responses: responses, outcomes: outcomes, wait, commit };
+  return { responses, outcomes, wait, commit };
 }
 
 describe('pending controller responses', () => {
   it('resolve only after the metadata records that their request wrote or read are committed', () => {
-    const { responses: responses, outcomes: outcomes, wait, commit } = setUp();
+    const { responses, outcomes, wait, commit } = setUp();
     wait(10, 3);
     wait(10, 3);
     wait(14, 3);
@@ -37,7 +37,7 @@ describe('pending controller responses', () => {
   });
 
   it("fail with NOT_CONTROLLER only if the next leader replaced their request's records in the log", () => {
-    const { outcomes: outcomes, wait, commit } = setUp();
+    const { outcomes, wait, commit } = setUp();
     wait(10, 3);
     wait(15, 3);
     commit(10, 3);
@@ -46,7 +46,7 @@ describe('pending controller responses', () => {
   });
 
   it('fail with NOT_CONTROLLER if the node is re-elected and its log lacks their records, and with REQUEST_TIMED_OUT on shutdown', () => {
-    const { responses: responses, outcomes: outcomes, wait } = setUp();
+    const { responses, outcomes, wait } = setUp();
     wait(10, 3);
     responses.replaced(notController());
     wait(11, 5);

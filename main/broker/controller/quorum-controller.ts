@@ -129,7 +129,7 @@ export class QuorumController {
    * records of pending requests were committed, so the outcome of those requests stays unknown.
    */
   onSnapshot(): void {
-    assert(this.#active === null, 'an active controller was given a snapshot of another leader');
+    assert(this.#active === null, 'an active controller must not load a snapshot from another leader');
     this.#pending.abandon();
   }
 

@@ -49,7 +49,7 @@ export function splitProduceRequest(
       if (error !== null || typeof found === 'number') {
         parts.push({ index, target: null, outcome: failedAppendOutcome(error ?? ErrorCode.UNKNOWN_SERVER_ERROR) });
       } else {
-        assert(records !== null, 'records were checked');
+        assert(records !== null, 'validated records must not be null');
         parts.push({
           index,
           target: { partition: found, records },

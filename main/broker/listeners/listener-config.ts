@@ -42,7 +42,7 @@ export function resolveListeners(settings: BrokerSettings): ResolvedListeners {
   if (controller === undefined || clients.length === 0) {
     throw new StartupError(
       `listeners must name one listener for clients and one for the controller: ${settings.text('listeners') ?? ''}`,
-      'see listeners and controller.listener.names',
+      'check the settings listeners and controller.listener.names',
     );
   }
   if (interBroker === undefined) {

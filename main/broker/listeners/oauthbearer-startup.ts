@@ -48,7 +48,10 @@ function unsecured({ options, runtime }: OauthbearerSetupOptions): Validate {
   const option = (name: string): string => options.get(`unsecuredValidator${name}`)?.trim() ?? '';
   const skew = option('AllowableClockSkewMs');
   if (!/^\d*$/.test(skew)) {
-    throw new StartupError(`Allowable clock skew millis must not be negative: ${skew}`, 'give it in milliseconds');
+    throw new StartupError(
+      `Allowable clock skew millis must not be negative: ${skew}`,
+      'set it to a whole number of milliseconds',
+    );
   }
   const rules: UnsecuredTokenRules = {
     principalClaim: option('PrincipalClaimName') || 'sub',

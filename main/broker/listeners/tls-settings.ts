@@ -73,8 +73,9 @@ function identityOf(reader: ListenerSettingReader): TlsIdentity {
     reader.fail('ssl.keystore.location', message, 'leave one of them out');
   }
   if (location === null) {
-    if (chain === null) reader.fail('ssl.keystore.certificate.chain', 'is missing, and there is a key', 'set it');
-    if (key === null) reader.fail('ssl.keystore.key', 'is missing, and there is a certificate chain', 'set it');
+    if (chain === null)
+      reader.fail('ssl.keystore.certificate.chain', 'is missing, although a private key is set', 'set it');
+    if (key === null) reader.fail('ssl.keystore.key', 'is missing, although a certificate chain is set', 'set it');
     return pemIdentity(reader, 'ssl.keystore.key', key, chain);
   }
   if (type === 'PEM') {
@@ -127,7 +128,8 @@ function pemIdentity(
   const keyPassword = reader.text('ssl.key.password');
   const keys = [...keyText.matchAll(privateKeyText)];
   const [found] = keys;
-  if (found === undefined) reader.fail(setting, 'No matching PRIVATE KEY entries in PEM', 'give a key in PKCS #8');
+  if (found === undefined)
+    reader.fail(setting, 'No matching PRIVATE KEY entries in PEM', 'provide a private key in PKCS #8 format');
   if (keys.length > 1) reader.fail(setting, `Expected one private key, but found ${keys.length}`, 'keep only one key');
   const [privateKey, label = ''] = found;
   const isEncrypted = label === 'ENCRYPTED ';
@@ -139,7 +141,7 @@ function pemIdentity(
     reader.fail('ssl.key.password', 'is missing, and the private key is encrypted', 'set it');
   }
   if (!isEncrypted && keyPassword !== null) {
-    reader.fail('ssl.key.password', 'is set, and the private key is not encrypted', 'remove it, as Kafka requires');
+    reader.fail('ssl.key.password', 'is set, but the private key is not encrypted', 'remove it, as Kafka requires');
   }
   return { certificateChain, privateKey, keyPassword };
 }

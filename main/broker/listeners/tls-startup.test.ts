@@ -190,7 +190,7 @@ describe('starting a TLS listener with invalid settings', () => {
     [
       'with a password for a key that needs none',
       () => ({ ...pem, 'ssl.key.password': 'secret' }),
-      /^ssl.key.password: is set, and the private key is not encrypted/,
+      /^ssl.key.password: is set, but the private key is not encrypted/,
     ],
     [
       'with a key in OpenSSL’s old form',

@@ -61,7 +61,7 @@ function clientAuthOf(reader: ListenerSettingReader, { protocol }: NodeListener)
   const setting = 'ssl.client.auth';
   const value = ((protocol === 'SASL_SSL' ? reader.own(setting) : reader.text(setting)) ?? 'none').toLowerCase();
   if (value === 'none' || value === 'requested' || value === 'required') return value;
-  return reader.fail(setting, `Invalid value ${value}`, 'it is one of none, requested and required');
+  return reader.fail(setting, `Invalid value ${value}`, 'set it to none, requested or required');
 }
 
 function mappingOf(reader: ListenerSettingReader): (distinguishedName: string) => string {

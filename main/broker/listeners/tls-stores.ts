@@ -72,7 +72,7 @@ export class TlsStores {
       } catch (error) {
         if (!(error instanceof StartupError)) throw error;
         this.#options.log(
-          `listener ${listener.name} keeps its certificate, the new one can't be used: ${error.message}`,
+          `listener ${listener.name} keeps its certificate because the new one can't be used: ${error.message}`,
         );
       }
     }

@@ -264,7 +264,8 @@ function* piecesOf(segment: Segment, start: number): Generator<Piece, void, unde
   while (position < segment.sizeBytes) {
     const piece = { start: position, end: position };
     yield piece;
-    if (piece.end === position) throw corruptRecord(`${segment.log.path} holds no whole batch at ${position}`);
+    if (piece.end === position)
+      throw corruptRecord(`${segment.log.path} has no complete batch at position ${position}`);
     position = piece.end;
   }
 }

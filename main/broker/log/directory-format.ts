@@ -24,7 +24,7 @@ export function formatLogDirectory(options: FormatOptions): void {
   const existing = readMetaProperties(disk, path);
   if (existing !== null) {
     throw new LogDirectoryError(
-      `${path} is already formatted for node ${existing.nodeId} of cluster ${existing.clusterId}. Use it as it is, or another directory.`,
+      `${path} is already formatted for node ${existing.nodeId} of cluster ${existing.clusterId}. Use it without formatting it again, or choose another directory.`,
     );
   }
   if (options.bootstrapCheckpoint !== undefined) {

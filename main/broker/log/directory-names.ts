@@ -37,14 +37,14 @@ const partitionDigitsMax = 10;
 
 /** Returns `topic-3.<32 hex digits>-future`, or null if that exceeds the file name limit, as in Kafka (KAFKA-4893). */
 export function futureDirectoryName(topic: string, partition: number, hex: string): string | null {
-  if (hex.length !== 32) throw new AssertionFailure(`32 hex digits are needed to mark a directory future: ${hex}`);
+  if (hex.length !== 32) throw new AssertionFailure(`the name of a future log directory needs 32 hex digits: ${hex}`);
   const name = `${topic}-${partition}.${hex}-future`;
   return name.length > fileNameCharactersMax ? null : name;
 }
 
 /** Returns `topic-3.<32 hex digits>-delete`, shortening the topic name if needed to fit the file name limit. */
 export function deletedDirectoryName(topic: string, partition: number, hex: string): string {
-  if (hex.length !== 32) throw new AssertionFailure(`32 hex digits are needed to mark a directory deleted: ${hex}`);
+  if (hex.length !== 32) throw new AssertionFailure(`the name of a deleted log directory needs 32 hex digits: ${hex}`);
   const suffix = `-${partition}.${hex}-delete`;
   return topic.slice(0, fileNameCharactersMax - suffix.length) + suffix;
 }

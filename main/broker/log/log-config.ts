@@ -129,7 +129,7 @@ export function logConfigFromSettings(
   const target = settings['compression.type'];
   if (target !== undefined) {
     const found = compressionTargets.find((candidate) => candidate === (target === 'uncompressed' ? 'none' : target));
-    if (found === undefined) throw new AssertionFailure(`compression.type is not known: ${target}`);
+    if (found === undefined) throw new AssertionFailure(`unknown compression.type: ${target}`);
     config.compressionType = found;
   }
   const timestampType = settings['message.timestamp.type'];

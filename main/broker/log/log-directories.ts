@@ -31,7 +31,7 @@ export class LogDirectories {
    * same partition with the same topic id.
    */
   constructor(directories: readonly LogDirectory[], offlinePaths: readonly string[] = []) {
-    assert(directories.length > 0, 'a node has a log directory');
+    assert(directories.length > 0, 'a node needs at least one log directory');
     this.#online = [...directories];
     this.#offline = [...offlinePaths];
     this.#paths = [...directories.map(({ path }) => path), ...offlinePaths];
@@ -158,7 +158,7 @@ export class LogDirectories {
   replaceByFuture(log: PartitionLog, future: PartitionLog): PartitionLog {
     const { topic, partition, highWatermark } = log;
     const from = present(this.directoryOf(log), `directory of ${log.name}`);
-    const to = present(this.directoryOf(future), `directory of the future ${future.name}`);
+    const to = present(this.directoryOf(future), `directory of future log ${future.name}`);
     future.flush();
     // Delete the current log before promoting the future log. A crash between the two steps then leaves only the future
     // log, which the next start promotes if the metadata assigns the replica to that directory.

@@ -18,7 +18,7 @@ export class LogError extends Error {
 
 /** A read below the log start offset or beyond the log end offset. */
 export class OffsetOutOfRangeError extends Error {
-  override readonly name = 'OffsetOutOfRange';
+  override readonly name = 'OffsetOutOfRangeError';
   readonly offset: number;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
@@ -32,7 +32,7 @@ export class OffsetOutOfRangeError extends Error {
 
 /** A follower append whose first offset is below the log end offset. */
 export class UnexpectedAppendOffsetError extends Error {
-  override readonly name = 'UnexpectedAppendOffset';
+  override readonly name = 'UnexpectedAppendOffsetError';
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly logEndOffset: Offset;

@@ -28,7 +28,10 @@ export class OffsetIndex {
   }
 
   append(lastOffset: number, position: number): void {
-    assert(this.entries.count === 0 || lastOffset > this.lastOffset, `${this.entries.file.path}: offsets must rise`);
+    assert(
+      this.entries.count === 0 || lastOffset > this.lastOffset,
+      `${this.entries.file.path}: offsets must increase`,
+    );
     const buffer = this.entries.push();
     const at = this.entries.entryPosition(this.entries.count - 1);
     putInt32(buffer, at, lastOffset - this.#baseOffset);

@@ -76,7 +76,7 @@ export class PartitionDirectory implements DeferredWriter {
   /** Which of partition.metadata and leader-epoch-checkpoint existed when the log was opened. */
   #found: readonly MetadataFileName[] = none;
 
-  constructor({ environment, directory: path, directoryExists: isThere }: PartitionLogOptions, owner: FailureListener) {
+  constructor({ environment, directory: path, directoryExists }: PartitionLogOptions, owner: FailureListener) {
     const { pool, deferredWrites: laterWrites, topicIds } = environment;
     const { disk } = pool;
     this.#disk = disk;
@@ -84,7 +84,7 @@ export class PartitionDirectory implements DeferredWriter {
     this.#topicIds = topicIds ?? null;
     this.#owner = owner;
     this.path = path;
-    this.isNew = isThere !== true && disk.makeDirectory(path) !== null;
+    this.isNew = directoryExists !== true && disk.makeDirectory(path) !== null;
     this.#isParentUnsynced = this.isNew;
   }
 
@@ -306,8 +306,8 @@ export class PartitionDirectory implements DeferredWriter {
 
   #write(name: MetadataFileName, text: string, isInPlace = false): void {
     const path = joinPath(this.path, name);
-    const isThere = (): boolean => !this.isNew || this.#unsyncedFiles[name] > 0 || this.#disk.exists(path);
-    if (isInPlace || !isThere()) writeNewFile(this.#disk, path, text);
+    const fileExists = (): boolean => !this.isNew || this.#unsyncedFiles[name] > 0 || this.#disk.exists(path);
+    if (isInPlace || !fileExists()) writeNewFile(this.#disk, path, text);
     else replaceFile(this.#disk, path, text);
     this.#unsyncedFiles[name] = ++this.#changeCount;
     this.noteNamesChanged();

@@ -230,7 +230,7 @@ export class PartitionLog implements FailureListener {
 
   /**
    * Appends fetched batches unchanged, stopping before the first one whose epoch is above `leaderEpoch`. Returns null
-   * if no batch was appended. Throws UnexpectedAppendOffset if the batches start below the log end offset.
+   * if no batch was appended. Throws UnexpectedAppendOffsetError if the batches start below the log end offset.
    */
   appendAsFollower(records: Buffer, leaderEpoch: LeaderEpoch | null = null): AppendResult | null {
     this.#requireUsable();
@@ -262,7 +262,7 @@ export class PartitionLog implements FailureListener {
 
   /**
    * Reads whole batches, starting with the one that contains `startOffset`. The result is empty at or above the limit.
-   * Throws OffsetOutOfRange below the log start offset or above the log end offset.
+   * Throws OffsetOutOfRangeError below the log start offset or above the log end offset.
    */
   read(startOffset: number, maxBytes: number, limit: ReadLimit, minOneBatch: boolean): ReadResult {
     assert(!this.#isClosed, `${this.name} is closed`);
@@ -326,7 +326,7 @@ export class PartitionLog implements FailureListener {
    * watermark and recovery point to match. Returns false if there was nothing to remove.
    */
   truncateTo(offset: number): boolean {
-    assert(offset >= 0, `${this.name} cannot be cut at ${offset}`);
+    assert(offset >= 0, `${this.name} cannot be truncated to negative offset ${offset}`);
     if (offset >= this.#logEndOffset) {
       // Remove any epoch that was assigned but has no records.
       if (this.#epochs.truncateFromEnd(offset)) this.#noteEpochs();
@@ -579,7 +579,7 @@ export class PartitionLog implements FailureListener {
   adoptProducers(former: PartitionLog): void {
     assert(
       former.#isClosed && former.#logEndOffset === this.#logEndOffset,
-      `${this.name} is no copy of what was closed`,
+      `${this.name} can adopt producer state only from a closed log with the same end offset`,
     );
     this.#producers.state.takeOver(former.#producers.state);
     this.#producers.state.onHighWatermark(this.#highWatermark);

@@ -116,7 +116,7 @@ export class TailCache {
 
   #dropOldest(): void {
     const entry = this.#queue[this.#head];
-    assert(entry !== undefined, 'the tail cache counts bytes that it does not hold');
+    assert(entry !== undefined, 'the tail cache has no entries, but its byte count is not zero');
     this.#head++;
     if (!entry.isDropped) entry.owner.dropOldest();
     if (this.#head > 1024 && this.#head * 2 > this.#queue.length) {

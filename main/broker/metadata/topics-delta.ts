@@ -207,7 +207,7 @@ export class TopicsDelta {
   #changeOf(topicId: string): MutableTopicChange {
     const known = this.#changes.get(topicId);
     if (known !== undefined) return known;
-    assert(!this.#deleted.has(topicId), `topic ${topicId} was deleted before`);
+    assert(!this.#deleted.has(topicId), `topic ${topicId} was already deleted`);
     const topic = present(this.before.byId.get(topicId), `topic ${topicId}`);
     return this.#open(topic, topic);
   }

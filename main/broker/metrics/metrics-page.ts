@@ -35,7 +35,7 @@ export async function startMetricsServer(
     return server;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    log(`no /metrics on port ${port}: ${error.message}`);
+    log(`can't serve /metrics on port ${port}: ${error.message}`);
     return null;
   }
 }

@@ -45,7 +45,7 @@ export function collectServerMetrics(readings: MBeanReadings, sources: ServerMet
   const { cpuMs, residentBytes, longestTurnMs } = sources.usage;
   readings.other('counter', 'process_cpu_seconds_total', 'Processor time of this broker in seconds', cpuMs / 1000);
   readings.other('gauge', 'process_resident_memory_bytes', 'Memory of this broker in bytes', residentBytes);
-  const pause = 'Longest time in the last half minute in which this broker was too busy to answer, in seconds';
+  const pause = 'Longest event-loop stall of this broker in the last half minute, in seconds';
   readings.other('gauge', 'highwater_longest_pause_seconds', pause, longestTurnMs / 1000);
 }
 

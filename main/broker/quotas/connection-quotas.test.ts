@@ -16,10 +16,10 @@ const strangers = 50;
 const loopback = '127.0.0.1';
 
 /**
- * The result of one connection attempt. `answeredMs` is the time until the response, or null if the broker closed the
+ * The result of one connection attempt. `respondedMs` is the time until the response, or null if the broker closed the
  * connection instead. `endedMs` is the time until the response or the close.
  */
-type Visit = { readonly answeredMs: number | null; readonly endedMs: number };
+type Visit = { readonly respondedMs: number | null; readonly endedMs: number };
 
 /** Connects from node 50, sends ApiVersions and leaves the connection open. */
 function visit(cluster: SimulatedCluster, at = port): Promise<Visit> {
@@ -32,8 +32,8 @@ function visit(cluster: SimulatedCluster, at = port): Promise<Visit> {
     (connection) =>
       new Promise((resolve) => {
         connection.handle({
-          onData: () => resolve({ answeredMs: elapsed(), endedMs: elapsed() }),
-          onClose: () => resolve({ answeredMs: null, endedMs: elapsed() }),
+          onData: () => resolve({ respondedMs: elapsed(), endedMs: elapsed() }),
+          onClose: () => resolve({ respondedMs: null, endedMs: elapsed() }),
           onDrain: () => undefined,
         });
         connection.write(request.chunks);
@@ -66,7 +66,7 @@ async function setQuota(cluster: SimulatedCluster, address: string | null, rate:
   return entries[0]?.errorCode ?? -1;
 }
 
-const quick = (each: Visit): boolean => each.answeredMs !== null && each.answeredMs < 100;
+const quick = (each: Visit): boolean => each.respondedMs !== null && each.respondedMs < 100;
 
 describe('connection creation rate limits', () => {
   it('max.connection.creation.rate delays each excess connection by at most a second instead of rejecting it', async () => {
@@ -74,10 +74,10 @@ describe('connection creation rate limits', () => {
     await cluster.world.runFor(20_000);
     // With eleven one-second samples, up to 22 connections fit within the rate at once.
     const replies = await visits(cluster, 26);
-    expect(replies.every((each) => each.answeredMs !== null)).toBe(true);
+    expect(replies.every((each) => each.respondedMs !== null)).toBe(true);
     expect(replies.filter(quick).length).toBeGreaterThanOrEqual(20);
     expect(replies.filter(quick).length).toBeLessThanOrEqual(22);
-    const waits = replies.filter((each) => !quick(each)).map((each) => each.answeredMs ?? 0);
+    const waits = replies.filter((each) => !quick(each)).map((each) => each.respondedMs ?? 0);
     expect(Math.min(...waits)).toBeGreaterThan(300);
     // The delays are sequential, and each one is at most a second.
     expect(Math.max(...waits)).toBeLessThan(waits.length * 1100);
@@ -87,8 +87,8 @@ describe('connection creation rate limits', () => {
     const cluster = await start();
     expect(await setQuota(cluster, loopback, 1)).toBe(ErrorCode.NONE);
     const replies = await visits(cluster, 14);
-    const served = replies.filter((each) => each.answeredMs !== null);
-    const closed = replies.filter((each) => each.answeredMs === null);
+    const served = replies.filter((each) => each.respondedMs !== null);
+    const closed = replies.filter((each) => each.respondedMs === null);
     expect(served.length).toBe(10);
     expect(closed.every((each) => each.endedMs >= 900 && each.endedMs <= 1200)).toBe(true);
     // After the quota is removed, no connection is throttled.
@@ -102,7 +102,7 @@ describe('connection creation rate limits', () => {
     await setQuota(cluster, loopback, 1000);
     expect((await visits(cluster, 20)).every(quick)).toBe(true);
     await setQuota(cluster, loopback, null);
-    expect((await visits(cluster, 5)).some((each) => each.answeredMs === null)).toBe(true);
+    expect((await visits(cluster, 5)).some((each) => each.respondedMs === null)).toBe(true);
     const described = await cluster.send(1, describeClientQuotasApi, {
       components: [{ entityType: 'ip', matchType: 2, match: null }],
       strict: true,
@@ -130,14 +130,14 @@ describe('connection count limits', () => {
     const { responses } = await cluster.send(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
     expect(responses[0]?.errorCode).toBe(ErrorCode.NONE);
     await cluster.world.settle(Promise.all(all));
-    expect(completed.every((each) => each.answeredMs !== null)).toBe(true);
+    expect(completed.every((each) => each.respondedMs !== null)).toBe(true);
   });
 
   it('max.connections.per.ip closes excess connections, subject to max.connections.per.ip.overrides', async () => {
     const few = await start({ 'max.connections.per.ip': '2' });
-    expect((await visits(few, 4)).filter((each) => each.answeredMs === null).length).toBe(3);
+    expect((await visits(few, 4)).filter((each) => each.respondedMs === null).length).toBe(3);
     const overridden = { 'max.connections.per.ip': '0', 'max.connections.per.ip.overrides': 'localhost:4,10.0.0.1:9' };
-    expect((await visits(await start(overridden), 4)).filter((each) => each.answeredMs === null).length).toBe(1);
+    expect((await visits(await start(overridden), 4)).filter((each) => each.respondedMs === null).length).toBe(1);
   });
 
   it.each([
@@ -169,7 +169,7 @@ describe('a client listener other than the inter-broker listener', () => {
     const resources = [{ resourceType: 4, resourceName: '', configs }];
     const { responses } = await cluster.send(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
     expect(responses[0]?.errorCode).toBe(ErrorCode.NONE);
-    expect((await cluster.world.settle(second)).answeredMs).not.toBeNull();
+    expect((await cluster.world.settle(second)).respondedMs).not.toBeNull();
   });
 
   it('shares max.connections with other listeners, but cannot lock out the inter-broker listener', async () => {

@@ -65,7 +65,7 @@ export function parseElectionState(text: string): ElectionState {
   if (typeof json !== 'object' || json === null) throw new Error('not a JSON object');
   const fields: Readonly<Record<string, unknown>> = { ...json };
   const version = fields['data_version'];
-  if (version !== 0 && version !== 1) throw new Error(`data_version ${String(version)} is not known`);
+  if (version !== 0 && version !== 1) throw new Error(`data_version ${String(version)} is not supported`);
   const epoch = integerField(fields, 'leaderEpoch');
   if (epoch < 0) throw new Error(`leaderEpoch ${epoch} is negative`);
   const directoryId = fields['votedDirectoryId'];

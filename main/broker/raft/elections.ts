@@ -86,7 +86,7 @@ export class ElectionHandler {
     } else if (role.name === 'prospective') {
       const { epoch, leader, electionDeadlineMs, tally } = role;
       this.#core.role = new Prospective(epoch, leader, candidate, electionDeadlineMs, tally);
-    } else assert(false, `a ${role.name} has no vote to give`);
+    } else assert(false, `a node in role ${role.name} cannot grant a vote`);
     // `QuorumCore.emit` persists the new role before the reply is sent. A vote forgotten in a crash could be granted
     // twice.
   }

@@ -140,8 +140,8 @@ export class FollowerReplication {
     // considers the leader dead.
     const maxWaitMs = Math.min(fetchWaitMaxMs, Math.floor(this.#core.timeouts.fetchTimeoutMs / 2));
     const highWatermark = this.#core.highWatermark ?? -1;
-    const place = { fetchOffset, lastFetchedEpoch, highWatermark };
-    return { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs };
+    const fetchPosition = { fetchOffset, lastFetchedEpoch, highWatermark };
+    return { api: 'fetch', epoch, replica, replicaDirectory, ...fetchPosition, maxWaitMs };
   }
 
   /**

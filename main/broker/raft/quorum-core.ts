@@ -1,5 +1,5 @@
 // The state shared by all parts of the quorum: the current role, the log view, timers, the pending effects and the role
-// transitions. Only Quorum and its helper classes use it. No I/O.
+// transitions. Only QuorumStateMachine and its helper classes use it. No I/O.
 //
 // Three invariants are enforced here:
 // - The epoch never decreases (`enter`). Otherwise the node could vote again in an epoch that it has left.
@@ -233,7 +233,7 @@ export class QuorumCore {
 
   becomeResigned(reason: string): void {
     const role = this.role;
-    assert(role.name === 'leader', 'only a leader resigns');
+    assert(role.name === 'leader', 'only a leader can resign');
     const { successors, epoch, votedFor } = role;
     this.enter(new Resigned(epoch, votedFor, this.newResignedDeadline(), successors, successors));
     this.record({ kind: 'quorum.resigned', epoch, reason });

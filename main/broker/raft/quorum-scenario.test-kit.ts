@@ -1,4 +1,4 @@
-// Runs a scenario file against a single Quorum and prints the resulting effects. A file consists of commands (see
+// Runs a scenario file against a single QuorumStateMachine and prints the resulting effects. A file consists of commands (see
 // `QuorumScenarioRunner.play`), each followed by its expected effects on indented lines.
 
 import { assert, present } from '../../core/assert.ts';

@@ -1,4 +1,4 @@
-// The inputs and effects of `Quorum.step`, all plain data. The requests and responses here are the quorum's internal,
+// The inputs and effects of `QuorumStateMachine.step`, all plain data. The requests and responses here are the quorum's internal,
 // version-independent form. wire-messages.ts and voter-messages.ts convert them to and from Kafka's messages.
 
 import type { JournalEntry } from '../../core/journal.ts';

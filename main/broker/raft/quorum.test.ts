@@ -1,4 +1,4 @@
-// Runs the scenarios in testdata/*.txt against the Quorum. UPDATE_SCENARIOS=1 rewrites the expected lines. Use it only
+// Runs the scenarios in testdata/*.txt against the QuorumStateMachine. UPDATE_SCENARIOS=1 rewrites the expected lines. Use it only
 // if you can explain every line that changes.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -411,7 +411,7 @@ export class RaftGroup {
       this.#leaderOfEpoch.set(epoch, nodeId);
       assert(
         known === nodeId || node.logEndOffset >= this.#committedEnd,
-        `seed ${this.world.seed}: node ${nodeId} was elected in epoch ${epoch} without all that is committed`,
+        `seed ${this.world.seed}: node ${nodeId} was elected in epoch ${epoch} although it lacks committed records`,
       );
     }
   }

@@ -1,9 +1,9 @@
 // One node of the metadata quorum, and the entry point of the raft module. RaftNode feeds disk, network and clock
-// events to the Quorum state machine, performs the resulting effects and delivers committed records to the listeners.
+// events to the QuorumStateMachine, performs the resulting effects and delivers committed records to the listeners.
 //
-// The Quorum's safety depends on two rules that RaftNode enforces. First, steps never overlap: an input that arises
+// The QuorumStateMachine's safety depends on two rules that RaftNode enforces. First, steps never overlap: an input that arises
 // while effects are being performed is queued until those effects are done, so every step sees the results of all
-// earlier steps. Second, a disk error or failed assertion stops the node. After a failed write, the Quorum's state no
+// earlier steps. Second, a disk error or failed assertion stops the node. After a failed write, the QuorumStateMachine's state no
 // longer matches the disk, and the node could acknowledge records or votes that it has not stored.
 
 import { assert, present, unreachable } from '../../core/assert.ts';
@@ -185,7 +185,7 @@ export class RaftNode<R> {
    */
   append(epoch: LeaderEpoch, records: readonly R[]): Offset {
     this.#requireLeader(epoch);
-    assert(records.length > 0, 'an append without records');
+    assert(records.length > 0, 'an append needs at least one record');
     const { codec, config, runtime } = this.#options;
     const timestamp = runtime.clock.wallMs();
     const rows = records.map((record) => ({ key: null, value: codec.encode(record), timestamp }));
@@ -215,7 +215,7 @@ export class RaftNode<R> {
    */
   upgradeKraftVersion(epoch: LeaderEpoch, kraftVersion: number): void {
     const upgrade = validateKraftUpgrade(this.#requireLeader(epoch), this.#voterHistory, kraftVersion);
-    assert(upgrade.kind !== 'refused', 'an upgrade of kraft.version that was refused');
+    assert(upgrade.kind !== 'refused', 'a refused kraft.version upgrade must not be written');
     if (upgrade.kind === 'unchanged') return;
     const voters = toVotersRecord(upgrade.voters);
     this.#guard(() =>
@@ -245,7 +245,7 @@ export class RaftNode<R> {
   createSnapshot(id: OffsetAndEpoch, lastContainedLogTimestampMs: number, records: Iterable<R>): void {
     const { runtime, codec, config } = this.#options;
     const { highWatermark } = this.#quorum;
-    assert(highWatermark !== null && id.offset <= highWatermark, `snapshot ${id.offset} is beyond what is committed`);
+    assert(highWatermark !== null && id.offset <= highWatermark, `snapshot ${id.offset} is beyond the high watermark`);
     const latest = this.#log.latestSnapshotId;
     if (id.offset <= (latest?.offset ?? 0)) return;
     const timestampMs = runtime.clock.wallMs();

@@ -83,7 +83,10 @@ export class VoterHistory {
 
 function appended<T>(entries: readonly Entry<T>[], offset: number, value: T): readonly Entry<T>[] {
   const last = entries.at(-1);
-  assert(last === undefined || offset > last.offset, `voters at ${offset}, after those at ${last?.offset ?? -1}`);
+  assert(
+    last === undefined || offset > last.offset,
+    `voter history offset ${offset} must be greater than ${last?.offset ?? -1}`,
+  );
   return [...entries, { offset, value }];
 }
 

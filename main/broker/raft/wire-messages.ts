@@ -162,8 +162,8 @@ export function parseFetchRequest(
   if (request.maxWaitMs < 0 || lastFetchedEpoch > epoch) return { partitionError: ErrorCode.INVALID_REQUEST };
   const { maxWaitMs } = request;
   const replicaDirectory = directoryIdOrNull(found.partition.replicaDirectoryId);
-  const place = { fetchOffset, lastFetchedEpoch, highWatermark };
-  return { request: { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs } };
+  const fetchPosition = { fetchOffset, lastFetchedEpoch, highWatermark };
+  return { request: { api: 'fetch', epoch, replica, replicaDirectory, ...fetchPosition, maxWaitMs } };
 }
 
 export function parseFetchSnapshotRequest(

@@ -110,14 +110,14 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
       }
       if (mayHaveBeenApplied && !isRepeatable) {
         throw new ControllerUnavailableError(
-          `The controller did not answer ${apiName}. The request may have been carried out.`,
+          `The controller did not respond to ${apiName}. The request may have been carried out.`,
         );
       }
       if (clock.monotonicMs() + backoffMs >= deadlineMs) {
         const known = mayHaveBeenApplied
           ? 'The request may have been carried out.'
           : 'The request was not carried out.';
-        throw new ControllerUnavailableError(`No controller answered ${apiName} within ${timeoutMs} ms. ${known}`);
+        throw new ControllerUnavailableError(`No controller responded to ${apiName} within ${timeoutMs} ms. ${known}`);
       }
       await pause(clock, backoffMs);
     }

@@ -10,7 +10,7 @@ import {
   type AssignReplicasToDirsRequest,
   type AssignReplicasToDirsResponse,
 } from '../../wire/protocol/messages/assign-replicas-to-dirs.ts';
-import type { DirectoryAssignmentReporter as Assignments } from '../replication/replica-moves.ts';
+import type { DirectoryAssignmentReporter } from '../replication/replica-moves.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 
@@ -34,7 +34,7 @@ const assignmentsPerRequestMax = 2250;
 const retryMs = 500;
 const requestTimeoutMs = 10_000;
 
-export class DirectoryAssignmentSender implements Assignments {
+export class DirectoryAssignmentSender implements DirectoryAssignmentReporter {
   readonly #options: DirectoryAssignmentSenderOptions;
   /**
    * The latest directory assignment of each replica that has not been sent to the controller yet. The map has at most

@@ -201,7 +201,7 @@ export class BrokerLifecycle {
       this.#heartbeatNow();
       return;
     }
-    const why = response === null ? 'no controller answered' : errorName(response.errorCode);
+    const why = response === null ? 'no controller responded' : errorName(response.errorCode);
     // Retry if the previous incarnation's session has not expired yet, no controller is available, or the controller is
     // overloaded.
     const canRetry = response === null || retriableRegistrationErrors.has(response.errorCode);

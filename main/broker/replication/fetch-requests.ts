@@ -432,7 +432,7 @@ class FetchWait implements FetchSessionWaiter {
   }
 
   entryChanged(entry: FetchEntry, change: PartitionChangeKind): void {
-    if (change === 'news') {
+    if (change === 'watermark') {
       if (this.fetch.isFollower && !this.isWaitShortened) this.shortenWait();
       return;
     }

@@ -58,10 +58,10 @@ import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 /**
  * The kind of change in a partition:
  * - `data`: the watcher has new records to read.
- * - `news`: only a watermark moved.
+ * - `watermark`: only a watermark moved.
  * - `state`: the leader changed or the partition was closed.
  */
-export type PartitionChangeKind = 'data' | 'news' | 'state';
+export type PartitionChangeKind = 'data' | 'watermark' | 'state';
 
 /** A fetch session entry, which is notified when its partition changes. */
 export type PartitionWatcher = {
@@ -509,7 +509,7 @@ export class Partition {
     if (next <= this.log.highWatermark) return;
     this.log.updateHighWatermark(next);
     this.commitWaits.release(next, this.committedCode(role));
-    for (const watcher of this.followerWatchers) watcher.notify('news');
+    for (const watcher of this.followerWatchers) watcher.notify('watermark');
     this.highWatermarkMoved();
   }
 
@@ -549,8 +549,8 @@ export class Partition {
 
   private logStartMoved(): void {
     this.context.changed.add(this);
-    for (const watcher of this.followerWatchers) watcher.notify('news');
-    for (const watcher of this.consumerWatchers) watcher.notify('news');
+    for (const watcher of this.followerWatchers) watcher.notify('watermark');
+    for (const watcher of this.consumerWatchers) watcher.notify('watermark');
   }
 
   private settleLowWatermarkWaits(): void {

@@ -510,7 +510,7 @@ export class ReplicaFetcher {
     });
     const row = response.topics[0]?.partitions[0];
     if (row === undefined || row.errorCode !== ErrorCode.NONE) {
-      throw new Error(`the leader of ${partition.name} did not give its offset: error ${row?.errorCode ?? 'none'}`);
+      throw new Error(`the leader of ${partition.name} did not return an offset: error ${row?.errorCode ?? 'none'}`);
     }
     return row.offset;
   }

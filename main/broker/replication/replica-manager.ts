@@ -471,7 +471,7 @@ export class ReplicaManager implements PartitionHost {
     if (hosted.leaderEpoch !== leaderEpoch) {
       throw new ReplicationError(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,
-        `${hosted.name} is led in epoch ${hosted.leaderEpoch}, not ${leaderEpoch}`,
+        `${hosted.name} has leader epoch ${hosted.leaderEpoch}, not ${leaderEpoch}`,
       );
     }
     const { firstOffset, lastOffset, validBytes, recordCount } = this.appendForCoordinator(

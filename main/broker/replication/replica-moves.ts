@@ -122,7 +122,7 @@ export class LogDirectoryMover {
     if (move.state === 'accepted') return this.#finish(move);
     if (move.state === 'assigning') return;
     move.state = 'assigning';
-    const directory = present(this.#options.logs.directoryOf(future), `directory of the future ${future.name}`);
+    const directory = present(this.#options.logs.directoryOf(future), `directory of future log ${future.name}`);
     this.#options.assignments.assign(partition.topicId, partition.partition, directory.meta.directoryId, () => {
       if (move.state !== 'assigning') return;
       move.state = 'accepted';

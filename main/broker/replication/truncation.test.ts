@@ -20,7 +20,7 @@ function log(
   };
 }
 
-describe('truncationOffset', () => {
+describe('computeFollowerTruncationOffset', () => {
   test('returns the lower end offset of an epoch that both logs have', () => {
     expect(computeFollowerTruncationOffset(log([[1, 0]], 120), { epoch: 1, endOffset: 100 })).toBe(100);
     expect(

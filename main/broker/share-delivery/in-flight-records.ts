@@ -112,7 +112,7 @@ export class InFlightRecords {
     for (const { firstOffset, lastOffset, deliveryState, deliveryCount } of stored) {
       assert(
         firstOffset >= this.nextOffset && lastOffset >= firstOffset,
-        `share state runs backwards at ${firstOffset}`,
+        `share state batches are out of order at offset ${firstOffset}`,
       );
       if (firstOffset > this.nextOffset) this.#append(this.nextOffset, firstOffset - 1, fresh('available', 0));
       this.#append(firstOffset, lastOffset, fresh(stateOf(deliveryState), deliveryCount));

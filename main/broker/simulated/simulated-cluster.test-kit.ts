@@ -204,7 +204,7 @@ export class SimulatedCluster {
   async metadata(id: number, topic: string): Promise<MetadataResponse['topics'][number]> {
     const response = await this.ask(id, metadataApi, { topics: [{ name: topic }], allowAutoTopicCreation: false });
     const [found] = response.topics;
-    if (found === undefined) throw new Error(`no answer about ${topic}`);
+    if (found === undefined) throw new Error(`the Metadata response does not include ${topic}`);
     return found;
   }
 

@@ -218,7 +218,7 @@ export class ConsumerHeartbeatHandler {
     const members = membersAfterChanges(group, [{ before, after }]);
     const { isHomogeneous } = computeGroupSubscription(members, group.regexes);
     const [fallback] = config.groupConsumerAssignors;
-    assert(fallback !== undefined, 'there is an assignor');
+    assert(fallback !== undefined, 'at least one assignor must be configured');
     const assignorName = choosePreferredAssignor(members, fallback);
     const computed = computeTargetAssignment({ group, members, isHomogeneous, epoch, assignorName, image, nowMs });
     records.push(...computed.records);

@@ -231,7 +231,7 @@ export class GroupRebalance {
     this.resetAssignments(group, errorCode);
     const reason = `Error ${errorName(errorCode)} when storing group assignment during SyncGroup (member: ${memberId})`;
     const { records } = this.prepareOrComplete(group, reason);
-    assert(records.length === 0, `group ${group.groupId} can't become empty here`);
+    assert(records.length === 0, `this rebalance must not leave group ${group.groupId} empty`);
   }
 
   #propagate(group: ClassicGroup, errorCode: number): void {

@@ -104,7 +104,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
       return;
     }
     const entry = this.#entries.get(transactionalId) ?? { committed: null, pending: null };
-    assert(entry.pending === null, `${transactionalId} takes one step at a time`);
+    assert(entry.pending === null, `${transactionalId} already has a pending state transition`);
     entry.pending = { metadata, offset };
     this.#entries.set(transactionalId, entry);
     this.#uncommitted.push({ transactionalId, offset });

@@ -115,7 +115,7 @@ export function bumpProducerEpoch(
   nowMs: number,
 ): TransactionMetadata {
   const { producerEpoch, lastProducerEpoch } = before;
-  assert(!isEpochExhausted(producerEpoch), `${before.transactionalId} has used up its epochs`);
+  assert(!isEpochExhausted(producerEpoch), `${before.transactionalId} has exhausted its producer epochs`);
   const fresh = {
     state: 'Empty',
     timeoutMs,

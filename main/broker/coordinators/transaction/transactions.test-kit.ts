@@ -126,7 +126,7 @@ export class TransactionHarness {
    */
   writeEpoch(producerEpoch: number): void {
     const [newest] = this.states().slice(-1);
-    if (newest === undefined) throw new Error('there is no state to go on from');
+    if (newest === undefined) throw new Error('the log has no transaction state to update');
     const record = transactionRecord({ ...newest, producerEpoch }, this.transactionVersion);
     const { key, value } = transactionCoordinatorRecords.encode(record);
     this.log.append(buildBatch({}, [{ key, value, timestamp: this.clock.wallMs() }]));

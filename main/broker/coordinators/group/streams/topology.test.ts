@@ -106,7 +106,7 @@ describe('configureTopology', () => {
     expect(() => configured(broken, {})).toThrow(/a repartition source topic is never used as a sink topic/);
   });
 
-  it('sameTopology ignores the order of subtopologies', () => {
+  it('isSameTopology ignores the order of subtopologies', () => {
     const reversed = { ...counting, subtopologies: [...counting.subtopologies].reverse() };
     expect(isSameTopology(counting, reversed)).toBe(true);
     expect(isSameTopology(counting, topologyOf({ sourceTopics: ['words'] }))).toBe(false);
