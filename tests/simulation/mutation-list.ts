@@ -36,8 +36,8 @@ export const mutations: readonly SourceMutation[] = [
     name: 'acknowledged-before-high-watermark',
     bug: 'acks=all is acknowledged like acks=1',
     file: 'main/broker/replication/appends.ts',
-    from: 'if (terms.acks !== -1 || outcome.endOffset < 0',
-    to: 'if (terms.acks !== -99 || outcome.endOffset < 0',
+    from: 'if (appendOptions.acks !== -1 || outcome.endOffset < 0',
+    to: 'if (appendOptions.acks !== -99 || outcome.endOffset < 0',
   },
   {
     name: 'one-in-sync-is-enough',
