@@ -1,6 +1,7 @@
 // Delivers committed batches, snapshots and leader changes to the listeners in log order, tracking a position for each
 // listener. Nothing at or above the high watermark is delivered, so a listener never has to undo a record. Delivery
-// runs as a separately scheduled task, never inside `QuorumStateMachine.step`, so a listener may call back into the RaftNode.
+// runs as a separately scheduled task, never inside `QuorumStateMachine.step`, so a listener may call back into the
+// RaftNode.
 
 import { toBrokerId, toLeaderEpoch, toOffset } from '../../core/ids.ts';
 import { iterateBatches, type RecordBatch } from '../../wire/records/record-batch.ts';

@@ -1,5 +1,5 @@
-// Runs a scenario file against a single QuorumStateMachine and prints the resulting effects. A file consists of commands (see
-// `QuorumScenarioRunner.play`), each followed by its expected effects on indented lines.
+// Runs a scenario file against a single QuorumStateMachine and prints the resulting effects. A file consists of
+// commands (see `QuorumScenarioRunner.play`), each followed by its expected effects on indented lines.
 
 import { assert, present } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';

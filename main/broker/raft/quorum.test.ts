@@ -1,5 +1,5 @@
-// Runs the scenarios in testdata/*.txt against the QuorumStateMachine. UPDATE_SCENARIOS=1 rewrites the expected lines. Use it only
-// if you can explain every line that changes.
+// Runs the scenarios in testdata/*.txt against the QuorumStateMachine. UPDATE_SCENARIOS=1 rewrites the expected lines.
+// Use it only if you can explain every line that changes.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -1,10 +1,11 @@
 // One node of the metadata quorum, and the entry point of the raft module. RaftNode feeds disk, network and clock
 // events to the QuorumStateMachine, performs the resulting effects and delivers committed records to the listeners.
 //
-// The QuorumStateMachine's safety depends on two rules that RaftNode enforces. First, steps never overlap: an input that arises
-// while effects are being performed is queued until those effects are done, so every step sees the results of all
-// earlier steps. Second, a disk error or failed assertion stops the node. After a failed write, the QuorumStateMachine's state no
-// longer matches the disk, and the node could acknowledge records or votes that it has not stored.
+// The QuorumStateMachine's safety depends on two rules that RaftNode enforces. First, steps never overlap: an input
+// that arises while effects are being performed is queued until those effects are done, so every step sees the results
+// of all earlier steps. Second, a disk error or failed assertion stops the node. After a failed write, the
+// QuorumStateMachine's state no longer matches the disk, and the node could acknowledge records or votes that it has
+// not stored.
 
 import { assert, present, unreachable } from '../../core/assert.ts';
 import { toBrokerId, toLeaderEpoch, toOffset, type BrokerId, type LeaderEpoch, type Offset } from '../../core/ids.ts';
