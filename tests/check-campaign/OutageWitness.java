@@ -24,7 +24,7 @@ public class OutageWitness {
   public static void main(String[] args) throws Exception {
     bootstrap = args[0];
     Set<String> down = args[1].isEmpty() ? Set.of() : Set.of(args[1].split(","));
-    if (isQuorumLost(down)) report("quorumLost", "-");
+    boolean seemsLost = isQuorumLost(down);
     ExecutorService threads = Executors.newCachedThreadPool();
     List<Callable<Void>> tests = new ArrayList<>();
     for (String entry : args[2].split(",")) {
@@ -41,6 +41,8 @@ public class OutageWitness {
       tests.add(() -> check("cannotCommit", parts[0], () -> joinAndCommit(parts[0], parts[1], parts[2].split("\\+"))));
     }
     for (Future<Void> test : threads.invokeAll(tests)) test.get();
+    // An overloaded machine can delay every response for a while, so the loss of the quorum is confirmed afterwards.
+    if (seemsLost && isQuorumLost(down)) report("quorumLost", "-");
     report("done", "-");
     System.exit(0);
   }
@@ -69,8 +71,8 @@ public class OutageWitness {
   /** Waits until the brokers are fenced, or until the quorum has not been described for a long time. */
   static boolean isQuorumLost(Set<String> down) throws Exception {
     long describedNs = System.nanoTime();
-    while (System.nanoTime() - describedNs < 2 * PATIENCE.toNanos()) {
-      Admin admin = Admin.create(settings("default.api.timeout.ms", 5000, "request.timeout.ms", 5000));
+    while (System.nanoTime() - describedNs < PATIENCE.toNanos()) {
+      Admin admin = Admin.create(settings("default.api.timeout.ms", PATIENCE_MS, "request.timeout.ms", 10_000));
       try {
         admin.describeMetadataQuorum().quorumInfo().get();
         describedNs = System.nanoTime();

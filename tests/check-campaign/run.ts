@@ -99,6 +99,12 @@ async function main(jars: string, chosen: readonly Outage[]): Promise<boolean> {
   const directory = mkdtempSync(join(tmpdir(), 'check-campaign-'));
   const source = join(findProjectRoot(), 'tests/check-campaign/OutageWitness.java');
   const classPath = `${jars}/*:${directory}`;
+  // Exiting on a signal runs the exit handlers, which kill the JVMs. The last handler removes their files.
+  const exitOnSignal = (): void => {
+    process.on('exit', () => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }));
+    process.exit(130);
+  };
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, exitOnSignal);
   let kafka: WeakCluster | null = null;
   try {
     await runCommand('javac', ['-cp', `${jars}/*`, '-d', directory, source]);

@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { alterPartitionReassignmentsApi } from '../../main/wire/protocol/messages/alter-partition-reassignments.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { findFreePorts } from '../benchmarks/clusters/cluster.ts';
 import { KafkaNode, spawnJava, writeProperties, type BrokerProperties } from '../compatibility/kafka-opens/nodes.ts';
@@ -34,9 +35,11 @@ const topics: Readonly<Record<string, WeakTopic>> = {
   __transaction_state: { replicas: '325 41', configs: { 'cleanup.policy': 'compact', 'min.insync.replicas': '2' } },
 };
 
-export const partitionCounts = new Map(
-  Object.entries(topics).map(([name, { replicas }]) => [name, replicas.split(' ').length]),
-);
+function placementOf(topic: string): number[][] {
+  return topics[topic]?.replicas.split(' ').map((digits) => digits.split('').map(Number)) ?? [];
+}
+
+export const partitionCounts = new Map(Object.keys(topics).map((name) => [name, placementOf(name).length]));
 
 /** The ids of `group-0` to `group-4` hash to five different partitions of `__consumer_offsets`. */
 export const groups = [
@@ -71,7 +74,7 @@ export class WeakCluster {
   static async start(jars: string, directory: string): Promise<WeakCluster> {
     const cluster = new WeakCluster(jars, directory, await findFreePorts(2 * brokerIds.length));
     try {
-      for (const id of brokerIds) await cluster.#format(id);
+      await Promise.all(brokerIds.map((id) => cluster.#format(id)));
       await cluster.restore();
       await cluster.#createTopics();
       await cluster.restore();
@@ -110,8 +113,10 @@ export class WeakCluster {
       for (const address of wire.addresses) {
         const metadata = await wire.metadata(null, address);
         if (metadata.brokers.length < brokerIds.length) throw new Error(`${address} does not list all brokers`);
-        const behind = metadata.topics.find(({ partitions }) =>
-          partitions.some(({ replicaNodes, isrNodes }) => isrNodes.length < replicaNodes.length),
+        const behind = metadata.topics.find(({ name, partitions }) =>
+          partitions.some(
+            ({ partitionIndex, isrNodes }) => isrNodes.length !== placementOf(name ?? '')[partitionIndex]?.length,
+          ),
         );
         if (behind !== undefined) throw new Error(`${behind.name} is not in sync`);
       }
@@ -119,19 +124,33 @@ export class WeakCluster {
     await retry('all replicas in sync', requireInSync, readyTimeoutMs);
   }
 
+  /** Kafka creates a topic only with equally many replicas in each partition, so a reassignment adds the others. */
   async #createTopics(): Promise<void> {
-    const wanted = Object.entries(topics).map(([name, { replicas, configs = {} }]) => ({
+    const wire = new RetryingClient(this.bootstrap);
+    const timeoutMs = 60_000;
+    const wanted = Object.entries(topics).map(([name, { configs = {} }]) => {
+      const fewest = Math.min(...placementOf(name).map(({ length }) => length));
+      return {
+        name,
+        numPartitions: -1,
+        replicationFactor: -1,
+        assignments: placementOf(name).map((ids, partitionIndex) => ({
+          partitionIndex,
+          brokerIds: ids.slice(0, fewest),
+        })),
+        configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
+      };
+    });
+    const created = await wire.askAny(createTopicsApi, 7, { topics: wanted, timeoutMs });
+    for (const { name, errorCode } of created.topics) throwOnError(`CreateTopics ${name}`, errorCode);
+    const moves = Object.keys(topics).map((name) => ({
       name,
-      numPartitions: -1,
-      replicationFactor: -1,
-      assignments: replicas
-        .split(' ')
-        .map((digits, partitionIndex) => ({ partitionIndex, brokerIds: digits.split('').map(Number) })),
-      configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
+      partitions: placementOf(name).map((replicas, partitionIndex) => ({ partitionIndex, replicas })),
     }));
-    const body = { topics: wanted, timeoutMs: 60_000 };
-    const response = await new RetryingClient(this.bootstrap).askAny(createTopicsApi, 7, body);
-    for (const { name, errorCode } of response.topics) throwOnError(`CreateTopics ${name}`, errorCode);
+    const moved = await wire.askAny(alterPartitionReassignmentsApi, 0, { topics: moves, timeoutMs });
+    for (const { errorCode } of [moved, ...moved.responses.flatMap(({ partitions }) => partitions)]) {
+      throwOnError('AlterPartitionReassignments', errorCode);
+    }
   }
 
   async #format(id: number): Promise<void> {
