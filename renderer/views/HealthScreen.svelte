@@ -8,6 +8,7 @@
   import NotCheckedTab from '../features/health/NotCheckedTab.svelte';
   import { readTargets } from '../features/health/what-if-address.ts';
   import WhatIfTab from '../features/health/WhatIfTab.svelte';
+  import RehearsalPage from '../features/rehearsal/RehearsalPage.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { RequestState } from '../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../text/date-time.ts';
@@ -62,57 +63,62 @@
   }
 </script>
 
-<main aria-busy={shown.value === null && shown.refusal === null}>
-  <PageHead title="Health">
-    {#snippet facts()}
-      {#if report !== null}<span>{countFindings(report.findings)}</span>{/if}
-      {#if readWallMs !== undefined}<span>read at {formatDateTimeSeconds(readWallMs)}</span>{/if}
-    {/snippet}
-    {#snippet actions()}
-      <Button
-        size="small"
-        tip="One HTML file that opens without Highwater"
-        disabled={report === null || saving.loading}
-        onclick={() => void saving.load(saveReport())}>Save report</Button
-      >
-      <Button size="small" disabled={health.check.loading} onclick={checkAgain}>
-        {health.check.loading ? 'Checking…' : 'Check again'}
-      </Button>
-    {/snippet}
-  </PageHead>
-  {#if saving.refusal !== null}<RefusalBox refusal={saving.refusal} />{/if}
-  <Tabs
-    label="Views of the cluster’s health"
-    current={tab}
-    onchange={(id) => router.setQuery({ tab: id === 'findings' ? null : id, without: null, list: null, q: null })}
-    tabs={[
-      { id: 'findings', label: 'Findings', count: report?.findings.length },
-      { id: 'what-if', label: 'What if' },
-      { id: 'not-checked', label: 'Not checked', count: report?.notChecked.length },
-    ]}
-  >
-    {#snippet actions()}
-      <span class="outdated truncate" role="status">
-        {#if isOutdated}
-          The cluster has changed since it was read. {tab === 'what-if'
-            ? 'Reading it again…'
-            : 'Check again to update the findings.'}
-        {/if}
-      </span>
-    {/snippet}
-    {#if shown.refusal !== null}
-      <div class="refusal"><RefusalBox refusal={shown.refusal} onretry={checkAgain} /></div>
-    {:else if tab === 'what-if' && shape !== null}
-      <WhatIfTab {shape} />
-    {:else if tab === 'what-if' || report === null}
-      <EmptyState title="Reading the cluster…">The check only reads. It changes nothing in the cluster.</EmptyState>
-    {:else if tab === 'not-checked'}
-      <NotCheckedTab {report} />
-    {:else}
-      <FindingsTab {report} />
-    {/if}
-  </Tabs>
-</main>
+{#if router.route.path[0] === 'rehearsal'}
+  <main><RehearsalPage /></main>
+{:else}
+  <main aria-busy={shown.value === null && shown.refusal === null}>
+    <PageHead title="Health">
+      {#snippet facts()}
+        {#if report !== null}<span>{countFindings(report.findings)}</span>{/if}
+        {#if readWallMs !== undefined}<span>read at {formatDateTimeSeconds(readWallMs)}</span>{/if}
+      {/snippet}
+      {#snippet actions()}
+        <Button size="small" look="quiet" onclick={() => router.go('health', ['rehearsal'])}>Last rehearsal</Button>
+        <Button
+          size="small"
+          tip="One HTML file that opens without Highwater"
+          disabled={report === null || saving.loading}
+          onclick={() => void saving.load(saveReport())}>Save report</Button
+        >
+        <Button size="small" disabled={health.check.loading} onclick={checkAgain}>
+          {health.check.loading ? 'Checking…' : 'Check again'}
+        </Button>
+      {/snippet}
+    </PageHead>
+    {#if saving.refusal !== null}<RefusalBox refusal={saving.refusal} />{/if}
+    <Tabs
+      label="Views of the cluster’s health"
+      current={tab}
+      onchange={(id) => router.setQuery({ tab: id === 'findings' ? null : id, without: null, list: null, q: null })}
+      tabs={[
+        { id: 'findings', label: 'Findings', count: report?.findings.length },
+        { id: 'what-if', label: 'What if' },
+        { id: 'not-checked', label: 'Not checked', count: report?.notChecked.length },
+      ]}
+    >
+      {#snippet actions()}
+        <span class="outdated truncate" role="status">
+          {#if isOutdated}
+            The cluster has changed since it was read. {tab === 'what-if'
+              ? 'Reading it again…'
+              : 'Check again to update the findings.'}
+          {/if}
+        </span>
+      {/snippet}
+      {#if shown.refusal !== null}
+        <div class="refusal"><RefusalBox refusal={shown.refusal} onretry={checkAgain} /></div>
+      {:else if tab === 'what-if' && shape !== null}
+        <WhatIfTab {shape} />
+      {:else if tab === 'what-if' || report === null}
+        <EmptyState title="Reading the cluster…">The check only reads. It changes nothing in the cluster.</EmptyState>
+      {:else if tab === 'not-checked'}
+        <NotCheckedTab {report} />
+      {:else}
+        <FindingsTab {report} />
+      {/if}
+    </Tabs>
+  </main>
+{/if}
 
 <style>
   .outdated {

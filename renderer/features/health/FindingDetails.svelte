@@ -2,11 +2,13 @@
 <script lang="ts">
   import { checkNames, type Finding } from '../../../main/contract/findings.ts';
   import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { whyNotRehearsable } from '../../../main/contract/rehearsal-views.ts';
   import { targetName } from '../../../main/rehearsal/timeline/check-words.ts';
   import { getPage } from '../../state/context.ts';
   import { formatList } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
+  import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import FindingFix from './FindingFix.svelte';
   import { levelStyles } from './health-styles.ts';
   import { findingSubjects } from './subjects.ts';
@@ -41,7 +43,10 @@
         >
           Show what stops without {formatList(targets.map(targetName))}
         </Button>
+        <RehearseButton subject={{ findingId: finding.id }} />
       </div>
+    {:else}
+      <p class="not-rehearsable">{whyNotRehearsable(finding)}</p>
     {/if}
     <FindingFix {finding} />
   </div>
@@ -82,6 +87,11 @@
   .outage-actions {
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     gap: 8px;
+  }
+  .not-rehearsable {
+    font-size: var(--size-table);
+    color: var(--text-2);
   }
 </style>

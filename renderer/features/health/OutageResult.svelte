@@ -2,13 +2,14 @@
 <script lang="ts">
   import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
   import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';
-  import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
+  import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';
   import { predictOutage } from '../../../main/contract/outage/predict-outage.ts';
   import { describePrediction, targetName } from '../../../main/rehearsal/timeline/check-words.ts';
   import { formatCount, formatList } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
+  import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import { outageSubjects } from './subjects.ts';
   import SubjectTable from './SubjectTable.svelte';
 
@@ -46,6 +47,7 @@
 <section aria-label="Prediction">
   <PanelHead title="Without {formatList(targets.map(targetName))}">
     {#snippet actions()}
+      <RehearseButton subject={{ without: targets.map(formatOutageTarget) }} />
       <Button size="small" onclick={onclear}>Clear</Button>
     {/snippet}
   </PanelHead>

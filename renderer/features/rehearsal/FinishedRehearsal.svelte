@@ -1,0 +1,47 @@
+<!-- One finished run of a rehearsal: its verdict, the comparison with the prediction, the replay and the steps. -->
+<script lang="ts">
+  import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
+  import RunCharts from '../drills/RunCharts.svelte';
+  import StepList from '../drills/StepList.svelte';
+  import VerdictHead from '../drills/VerdictHead.svelte';
+  import Replay from '../stage/Replay.svelte';
+  import OutcomeTable from './OutcomeTable.svelte';
+
+  const { run }: { run: DrillRunRecord } = $props();
+
+  let soughtMs = $state<number | null>(null);
+  /** The replay opens at the measurement, which is the last step, so that the stage shows the observed state. */
+  const atMs = $derived(soughtMs ?? Math.round(run.steps.at(-1)?.endMs ?? 0));
+  const onseek = (ms: number): void => void (soughtMs = Math.max(0, Math.round(ms)));
+</script>
+
+<div class="run" data-testid="rehearsal">
+  {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}
+  {#if run.verdict?.rehearsal}<OutcomeTable result={run.verdict.rehearsal} />{/if}
+  <Replay {run} {atMs} {onseek} />
+  <RunCharts
+    samples={run.samples}
+    gaps={run.verdict?.gaps ?? null}
+    shows={(kind) => kind === 'writes' || kind === 'reads'}
+    toMs={run.elapsedMs}
+    {atMs}
+    {onseek}
+  />
+  <h2>Steps</h2>
+  <StepList steps={run.steps} {onseek} />
+</div>
+
+<style>
+  .run {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    background: var(--surface-1);
+  }
+  h2 {
+    padding: 10px 16px 0;
+    font-size: var(--size-table);
+    line-height: 20px;
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,92 @@
+<!-- A rehearsal's prediction beside what was observed on the clone, with every disagreement. -->
+<script lang="ts">
+  import type { RehearsalResult } from '../../../main/contract/rehearsal-result.ts';
+  import {
+    buildComparisonRows,
+    carryOverText,
+    describeNotes,
+    describeScope,
+  } from '../../../main/rehearsal/timeline/rehearsal-words.ts';
+
+  const { result }: { result: RehearsalResult } = $props();
+  const notes = $derived(describeNotes(result));
+</script>
+
+<section aria-label="Prediction and observation">
+  <table>
+    <thead>
+      <tr><td></td><th scope="col">Predicted</th><th scope="col">Observed on the clone</th></tr>
+    </thead>
+    <tbody>
+      {#each buildComparisonRows(result) as row (row.label)}
+        <tr>
+          <th scope="row">{row.label}</th>
+          <td>{row.predicted}</td>
+          <td>
+            {row.observed}
+            {#if row.responses !== ''}<p class="soft">{row.responses}</p>{/if}
+            {#each row.differences as difference (difference)}<p class="differs">{difference}</p>{/each}
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  <p class="soft">{describeScope(result)} {carryOverText}</p>
+  {#each result.appliedFixes as fix (fix)}<p><strong>Applied to the clone:</strong> {fix}</p>{/each}
+  {#if notes.length > 0}
+    <details open={result.differences.length > 0}>
+      <summary>Differences from the source ({notes.length})</summary>
+      <ul>
+        {#each notes as note (note)}<li>{note}</li>{/each}
+      </ul>
+    </details>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: 8px;
+    padding: 8px 16px 12px;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--size-table);
+    line-height: 16px;
+  }
+  table {
+    width: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    padding: 5px 16px 5px 0;
+    text-align: left;
+    vertical-align: top;
+    overflow-wrap: anywhere;
+    border-bottom: 1px solid var(--line);
+  }
+  th {
+    font-weight: 500;
+  }
+  thead th {
+    font-size: var(--size-caption);
+    color: var(--text-2);
+  }
+  thead td {
+    width: 140px;
+  }
+  .soft {
+    color: var(--text-2);
+  }
+  .differs {
+    font-weight: 600;
+    color: var(--lost-text);
+  }
+  summary {
+    cursor: pointer;
+  }
+  ul {
+    margin: 4px 0 0;
+    padding-left: 20px;
+  }
+</style>

@@ -1,0 +1,153 @@
+<!-- The latest rehearsal of the cluster: the drill while it runs, and then its runs without and with the fix. -->
+<script lang="ts">
+  import Square from '@lucide/svelte/icons/square';
+  import { onMount, untrack } from 'svelte';
+  import type { RehearsalProgress, RehearsalView } from '../../../main/contract/rehearsal-views.ts';
+  import { buildClusterModel } from '../../state/cluster-model.ts';
+  import { getPage } from '../../state/context.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import PageHead from '../../ui/PageHead.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import Segmented from '../../ui/Segmented.svelte';
+  import { saveFile } from '../../ui/save-file.ts';
+  import { runStateLabels } from '../drills/drill-words.ts';
+  import StepList from '../drills/StepList.svelte';
+  import DrillStage from '../stage/DrillStage.svelte';
+  import FinishedRehearsal from './FinishedRehearsal.svelte';
+
+  const { cluster, router } = getPage();
+  const runChoices = [
+    { value: 'original', label: 'As it is' },
+    { value: 'fixed', label: 'With the fix' },
+  ] as const;
+
+  const loaded = new RequestState<RehearsalView | null>();
+  const action = new RequestState<unknown>();
+  /** The latest update of a running rehearsal. It is cleared once the finished runs have been loaded. */
+  let pushed = $state.raw<RehearsalProgress | null>(null);
+  let wanted = $state<'original' | 'fixed'>('fixed');
+
+  const view = $derived(loaded.value);
+  const live = $derived(pushed ?? (view?.progress.isOver === false ? view.progress : null));
+  const shown = $derived(view?.fixed && (wanted === 'fixed' || view.original === null) ? 'fixed' : 'original');
+  const run = $derived(live === null ? (view?.[shown] ?? null) : null);
+  const fixes = $derived(view?.original?.verdict?.rehearsal?.availableFixes ?? []);
+  const title = $derived((live?.drill ?? run)?.title ?? 'Rehearsal');
+
+  async function load(): Promise<void> {
+    const before = pushed;
+    await loaded.load(cluster.bridge.request('rehearsal.get', {}));
+    if (pushed === before) pushed = null;
+  }
+
+  onMount(() =>
+    cluster.bridge.subscribe('rehearsal.progress', (progress) => {
+      if (progress.isOver) void load();
+      else pushed = progress;
+    }),
+  );
+  // A rehearsal may end while the page is disconnected, so the result is requested after every reconnection.
+  $effect(() => {
+    if (cluster.connection.phase === 'connected') untrack(() => void load());
+  });
+
+  function start(appliesFix: boolean): void {
+    if (view === null) return;
+    wanted = 'fixed';
+    void action.load(cluster.bridge.request('rehearsal.start', { subject: view.progress.subject, appliesFix }));
+  }
+
+  async function saveReport(): Promise<void> {
+    const { fileName, text } = await cluster.bridge.request('rehearsal.report', { run: shown });
+    saveFile(fileName, 'text/html', text);
+  }
+</script>
+
+<PageHead {title} crumbs={[{ label: 'Health', href: router.href('health') }]}>
+  {#snippet facts()}
+    {#if live?.drill}
+      <span>{runStateLabels[live.drill.state]}</span><span>{(live.drill.elapsedMs / 1000).toFixed(1)} s</span>
+    {:else if run}<span>Rehearsed on a clone</span>{/if}
+  {/snippet}
+  {#snippet actions()}
+    {#if live}
+      <Button
+        look="danger"
+        disabled={action.loading}
+        onclick={() => void action.load(cluster.bridge.request('rehearsal.cancel', {}))}
+        ><Square size={12} /> Cancel</Button
+      >
+    {:else if view}
+      {#if view.original && view.fixed}
+        <Segmented label="Run" choices={runChoices} value={shown} onchange={(value) => (wanted = value)} />
+      {/if}
+      {#if run}
+        <Button tip="One HTML file that opens without Highwater" onclick={() => void action.load(saveReport())}
+          >Report</Button
+        >
+      {/if}
+      <Button onclick={() => start(false)}>Run again</Button>
+      {#if view.original && !view.fixed}
+        <Button
+          look="primary"
+          disabled={fixes.length === 0}
+          tip={fixes.length === 0
+            ? 'No suggested fix for this outage can be applied automatically.'
+            : `Changes only the clone. ${fixes.join(' ')}`}
+          onclick={() => start(true)}>Rehearse with the fix</Button
+        >
+      {/if}
+    {/if}
+  {/snippet}
+</PageHead>
+
+{#if loaded.refusal}<RefusalBox refusal={loaded.refusal} onretry={load} />{/if}
+{#if action.refusal}<RefusalBox refusal={action.refusal} />{/if}
+{#if live === null && view?.problem && view.problem.code !== 'CANCELLED'}<RefusalBox refusal={view.problem} />{/if}
+{#if live?.drill?.ownCluster}
+  <div class="live">
+    <div class="steps"><StepList steps={live.drill.steps} /></div>
+    <!-- A scrollable region must be focusable by keyboard. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="stage" tabindex="0" role="region" aria-label="The clone">
+      <p>This runs on a temporary clone, which is removed afterwards. Your cluster is not changed.</p>
+      <DrillStage run={live.drill} cluster={buildClusterModel(live.drill.ownCluster)} ageMs={0} />
+    </div>
+  </div>
+{:else if live}
+  <EmptyState title={live.activity}>The clone is temporary. Your cluster is only read.</EmptyState>
+{:else if run}
+  {#key run.runId}<FinishedRehearsal {run} />{/key}
+{:else if view?.problem?.code === 'CANCELLED'}
+  <EmptyState title="The rehearsal was cancelled">Its clone has been removed.</EmptyState>
+{:else if view === null && !loaded.loading && loaded.refusal === null}
+  <EmptyState title="No rehearsal yet">
+    Choose Rehearse on a finding or a what-if of the <a href={router.href('health')}>Health screen</a>.
+  </EmptyState>
+{/if}
+
+<style>
+  .live {
+    display: grid;
+    grid-template-columns: clamp(240px, 21vw, 340px) minmax(0, 1fr);
+    flex: 1;
+    min-height: 0;
+    background: var(--surface-1);
+  }
+  .steps {
+    overflow: auto;
+    border-right: 1px solid var(--line);
+    padding-top: 8px;
+  }
+  .stage {
+    overflow: auto;
+  }
+  p {
+    padding: 8px 16px;
+    font-size: var(--size-table);
+    line-height: 16px;
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,34 @@
+<!-- Starts a rehearsal of a finding or a what-if, and opens its page. -->
+<script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
+  import type { RehearsalSubject } from '../../../main/contract/rehearsal-views.ts';
+  import { getPage } from '../../state/context.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+
+  const { subject }: { subject: RehearsalSubject } = $props();
+  const { cluster, notices, router } = getPage();
+  const started = new RequestState<null>();
+
+  async function start(): Promise<void> {
+    await started.load(cluster.bridge.request('rehearsal.start', { subject, appliesFix: false }));
+    const show = (): void => router.go('health', ['rehearsal']);
+    if (started.refusal === null) show();
+    else if (started.refusal.code !== 'REHEARSAL_RUNNING')
+      notices.refused('The rehearsal did not start', started.refusal);
+    else
+      notices.warn(
+        'Another rehearsal is running',
+        'Wait until it ends, or cancel it.',
+        { label: 'Show', run: show },
+        'rehearsal',
+      );
+  }
+</script>
+
+<Button
+  size="small"
+  tip="Builds a temporary local clone, stops the brokers there and measures what stops. This cluster is only read."
+  disabled={started.loading}
+  onclick={() => void start()}><Play size={12} /> Rehearse</Button
+>
