@@ -47,7 +47,7 @@ async function start() {
       const address = /http:\/\/\S+/.exec(output)?.[0];
       if (address !== undefined) resolve(new URL(address));
     });
-    child.on('exit', () => reject(new Error('the engine ended before it had an address')));
+    child.on('exit', () => reject(new Error('the engine exited before it reported its address')));
   });
 }
 
@@ -99,7 +99,7 @@ async function restart() {
   restarting = true;
   while (hasChanged) {
     hasChanged = false;
-    console.log('The engine has changed: starting it again …');
+    console.log('The engine’s source has changed. Restarting …');
     await stop();
     try {
       const { search } = await start();

@@ -93,7 +93,10 @@ function install(script, onProgress) {
     child.on('close', (code) => {
       if (code === 0) return resolve({ reason: null, isFinal: false });
       const isFinal = !hasBegun || /checksum/i.test(errors);
-      resolve({ reason: unreachable ?? (isFinal ? lastErrorMessage(errors) : 'the connection broke off'), isFinal });
+      resolve({
+        reason: unreachable ?? (isFinal ? lastErrorMessage(errors) : 'the connection was interrupted'),
+        isFinal,
+      });
     });
   });
 }

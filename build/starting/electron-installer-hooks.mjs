@@ -18,7 +18,7 @@ globalThis.fetch = async (url, options) => {
   };
   const { host } = new URL(url);
   try {
-    restartIdleTimer(`${host} does not answer`);
+    restartIdleTimer(`${host} does not respond`);
     const response = await plainFetch(url, { ...options, signal: abort.signal });
     if (!response.ok) throw new Error(`${host} answered ${response.status} ${response.statusText}`.trim());
     const total = Number(response.headers.get('content-length') ?? 0);

@@ -61,8 +61,8 @@ export function installDependenciesIfNeeded(root, { isQuiet = false } = {}) {
   if (result.status === 0) return;
   console.error(`\nnpm ${command[0]} failed; see its messages above.`);
   if (isUpdate) {
-    console.error('This version of Highwater needs other packages than those installed, which are as they were.');
-    console.error('Run the same command again with a network, or go back to the version that ran.');
+    console.error('This version of Highwater needs different packages. The installed packages were left unchanged.');
+    console.error('Run the command again when you are online, or check out the previous version.');
   }
   process.exit(result.status ?? 1);
 }

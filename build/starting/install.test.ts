@@ -81,7 +81,7 @@ test('a failed offline update keeps the installed packages and prints a message 
     },
   });
   expect(status).not.toBe(0);
-  expect(stderr).toContain('which are as they were');
+  expect(stderr).toContain('were left unchanged');
   expect(JSON.parse(readFileSync(join(root, 'node_modules/a/package.json'), 'utf8'))).toMatchObject({
     version: '1.2.2',
   });

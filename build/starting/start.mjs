@@ -73,7 +73,7 @@ async function openDesktop() {
   const ended = await run(findElectronBinary(), [root, ...args], environment);
   const isBroken = ended.signal !== null || ended.code >= 126;
   if (!isBroken || isEnding || performance.now() - beganMs > startupFailureWindowMs) return ended;
-  console.error('Opening the browser: Electron ended at once; its messages above say why.');
+  console.error('Opening the browser: Electron exited immediately; see its messages above.');
   return openBrowser();
 }
 

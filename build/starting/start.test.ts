@@ -120,7 +120,7 @@ test('an interrupted download opens the browser and is retried by the next start
     response.writeHead(200, { 'content-length': bytes.length });
     response.write(bytes.subarray(0, bytes.length / 2), () => response.destroy());
   };
-  expect(await start()).toMatch(/could not be downloaded \(the connection broke off\)[^]*browser: /);
+  expect(await start()).toMatch(/could not be downloaded \(the connection was interrupted\)[^]*browser: /);
   respond = (response, bytes) => response.writeHead(200).end(bytes);
   expect(await start()).toContain('desktop app: --no-sandbox');
   expect(requests).toHaveLength(2);
@@ -129,7 +129,7 @@ test('an interrupted download opens the browser and is retried by the next start
 test('the browser opens if the download server is unresponsive or unreachable', async () => {
   respond = () => undefined;
   const impatient = { HIGHWATER_DOWNLOAD_PATIENCE_MS: '300' };
-  expect(await start([], impatient)).toMatch(/\(127\.0\.0\.1:\d+ does not answer\)[^]*browser: /);
+  expect(await start([], impatient)).toMatch(/\(127\.0\.0\.1:\d+ does not respond\)[^]*browser: /);
   rmSync(join(root, 'node_modules/.cache'), { recursive: true });
   const { port } = server.address() as AddressInfo;
   server.closeAllConnections();
@@ -167,5 +167,5 @@ test('falls back to the browser if requested, if there is no display, or if Elec
   expect(await start([], { DISPLAY: '', WAYLAND_DISPLAY: '' })).toContain('Opening the browser: no display was found.');
   expect(requests).toHaveLength(0);
   prepareCheckout('#!/bin/sh\necho "no sandbox" >&2\nkill -ABRT $$\n');
-  expect(await start()).toMatch(/no sandbox\nOpening the browser: Electron ended at once[^]*browser: /);
+  expect(await start()).toMatch(/no sandbox\nOpening the browser: Electron exited immediately[^]*browser: /);
 });

@@ -100,7 +100,7 @@ const ms = (
 export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> } = {
   cut: {
     on: 'link',
-    does: 'bytes wait, new connections time out; once healed, the bytes that TCP still holds go on in order',
+    does: 'traffic stalls and new connections time out; once healed, buffered data is delivered in order',
     amounts: {},
     state: () => 'cut',
     step: (_, { broker, others, traffic, isBothWays }) =>
@@ -109,7 +109,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   },
   flap: {
     on: 'link',
-    does: 'cut and restored alternately every N ms, cut first',
+    does: 'alternates between cut and connected every N ms, starting with cut',
     // The flap interval has a lower limit, because shorter intervals would be indistinguishable from timer jitter.
     amounts: { everyMs: ms('ms', 'every', 'the interval of a flapping link', { least: 10 }) },
     state: ({ everyMs }) => `flaps every ${everyMs} ms`,
@@ -148,7 +148,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   },
   bandwidth: {
     on: 'link',
-    does: 'one limit for all connections of the link together',
+    does: 'one bandwidth limit, shared by all connections on the link',
     amounts: { bytesPerSecond: bytes('bytes-per-second', 'bytesPerSecond', 'the bandwidth in bytes per second', 1) },
     state: ({ bytesPerSecond }) => `limited to ${bytesText(bytesPerSecond)}/s`,
     step: ({ bytesPerSecond }, { traffic }) => `Limit ${traffic} to ${bytesPerSecond} bytes/s`,
@@ -156,7 +156,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   },
   hold: {
     on: 'message',
-    does: 'holds the next such message until it is released (`heal`), dropped (`drop`) or N ms have passed',
+    does: 'holds the next matching message until it is released (`heal`), dropped (`drop`) or N ms have passed',
     amounts: {
       api: { form: 'text', placeholder: 'NAME', option: 'api', setting: 'api' },
       clientId: { form: 'text', placeholder: 'ID', option: 'client', setting: 'client', otherwise: null },
@@ -171,7 +171,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
     },
     state: () => 'held',
     step: ({ api, message, forMs }, { broker, others }) =>
-      `Hold ${message === 'answer' ? 'the answer to ' : ''}the next ${api} from ${others} to ${broker} for up to ${formatFaultDuration(forMs)}`,
+      `Hold ${message === 'answer' ? 'the response to ' : ''}the next ${api} from ${others} to ${broker} for up to ${formatFaultDuration(forMs)}`,
   },
   error: {
     on: 'requests',
@@ -198,11 +198,11 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
   },
   'disk-full': {
     on: 'disk',
-    does: 'files stop growing after N more bytes; the last write is cut',
+    does: 'files stop growing after N more bytes; the last write is truncated',
     amounts: { freeBytes: { ...bytes('free-bytes', 'freeBytes', 'the free bytes', 0), otherwise: 0 } },
     state: ({ freeBytes }) => `disk full${freeBytes > 0 ? ` after ${bytesText(freeBytes)} more` : ''}`,
     step: ({ freeBytes }, { broker }) =>
-      `Fill the disk of ${broker}${freeBytes > 0 ? `: ${bytesText(freeBytes)} still fit` : ''}`,
+      `Fill the disk of ${broker}${freeBytes > 0 ? `: ${bytesText(freeBytes)} left` : ''}`,
   },
   'slow-disk': {
     on: 'disk',
@@ -236,7 +236,7 @@ export const faultKinds: { readonly [K in FaultKind]: FaultKindRow<FaultOf<K>> }
     },
     state: ({ operations, path }) => `I/O errors on ${operations.join(', ')}${path === null ? '' : ` of …${path}…`}`,
     step: ({ operations, path }, { broker }) =>
-      `Let every ${operations.join(' and ')} fail on the disk of ${broker}${path === null ? '' : ` where the path has "${path}"`}`,
+      `Fail every ${operations.join(' and ')} on the disk of ${broker}${path === null ? '' : ` where the path contains "${path}"`}`,
   },
   'clock-skew': {
     on: 'clock',

@@ -35,7 +35,7 @@ export function describeHeldMessage(fault: MessageHold, { from, clientId, subjec
 
 function messageText({ api, message, brokerId }: MessageHold, sender: string): string {
   const requestText = `${api} from ${sender} to broker ${brokerId}`;
-  return message === 'request' ? requestText : `answer to ${requestText}`;
+  return message === 'request' ? requestText : `response to ${requestText}`;
 }
 
 /** Describes a fault's target, such as `broker 1 ↔ clients`. */

@@ -8,16 +8,16 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'compression.lz4.level':
     'Compression level when the broker compresses with lz4: a higher level is smaller and slower.',
   'compression.type':
-    'How records are compressed on the disk. producer: as the producer sent them, which costs the broker nothing. With any other value the broker compresses again what arrives differently.',
+    'How records are compressed on the disk. producer: as the producer sent them, which costs the broker nothing. With any other value the broker recompresses batches that arrive with another codec.',
   'compression.zstd.level':
     'Compression level when the broker compresses with zstd: a higher level is smaller and slower.',
   'delete.retention.ms':
     'How long a compacted topic keeps tombstones, the markers of deleted keys. A consumer that takes longer to read the whole topic can miss a deletion.',
   'file.delete.delay.ms': 'How long the files of a removed segment stay on the disk.',
   'flush.messages':
-    'After how many records the log is synced to the disk. Kafka relies on replicas for safety; a small number makes writes slow.',
+    'The number of records after which the log is synced to the disk. Kafka relies on replicas for safety; a small number makes writes slow.',
   'flush.ms':
-    'After how long records are synced to the disk. Kafka relies on replicas for safety; a short time makes writes slow.',
+    'The time after which records are synced to the disk. Kafka relies on replicas for safety; a short time makes writes slow.',
   'follower.replication.throttled.replicas':
     'Replicas whose copying is limited to follower.replication.throttled.rate of their broker: partition:broker pairs, or * for all.',
   'index.interval.bytes':
@@ -37,9 +37,9 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'message.timestamp.before.max.ms':
     'How far a record’s timestamp may be behind the broker’s clock. Records beyond that are refused.',
   'message.timestamp.type':
-    'Which time records have: CreateTime is set by the producer, LogAppendTime by the broker when it writes them.',
+    'The kind of timestamp that records have: CreateTime is set by the producer, LogAppendTime by the broker when it writes them.',
   'min.cleanable.dirty.ratio':
-    'Which share of a compacted log must be new before the next compaction starts. A smaller value saves disk and costs work.',
+    'The fraction of a compacted log that must be uncompacted before the next compaction starts. A smaller value saves disk space but compacts more often.',
   'min.compaction.lag.ms':
     'How long a record is protected from compaction, so that consumers that keep up see every value.',
   'min.insync.replicas':
@@ -55,9 +55,8 @@ export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'segment.bytes':
     'How large a segment becomes before the next one begins. Only finished segments are deleted or compacted.',
   'segment.index.bytes': 'How large a segment’s index may become. A new segment starts when it is full.',
-  'segment.jitter.ms':
-    'The most by which a segment ends earlier than segment.ms, at random, so that not all partitions roll at once.',
-  'segment.ms': 'After how long a segment ends even if it is not full, so that old records can be deleted.',
+  'segment.jitter.ms': 'The maximum random jitter subtracted from segment.ms, so that not all partitions roll at once.',
+  'segment.ms': 'The time after which a segment is rolled even if it is not full, so that old records can be deleted.',
   'unclean.leader.election.enable':
     'Allow a replica that was not in sync to become leader when no other is left. The partition becomes available again, and acknowledged records are lost.',
 };
@@ -72,7 +71,7 @@ export const groupSettingDescriptions: Readonly<Record<string, string>> = {
   'share.assignment.interval.ms': 'The shortest time between two assignments of a share group.',
   'share.auto.offset.reset':
     'Where a share group starts to read a new partition: earliest, latest, or by_duration with a time span.',
-  'share.delivery.count.limit': 'How often a record is delivered before it is given up as not processable.',
+  'share.delivery.count.limit': 'How many times a record is delivered before it is archived as unprocessable.',
   'share.heartbeat.interval.ms': 'How often members of a share group send heartbeats.',
   'share.isolation.level': 'Whether a share group sees only committed transactional records (read_committed) or all.',
   'share.partition.max.record.locks': 'How many records of a partition the members of a share group may hold at once.',

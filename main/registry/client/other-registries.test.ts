@@ -57,7 +57,9 @@ test('Apicurio: tolerates the missing /schemas endpoint, error code 0, and NONE 
   expect(row).not.toHaveProperty('level');
   const { conflict } = await handlers['schemas.check'](sent);
   expect(conflict?.reasons.join()).toContain('field "note" has no default');
-  await expect(handlers['schemas.setLevel']({ subject: 'orders', level: null })).rejects.toThrow(/can't do this/);
+  await expect(handlers['schemas.setLevel']({ subject: 'orders', level: null })).rejects.toThrow(
+    /does not support this operation/,
+  );
 });
 
 test('Apicurio: shows a Base64 descriptor registered by Python’s serializer as .proto text', async () => {

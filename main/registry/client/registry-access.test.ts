@@ -116,14 +116,14 @@ test('the connection test names the setting to fix for each failure', async () =
     'requires a login. choose its login',
   );
   expect(await faultOf(createTestRegistryAccess(url, {}, { registryPassword: 'guessed' }))).toContain(
-    'check account and secret',
+    'check the account and the secret',
   );
   expect(await faultOf(createTestRegistryAccess(url, {}, { registryPassword: '' }))).toContain(
     'needs a user and a password',
   );
   expect(await faultOf(createTestRegistryAccess('registry:8081'))).toContain('write http://host:port');
   expect(await faultOf(createTestRegistryAccess(url.replace('://', '://eve:se%3Acret@')))).toContain(
-    'into their own fields',
+    'in their own fields',
   );
   const shop = await serve(() => ({ status: 200, body: '<html>' }));
   const both = await stepsOf(createTestRegistryAccess(`${url},${shop}`));

@@ -31,7 +31,7 @@ export async function explainUnreachable(
     return { message: `${url.host} does not speak TLS`, advice: `write http://${url.host}` };
   }
   if (/certificate required|bad certificate|unknown ca|handshake failure/i.test(message)) {
-    const advice = `give the ${server}’s certificates: a client certificate with its key, as the ${server} trusts it`;
+    const advice = `add a client certificate that the ${server} trusts, with its key, to the ${server}’s certificates`;
     return { message: `${url.host} requires a client certificate that it trusts`, advice };
   }
   switch (error instanceof NetworkError ? error.code : null) {
@@ -83,7 +83,8 @@ export function explainAccessDenied(status: number, { login, user, cloud }: Regi
   }
   if (login === 'none') return { message: 'the registry requires a login', advice: 'choose its login' };
   const advice = {
-    basic: 'check account and secret. Use the registry’s credentials: Confluent Cloud has separate API keys for it',
+    basic:
+      'check the account and the secret. Use the registry’s credentials: Confluent Cloud has separate API keys for it',
     bearer: 'check the token, and whether it has expired',
     oauth: `check the scope${cloud === undefined ? ', and for Confluent Cloud the logical cluster and the identity pool' : ', the logical cluster and the identity pool'}`,
   };
@@ -92,7 +93,7 @@ export function explainAccessDenied(status: number, { login, user, cloud }: Regi
 
 export function explainNotARegistry({ host }: URL): FailureExplanation {
   return {
-    message: `${host} answers, but not as a schema registry`,
-    advice: 'check port and path: Apicurio has /apis/ccompat/v7, Confluent’s registry no path',
+    message: `${host} responds, but not as a schema registry`,
+    advice: 'check the port and the path: Apicurio uses /apis/ccompat/v7, and Confluent’s registry has no path',
   };
 }

@@ -74,7 +74,7 @@ export class RegistryClient {
         if (method !== 'GET' && error.code === 'timeout') break;
       }
     }
-    const message = `the schema registry does not answer: ${last?.message ?? ''}`;
+    const message = `the schema registry does not respond: ${last?.message ?? ''}`;
     const advice = 'test the connection in its settings: the test names the cause';
     throw new ClusterError('REGISTRY_UNREACHABLE', message, advice, last);
   }
@@ -134,15 +134,16 @@ function parseResponseBody({ status, body }: HttpResponse, url: URL): Json {
     const isLogin = status === 401 || status === 403;
     const what = status === 200 ? 'something that is not JSON' : String(status);
     const advice = isLogin ? loginAdvice : 'check that this is the address of a schema registry';
-    throw new RemoteRegistryError(status, `${url.host} answers ${what}`, advice, true);
+    throw new RemoteRegistryError(status, `${url.host} returned ${what}`, advice, true);
   }
   if (status >= 200 && status < 300) return value;
   const errorBody = isJsonObject(value) ? value : {};
   // Use the body's `error_code` only if it is consistent with the HTTP status. Apicurio sends code 0 for unknown paths.
   const given = typeof errorBody['error_code'] === 'number' ? errorBody['error_code'] : status;
   const code = String(given).startsWith(String(status)) ? given : status;
-  const own = typeof errorBody['message'] === 'string' ? errorBody['message'] : `${url.host} answers ${status}`;
-  const message = status === 405 || status === 501 ? `the registry at ${url.host} can't do this` : own;
+  const own = typeof errorBody['message'] === 'string' ? errorBody['message'] : `${url.host} returned ${status}`;
+  const message =
+    status === 405 || status === 501 ? `the registry at ${url.host} does not support this operation` : own;
   const advice = status === 401 || status === 403 ? loginAdvice : null;
   throw new RemoteRegistryError(code, message, advice);
 }

@@ -115,8 +115,8 @@ function addressOf(text: string, { noun, code }: HttpServiceName): URL {
   }
   // Reject credentials in URLs, because URLs are displayed and exported.
   if (url.username !== '' || url.password !== '') {
-    const message = `the address of the ${noun} at ${url.host} holds a login`;
-    throw new ClusterError(`BAD_${code}_ADDRESS`, message, 'write user and password into their own fields');
+    const message = `the address of the ${noun} at ${url.host} contains a login`;
+    throw new ClusterError(`BAD_${code}_ADDRESS`, message, 'enter the user and the password in their own fields');
   }
   return url;
 }

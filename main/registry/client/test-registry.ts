@@ -37,15 +37,15 @@ export async function testRegistryConnection(access: RegistryAccess, onStep: Ste
     const refused = await endpoint.authorization().then(() => null, clusterError);
     const advice = 'check the token URL, the client id, its secret and the scope of the registry';
     if (refused !== null) return report('registry-token', target, refused, advice);
-    report('registry-token', target, `${target} gives a token`);
+    report('registry-token', target, `${target} issued a token`);
   }
   for (const url of endpoint.urls) {
     const text = url.href.replace(/\/$/, '');
     const problem = await findRegistryProblem({ ...endpoint, urls: [url] }, settings);
-    if (problem === null) report('registry', text, `the registry answers at ${text}`);
+    if (problem === null) report('registry', text, `the registry responds at ${text}`);
     else if (problem.stage === 'registry') report('registry', text, problem.message, problem.advice);
     else {
-      report('registry', text, `${text} answers`);
+      report('registry', text, `${text} responds`);
       report('registry-login', text, problem.message, problem.advice);
     }
   }
@@ -79,7 +79,7 @@ async function findRegistryProblem(
 
 const explainErrorResponse = ({ message }: RemoteRegistryError): FailureExplanation => ({
   message,
-  advice: 'look at the log of the registry',
+  advice: 'check the registry’s log',
 });
 
 function attempt<Value>(make: () => Value): Value | ClusterError {

@@ -94,7 +94,7 @@ ${steps}
     ],
     [
       'hold: { api: Produce, from: clients, to: broker 1, message: answer, for: 5s }',
-      'Hold the answer to the next Produce from a client to broker 1 for up to 5 s',
+      'Hold the response to the next Produce from a client to broker 1 for up to 5 s',
     ],
     [
       'flap: { of: broker 1, from: clients, every: 500ms }',
@@ -110,7 +110,7 @@ ${steps}
     ],
     ['diskFull: broker 1', 'Fill the disk of broker 1'],
     ['slowDisk: { of: broker 1, write: 5ms }', 'Slow the disk of broker 1: each write takes 5 ms more'],
-    ['diskError: { of: broker 1, on: [sync] }', 'Let every sync fail on the disk of broker 1'],
+    ['diskError: { of: broker 1, on: [sync] }', 'Fail every sync on the disk of broker 1'],
     ['clockSkew: { of: broker 1, by: -2m }', 'Set the clock of broker 1 back by 120 s'],
   ])('describes the fault step %s', (step, text) => {
     expect(planDrill(file(`  - ${step}`), 'mine').steps[0]?.text).toBe(text);

@@ -102,7 +102,7 @@ export class FaultyNetwork implements Network {
       });
       if (isConnected) return;
       if (clock.monotonicMs() >= deadlineMs) {
-        throw new NetworkError('timeout', `${host}:${port} did not answer within ${timeoutMs} ms`);
+        throw new NetworkError('timeout', `${host}:${port} did not respond within ${timeoutMs} ms`);
       }
     }
   }

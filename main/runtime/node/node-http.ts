@@ -186,7 +186,7 @@ function rejectMetadataAlias(host: string): Promise<void> {
 }
 
 function timedOut({ host }: URL, timeoutMs: number, cause?: Error): NetworkError {
-  return new NetworkError('timeout', `${host} did not answer within ${timeoutMs} ms`, cause);
+  return new NetworkError('timeout', `${host} did not respond within ${timeoutMs} ms`, cause);
 }
 
 function metadataRefused(host: string): NetworkError {

@@ -186,7 +186,7 @@ function connect(options: ConnectOptions, reading: Reading, path: string | null)
       reject(error);
     };
     const timeout = setTimeout(
-      () => fail(new NetworkError('timeout', `${where} did not answer within ${options.timeoutMs} ms`)),
+      () => fail(new NetworkError('timeout', `${where} did not respond within ${options.timeoutMs} ms`)),
       options.timeoutMs,
     );
     const onError = (error: Error): void => fail(connectError(error, where));
@@ -208,6 +208,6 @@ function connectError(error: Error, where: string): NetworkError {
   if (code === 'ECONNREFUSED') {
     return new NetworkError('refused', `${where} refused the connection: nothing listens there`, error);
   }
-  if (code === 'ETIMEDOUT') return new NetworkError('timeout', `${where} did not answer`, error);
+  if (code === 'ETIMEDOUT') return new NetworkError('timeout', `${where} did not respond`, error);
   return new NetworkError('unreachable', `${where} can't be reached: ${error.message}`, error);
 }

@@ -190,7 +190,7 @@ export class SimulatedNetwork implements SegmentTransport {
         action();
       };
       const timeout = life.at(this.#nowMs() + options.timeoutMs, () =>
-        settle(() => reject(new NetworkError('timeout', `${where} did not answer within ${options.timeoutMs} ms`))),
+        settle(() => reject(new NetworkError('timeout', `${where} did not respond within ${options.timeoutMs} ms`))),
       );
       const refuse = (): void =>
         settle(() => reject(new NetworkError('refused', `${where} refused the connection: nothing listens there`)));

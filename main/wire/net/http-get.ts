@@ -20,7 +20,7 @@ export async function httpGet({ clock, network, url, timeoutMs, bytesMax }: Http
   const host = url.hostname.replace(/^\[|\]$/g, '');
   const connection = await network.connect({ host, port, timeoutMs, tls: tlsFor(url, network) });
   const response = readUntilClosed(connection, bytesMax);
-  const timer = clock.at(deadlineMs, () => response.fail(new NetworkError('timeout', `${url.host} did not answer`)));
+  const timer = clock.at(deadlineMs, () => response.fail(new NetworkError('timeout', `${url.host} did not respond`)));
   const lines = [`GET ${url.pathname}${url.search} HTTP/1.1`, `Host: ${url.host}`, 'Accept: application/json'];
   connection.write([Buffer.from([...lines, 'Connection: close', '', ''].join('\r\n'))]);
   try {

@@ -319,7 +319,7 @@ export class RpcClient {
     const nowMs = this.#options.clock.monotonicMs();
     const late = this.#pending.find((each) => each.deadlineMs <= nowMs);
     if (late !== undefined) {
-      this.#close(new NetworkError('timeout', `${this.#where} did not answer ${late.api.name} in time`));
+      this.#close(new NetworkError('timeout', `${this.#where} did not respond to ${late.api.name} in time`));
       return;
     }
     let nextMs = Infinity;

@@ -197,7 +197,7 @@ describe('encoding', () => {
     const write = () => produceApi.request.encodeToBuffer(2, {});
     expect(write).toThrow(UnsupportedVersionError);
     expect(() => fetchApi.request.encodeToBuffer(15, { replicaId: 3 })).toThrow(
-      /replicaId: version 15 cannot carry it/,
+      /replicaId: version 15 does not have this field/,
     );
     // An ignorable field is dropped silently.
     expect(fetchApi.request.encodeToBuffer(4, { rackId: 'a' })).toEqual(fetchApi.request.encodeToBuffer(4, {}));

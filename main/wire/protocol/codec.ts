@@ -131,7 +131,7 @@ function rejectUnsupportedFields(values: StructValues, missing: readonly Optiona
   for (let index = 0; index < missing.length; index++) {
     const field = missing[index] as OptionalField;
     if (!isPresent(field, values)) continue;
-    const reason = `version ${version} cannot carry it and it is not at its default`;
+    const reason = `version ${version} does not have this field, and its value is not the default`;
     throw new UnsupportedVersionError(reason).within(field.name);
   }
 }

@@ -105,7 +105,7 @@ function writtenFields(writer: RecordType, field: AvroField): readonly AvroField
 }
 
 function severalFields({ name, aliases }: AvroField, path: Path): Incompatibility {
-  const message = `several fields were written that "${name}" names, by itself or by an alias: ${aliases.join(', ')}`;
+  const message = `field "${name}" matches several written fields by name or alias: ${aliases.join(', ')}`;
   return { type: 'NAME_MISMATCH', path: pathText(path), message };
 }
 

@@ -112,7 +112,7 @@ class Comparison {
   /** `was` is the writer's schema and `is` the reader's. */
   compare(was: Subschema, is: Subschema, path: SchemaPath): Incompatibilities {
     if (this.#task === 'judges' && this.#compared.size > 0) {
-      return this.#fits(was, is) ? [] : [createIncompatibility('DOES_NOT_FIT', path, 'a part does not fit')];
+      return this.#fits(was, is) ? [] : [createIncompatibility('DOES_NOT_FIT', path, 'a subschema is incompatible')];
     }
     const [old, next] = [was.node(), is.node()];
     if (!addPair(this.#compared, old, next)) return [];
@@ -146,7 +146,7 @@ class Comparison {
     if (old.kind === 'not' && next.kind === 'not') {
       // Everything that the reader forbids must also have been forbidden by the writer.
       if (this.#fits(next.schema, old.schema)) return [];
-      return [createIncompatibility('NOT_TYPE_EXTENDED', [...path, 'not'], 'more is forbidden than before')];
+      return [createIncompatibility('NOT_TYPE_EXTENDED', [...path, 'not'], '"not" forbids more values than before')];
     }
     return old.kind === next.kind
       ? []
@@ -179,7 +179,7 @@ class Comparison {
     const matched = maximumMatchingSize(was, is, (one, other) => this.#fits(one, other));
     return [
       ...(was.length < is.length && next.criterion === 'allOf'
-        ? [createIncompatibility('PRODUCT_TYPE_EXTENDED', path, 'allOf asks for more than before')]
+        ? [createIncompatibility('PRODUCT_TYPE_EXTENDED', path, 'allOf requires more than before')]
         : []),
       ...(was.length > is.length && old.criterion !== 'allOf'
         ? [createIncompatibility('SUM_TYPE_NARROWED', path, `${old.criterion} has fewer choices than before`)]
@@ -189,7 +189,7 @@ class Comparison {
             createIncompatibility(
               'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
               path,
-              `a schema of ${old.criterion} fits none of those before`,
+              `a schema of ${old.criterion} is compatible with none of the previous ones`,
             ),
           ]
         : []),
@@ -324,7 +324,7 @@ class Comparison {
   #items(was: Subschema | null, is: Subschema | null, path: SchemaPath): Incompatibilities {
     if (is === null) return [];
     return was === null
-      ? [createIncompatibility('SCHEMA_ADDED', path, 'items could be anything')]
+      ? [createIncompatibility('SCHEMA_ADDED', path, 'items were unconstrained and are now restricted')]
       : this.compare(was, is, path);
   }
 
@@ -351,7 +351,7 @@ class Comparison {
     }
     if (is === undefined || old.rest === 'nothing') return [];
     if (old.rest === 'anything') {
-      const message = `item ${index} could be anything`;
+      const message = `item ${index} was unconstrained and is now restricted`;
       return is.node().kind === 'any' ? [] : [createIncompatibility('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)];
     }
     const found = this.compare(old.rest, is, path);

@@ -115,13 +115,13 @@ test('keywords that have no effect in draft 2020-12 do not affect compatibility'
 
 test.each([
   [3, 'a schema is an object in braces, true or false, not 3'],
-  [{ type: 'objec' }, '"objec" is not a type. There are string, number, integer, boolean, null, object, array'],
+  [{ type: 'objec' }, '"objec" is not a type. Valid types: string, number, integer, boolean, null, object, array'],
   [{ properties: { a: [] } }, 'a schema is an object in braces, true or false, not []'],
   [{ type: 'object', required: 'a' }, '"required" must be a list of names'],
   [{ type: 'string', minLength: 'a' }, '"minLength" must be a whole number'],
   [{ ...since2019, maxLength: true }, '"maxLength" must be a number'],
   [{ ...since2019, items: [{ type: 'string' }] }, '"items" must be a schema: an object in braces, true or false'],
-  [{ ...since2019, title: 5 }, '"title" must be a text'],
+  [{ ...since2019, title: 5 }, '"title" must be a string'],
   [{ ...since2019, $defs: { a: { type: 'objec' } } }, '"objec" is not a type'],
   [{ ...since2019, properties: { a: { contains: { type: 'objec' } } } }, '"objec" is not a type'],
   [{ pattern: '[a-z' }, '"pattern" must be a regular expression'],

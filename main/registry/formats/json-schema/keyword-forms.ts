@@ -13,7 +13,7 @@ const isText = (value: Json): boolean => typeof value === 'string';
 const isSchema = (value: Json): boolean => typeof value === 'boolean' || isObject(value);
 const isMapOf = (fits: (value: Json) => boolean) => (value: Json) => isObject(value) && [...value.values()].every(fits);
 
-const text: Form = ['a text', isText];
+const text: Form = ['a string', isText];
 const flag: Form = ['true or false', (value) => typeof value === 'boolean'];
 const number: Form = ['a number', (value) => value instanceof JsonNumber];
 const whole: Form = ['a whole number', (value) => value instanceof JsonNumber && /^-?\d+$/.test(value.text)];

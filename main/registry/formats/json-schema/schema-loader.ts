@@ -196,7 +196,7 @@ export class JsonSchemaLoader {
       case 'array':
         return this.#array(location);
       case undefined:
-        throw new InvalidSchema(`${printJson(given)} is not a type. There are ${types.join(', ')}`);
+        throw new InvalidSchema(`${printJson(given)} is not a type. Valid types: ${types.join(', ')}`);
     }
   }
 
@@ -329,7 +329,7 @@ function requiredOf(json: JsonObject): readonly string[] {
 function textOf(json: JsonObject, keyword: string): string | null {
   const value = json.get(keyword);
   if (value === undefined) return null;
-  if (typeof value !== 'string') throw new InvalidSchema(`"${keyword}" must be a text`);
+  if (typeof value !== 'string') throw new InvalidSchema(`"${keyword}" must be a string`);
   return value;
 }
 

@@ -107,7 +107,10 @@ function acceptedType(accept = '*/*'): string {
     const found = responseTypes.find((each) => type === each || type === '*/*' || type === 'application/*');
     if (found !== undefined) return found;
   }
-  throw new RegistryError('notAcceptable', `the registry answers with ${responseTypes.join(', ')}, not with ${accept}`);
+  throw new RegistryError(
+    'notAcceptable',
+    `the registry responds with ${responseTypes.join(', ')}, not with ${accept}`,
+  );
 }
 
 /**
@@ -125,14 +128,15 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > bodyBytesMax) throw new RegistryError('tooLargeRequest', `a request has at most ${bodyBytesMax} bytes`);
+    if (bytes > bodyBytesMax)
+      throw new RegistryError('tooLargeRequest', `the request exceeds the limit of ${bodyBytesMax} bytes`);
     chunks.push(chunk);
   }
   const type = request.headers['content-type']?.split(';')[0]?.trim().toLowerCase();
   if (bytes > 0 && type !== undefined && !requestTypes.includes(type)) {
     throw new RegistryError(
       'unsupportedMediaType',
-      `the registry takes ${responseTypes[0]} or application/json, not ${type}`,
+      `the registry accepts ${responseTypes[0]} or application/json, not ${type}`,
     );
   }
   return Buffer.concat(chunks).toString('utf8');

@@ -100,7 +100,7 @@ export class RouteRequest {
     if (!isSchemaType(type)) {
       throw new RegistryError(
         'invalidSchema',
-        `${printJson(type)} is not a schema type. There are AVRO, PROTOBUF and JSON`,
+        `${printJson(type)} is not a schema type. Valid types: AVRO, PROTOBUF and JSON`,
       );
     }
     const references = body.get('references') ?? null;

@@ -53,7 +53,7 @@ export async function dispatchRequest(
   });
   if (matching.length === 0) throw new RegistryError('notFound', `there is nothing at ${pathname}`);
   const found = matching.find(({ route }) => route.method === method);
-  if (found === undefined) throw new RegistryError('methodNotAllowed', `${pathname} does not take ${method}`);
+  if (found === undefined) throw new RegistryError('methodNotAllowed', `${pathname} does not support ${method}`);
   const { route, parameters } = found;
   if (context !== null) {
     parameters.set('subject', joinSubject(context, parameters.get('subject') ?? ''));
@@ -67,6 +67,9 @@ function decoded(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    throw new RegistryError('notFound', `"${part}" is not a valid part of a path: % begins two hexadecimal digits`);
+    throw new RegistryError(
+      'notFound',
+      `"${part}" is not a valid part of a path: % must be followed by two hexadecimal digits`,
+    );
   }
 }

@@ -45,7 +45,7 @@ export function createConfigAndModeRoutes(registry: Registry, write: RegistryWri
           const { compatibilityLevel: _ignored, ...changes } = readConfig(body);
           const level = body.get('compatibility');
           if (level !== undefined && level !== null) {
-            if (typeof level !== 'string') throw new RegistryError('invalidLevel', '"compatibility" must be a text');
+            if (typeof level !== 'string') throw new RegistryError('invalidLevel', '"compatibility" must be a string');
             Object.assign(changes, { compatibilityLevel: level });
           }
           const cleared = [...body]

@@ -113,7 +113,7 @@ export class SchemaLog {
         return baseOffset;
       }
       if (tooLarge.includes(errorCode)) {
-        throw new RegistryError('tooLarge', `the schema is larger than topic ${schemasTopic} takes: ${message}`);
+        throw new RegistryError('tooLarge', `the schema exceeds the size limit of topic ${schemasTopic}: ${message}`);
       }
       if (producerLost.includes(errorCode)) this.#producer = null;
       else if (topicLost.includes(errorCode))
@@ -150,7 +150,8 @@ export class SchemaLog {
   async #newProducer(): Promise<Producer> {
     const initRequest = { transactionalId: null, transactionTimeoutMs: requestTimeoutMs };
     const { errorCode, producerId, producerEpoch } = await this.#client.sendToAny(initProducerIdApi, initRequest);
-    if (errorCode !== ErrorCode.NONE) throw new ClusterError(errorName(errorCode), 'no producer id was given');
+    if (errorCode !== ErrorCode.NONE)
+      throw new ClusterError(errorName(errorCode), 'the broker returned no producer id');
     return { producerId, producerEpoch, sequence: 0 };
   }
 

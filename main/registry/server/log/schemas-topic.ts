@@ -33,7 +33,7 @@ export async function ensureSchemasTopic(client: ClusterClient, clock: Clock): P
   if (count <= 1) return;
   throw new ClusterError(
     'INVALID_PARTITIONS',
-    `topic ${schemasTopic} has ${count} partitions, and schemas need the order of one`,
+    `topic ${schemasTopic} has ${count} partitions, but the registry needs exactly one to keep its records in order`,
     `delete the topic ${schemasTopic}, then start the schema registry again`,
   );
 }

@@ -74,7 +74,7 @@ export function deleteSubject(
 
 export function deleteContext(state: RegistryState, context: string): WriteDecision<null> {
   if (state.subjectsUnder(joinSubject(context, '')).length > 0) {
-    throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, perhaps deleted ones`);
+    throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, possibly soft-deleted ones`);
   }
   const isKnown = context !== defaultContext && state.contexts().includes(context);
   return { records: isKnown ? [{ type: 'context', context, isDeleted: true }] : [], answer: null };

@@ -163,11 +163,11 @@ export class SchemaRegistrationService {
     if (id !== null && !isImportMode(mode)) {
       throw new RegistryError(
         'notPermitted',
-        `"${subject}" takes schemas with an id only in mode IMPORT. Its mode is ${mode}`,
+        `"${subject}" accepts schemas with an id only in mode IMPORT. Its mode is ${mode}`,
       );
     }
     if (id === null && mode !== 'READWRITE') {
-      throw new RegistryError('notPermitted', `"${subject}" is in mode ${mode} and takes only schemas with an id`);
+      throw new RegistryError('notPermitted', `"${subject}" is in mode ${mode} and accepts only schemas with an id`);
     }
   }
 

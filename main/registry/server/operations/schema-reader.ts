@@ -80,7 +80,7 @@ export class SchemaReader {
     const what = version === -1 ? 'a version' : `version ${version}`;
     throw new RegistryError(
       'invalidSchema',
-      `the reference "${name}" leads to ${what} of "${subject}", which is not there`,
+      `the reference "${name}" points to ${what} of "${subject}", which does not exist`,
     );
   }
 }

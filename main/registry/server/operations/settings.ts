@@ -91,14 +91,14 @@ export function updateConfig(
   if (level !== undefined && !(compatibilityLevels as readonly string[]).includes(level)) {
     throw new RegistryError(
       'invalidLevel',
-      `${level} is not a compatibility level. There are ${compatibilityLevels.join(', ')}`,
+      `${level} is not a compatibility level. Valid levels: ${compatibilityLevels.join(', ')}`,
     );
   }
   const policy = changes.compatibilityPolicy?.toUpperCase();
   if (policy !== undefined && !policies.includes(policy)) {
     throw new RegistryError(
       'invalidLevel',
-      `${policy} is not a compatibility policy. There are ${policies.join(', ')}`,
+      `${policy} is not a compatibility policy. Valid policies: ${policies.join(', ')}`,
     );
   }
   requireWritable(state, subject);
@@ -140,7 +140,7 @@ export function updateMode(
 ): WriteDecision<string> {
   const mode = wanted.toUpperCase();
   if (!modes.includes(mode)) {
-    throw new RegistryError('invalidMode', `${wanted} is not a mode. There are READWRITE, READONLY and IMPORT`);
+    throw new RegistryError('invalidMode', `${wanted} is not a mode. Valid modes: READWRITE, READONLY and IMPORT`);
   }
   const records: RegistryRecord[] = [];
   if (mode === 'IMPORT' && resolveEffectiveMode(state, subject) !== 'IMPORT' && !force) {
