@@ -15,8 +15,8 @@ const keptMs = 60_000;
  * Opens the URL in the default browser through a redirect file, and returns a function that deletes the file. Failing
  * to open the browser is not an error, because the terminal also prints a URL.
  */
-export function openInBrowser(urlForOnce: string): () => void {
-  const { path, remove } = writeRedirectFile(urlForOnce);
+export function openInBrowser(oneTimeUrl: string): () => void {
+  const { path, remove } = writeRedirectFile(oneTimeUrl);
   const address = pathToFileURL(path).href;
   const [command, args] =
     process.platform === 'darwin'
@@ -31,14 +31,14 @@ export function openInBrowser(urlForOnce: string): () => void {
   return remove;
 }
 
-export function writeRedirectFile(urlForOnce: string): { path: string; remove(): void } {
+export function writeRedirectFile(oneTimeUrl: string): { path: string; remove(): void } {
   const { directory, isOwn } = entryDirectory();
   const path = join(directory, `highwater-${randomBytes(6).toString('hex')}.html`);
   const page = [
     '<!doctype html>',
     '<meta charset="utf-8">',
     '<title>Highwater</title>',
-    `<meta http-equiv="refresh" content="0; url=${urlForOnce.replaceAll('&', '&amp;')}">`,
+    `<meta http-equiv="refresh" content="0; url=${oneTimeUrl.replaceAll('&', '&amp;')}">`,
   ].join('\n');
   writeFileSync(path, page, { mode: 0o600, flag: 'wx' });
   return { path, remove: () => rmSync(isOwn ? directory : path, { recursive: true, force: true }) };

@@ -85,7 +85,7 @@ test('redirects a URL with the token to a single-use code, keeping the token out
   expect([answer.status, location]).toEqual([303, expect.stringMatching(/^\/\?code=[\w-]{32}$/)]);
   expect(await enter(location)).toEqual({ status: 200, body: token });
   expect((await enter(location)).status).toBe(403);
-  expect(await enter(server.urlForOnce())).toEqual({ status: 200, body: token });
+  expect(await enter(server.oneTimeUrl())).toEqual({ status: 200, body: token });
 });
 
 test('redirects a URL with an outdated token to the page without a code', async () => {
@@ -94,7 +94,7 @@ test('redirects a URL with an outdated token to the page without a code', async 
 });
 
 test('exchanges a code only for a POST from its own origin', async () => {
-  const address = server.urlForOnce().replace('/?', '/enter?');
+  const address = server.oneTimeUrl().replace('/?', '/enter?');
   const ask = (origin: string) => fetch(address, { method: 'POST', headers: { origin } });
   expect((await ask('http://evil.example')).status).toBe(403);
   expect((await fetch(address)).status).toBe(404);

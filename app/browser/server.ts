@@ -19,7 +19,7 @@ export type UiServer = {
   /** The URL with the token, for the owner's terminal and for programs. It is reusable while the app runs. */
   readonly url: string;
   /** Returns a URL that opens the page only once. */
-  urlForOnce(): string;
+  oneTimeUrl(): string;
   close(): Promise<void>;
 };
 
@@ -40,14 +40,14 @@ export async function startUiServer(app: AppApi, options: { port: number; render
   const codes = new OneTimeCodes();
   let port = options.port;
   const server = createServer((request, response) => {
-    const answer = (status: number, text: string) => response.writeHead(status, headers).end(text);
-    if (!isLocalHost(request, port)) return void answer(403, 'This server accepts requests for 127.0.0.1 only.');
+    const respond = (status: number, text: string) => response.writeHead(status, headers).end(text);
+    if (!isLocalHost(request, port)) return void respond(403, 'This server accepts requests for 127.0.0.1 only.');
     const address = addressOf(request);
     if (request.method === 'POST' && address?.pathname === '/enter') {
-      const isWelcome = isOwnOrigin(request, port) && codes.redeem(address.searchParams.get('code') ?? '');
-      return void (isWelcome ? answer(200, token) : answer(403, 'This code was already used or has expired.'));
+      const isAuthorized = isOwnOrigin(request, port) && codes.redeem(address.searchParams.get('code') ?? '');
+      return void (isAuthorized ? respond(200, token) : respond(403, 'This code was already used or has expired.'));
     }
-    if (request.method !== 'GET' && request.method !== 'HEAD') return void answer(405, 'GET only.');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return void respond(405, 'GET only.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
       // A URL with a wrong token may date from before the app restarted. Redirect such a URL to the page without a
       // one-time code, because the browser may have stored the current token.
@@ -65,13 +65,13 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
       // Unsent response bytes do not count towards `bufferedBytesMax`, because one response with a record of many
       // megabytes does not mean that the client is slow.
-      let answerBytes = 0;
+      let pendingResponseBytes = 0;
       const session = openSession(app, (message) => {
-        if (webSocket.bufferedAmount - answerBytes > bufferedBytesMax) return webSocket.terminate();
+        if (webSocket.bufferedAmount - pendingResponseBytes > bufferedBytesMax) return webSocket.terminate();
         const text = Buffer.from(JSON.stringify(message));
-        const own = message.type === 'push' ? 0 : text.length;
-        answerBytes += own;
-        webSocket.send(text, { binary: false }, () => (answerBytes -= own));
+        const responseBytes = message.type === 'push' ? 0 : text.length;
+        pendingResponseBytes += responseBytes;
+        webSocket.send(text, { binary: false }, () => (pendingResponseBytes -= responseBytes));
       });
       webSocket.on('message', (data) => {
         try {
@@ -93,7 +93,7 @@ export async function startUiServer(app: AppApi, options: { port: number; render
   port = address.port;
   return {
     url: `http://127.0.0.1:${port}/?token=${token}`,
-    urlForOnce: () => `http://127.0.0.1:${port}/?code=${codes.issue()}`,
+    oneTimeUrl: () => `http://127.0.0.1:${port}/?code=${codes.issue()}`,
     close: () =>
       new Promise((resolve) => {
         for (const client of sockets.clients) client.terminate();

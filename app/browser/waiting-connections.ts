@@ -9,23 +9,23 @@ const connectionsMax = 256;
 
 /** Returns a function that exempts a connection from the limit once it has presented the token. */
 export function limitUnauthenticatedConnections(server: Server): (socket: Duplex) => void {
-  const silent = new Set<Duplex>();
-  const heard = new Set<Duplex>();
+  const withoutData = new Set<Duplex>();
+  const withData = new Set<Duplex>();
   const forget = (socket: Duplex): void => {
-    silent.delete(socket);
-    heard.delete(socket);
+    withoutData.delete(socket);
+    withData.delete(socket);
   };
   server.on('connection', (socket) => {
-    silent.add(socket);
+    withoutData.add(socket);
     socket.on('close', () => forget(socket));
-    if (silent.size + heard.size <= connectionsMax) return;
-    const [longest] = silent.size > 1 ? silent : heard;
+    if (withoutData.size + withData.size <= connectionsMax) return;
+    const [longest] = withoutData.size > 1 ? withoutData : withData;
     if (longest === undefined) return;
     forget(longest);
     longest.destroy();
   });
   server.on('request', ({ socket }) => {
-    if (silent.delete(socket)) heard.add(socket);
+    if (withoutData.delete(socket)) withData.add(socket);
   });
   return forget;
 }

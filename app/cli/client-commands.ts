@@ -1,15 +1,15 @@
 // The part of the command table with the everyday client commands, which work on any Kafka cluster.
 
 import { topicsOption } from './clone-command.ts';
-import { withSubcommands, type CommandDefinition } from './command-definition.ts';
+import { defineCommandWithSubcommands, type CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { confirmOptions, json, registry, targetOptions } from './shared-options.ts';
+import { confirmOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
 
-const confirming = Object.keys(confirmOptions);
+const confirmOptionNames = Object.keys(confirmOptions);
 const positionForms =
   'A position is earliest, latest, an offset, a date such as 2026-01-31T08:00Z, an age such as 15m, or @EPOCH_MS.';
 
-const topic = withSubcommands({
+const topic = defineCommandWithSubcommands({
   task: 'data',
   summary: 'list, create, alter topics',
   subcommands: {
@@ -23,12 +23,12 @@ const topic = withSubcommands({
     alter: {
       operands: 'TOPIC',
       description: 'Changes the given settings and leaves the others as they are, or adds partitions.',
-      options: ['partitions', 'config', 'unset', ...confirming],
+      options: ['partitions', 'config', 'unset', ...confirmOptionNames],
     },
     delete: {
       operands: 'TOPIC…',
       description: 'Deletes topics with their records.',
-      options: ['if-exists', 'allow-internal', ...confirming],
+      options: ['if-exists', 'allow-internal', ...confirmOptionNames],
     },
   },
   options: {
@@ -41,12 +41,12 @@ const topic = withSubcommands({
     'if-exists': flagOption('ignores topics that do not exist'),
     'allow-internal': flagOption('required for an internal topic, such as _schemas'),
     ...confirmOptions,
-    json,
+    json: jsonOption,
     ...targetOptions,
   },
 });
 
-const group = withSubcommands({
+const group = defineCommandWithSubcommands({
   task: 'inspect',
   summary: 'show lag, reset offsets',
   subcommands: {
@@ -55,9 +55,9 @@ const group = withSubcommands({
     reset: {
       operands: 'GROUP',
       description: 'Moves the committed offsets of a group that has no members.',
-      options: ['to', 'shift', 'topic', 'partition', ...confirming],
+      options: ['to', 'shift', 'topic', 'partition', ...confirmOptionNames],
     },
-    delete: { operands: 'GROUP…', description: 'Deletes groups with their offsets.', options: confirming },
+    delete: { operands: 'GROUP…', description: 'Deletes groups with their offsets.', options: confirmOptionNames },
   },
   options: {
     to: valueOption('POSITION', 'the new position'),
@@ -65,13 +65,13 @@ const group = withSubcommands({
     topic: valueOption('TOPIC', 'the topic (default: every topic for which the group has offsets)'),
     partition: repeatableOption('N', 'a partition of that topic (default: all)'),
     ...confirmOptions,
-    json,
+    json: jsonOption,
     ...targetOptions,
   },
   appendix: positionForms,
 });
 
-const schema = withSubcommands({
+const schema = defineCommandWithSubcommands({
   task: 'data',
   summary: 'get and register schemas',
   subcommands: {
@@ -93,21 +93,21 @@ const schema = withSubcommands({
     id: valueOption('N', 'selects the schema by its id instead of a subject'),
     type: valueOption('avro|protobuf|json', "the schema's language (default: detected from the file)"),
     reference: repeatableOption('NAME=SUBJECT:VERSION', 'a schema that this one refers to'),
-    registry,
-    json,
+    registry: registryOption,
+    json: jsonOption,
     ...targetOptions,
   },
 });
 
-const acl = withSubcommands({
+const acl = defineCommandWithSubcommands({
   task: 'inspect',
   summary: 'list, add, remove ACLs',
   subcommands: {
     list: { description: 'Lists the ACLs that match the options.' },
-    add: { description: 'Adds ACLs for a principal.', options: ['producer', 'consumer', ...confirming] },
+    add: { description: 'Adds ACLs for a principal.', options: ['producer', 'consumer', ...confirmOptionNames] },
     remove: {
       description: 'Removes the ACLs that match the options.',
-      options: ['producer', 'consumer', ...confirming],
+      options: ['producer', 'consumer', ...confirmOptionNames],
     },
   },
   options: {
@@ -123,7 +123,7 @@ const acl = withSubcommands({
     deny: flagOption('ACLs that deny instead of allow'),
     host: valueOption('ADDRESS', "the client's address (add: default *)"),
     ...confirmOptions,
-    json,
+    json: jsonOption,
     ...targetOptions,
   },
 });
@@ -163,8 +163,8 @@ export const clientCommands = {
       reencode: flagOption('encodes the "decoded" form in the output of consume --json with the topic’s schema'),
       message: valueOption('NAME', 'which message of a Protobuf schema (default: the first)'),
       'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
-      registry,
-      json,
+      registry: registryOption,
+      json: jsonOption,
       ...targetOptionsWithoutKey,
       'cert-key': certificateKey,
     },
@@ -185,14 +185,14 @@ export const clientCommands = {
       uncommitted: flagOption('includes the records of open and aborted transactions'),
       raw: flagOption('prints the bytes of each value without decoding them'),
       json: flagOption('prints whole records as JSON lines, which produce reads without loss'),
-      registry,
+      registry: registryOption,
       ...targetOptions,
     },
     appendix: positionForms,
   },
   group,
   acl,
-  cluster: withSubcommands({
+  cluster: defineCommandWithSubcommands({
     task: 'inspect',
     summary: 'list or compare clusters',
     subcommands: {
@@ -211,7 +211,7 @@ export const clientCommands = {
       registry: valueOption('URL', "address of the first cluster's schema registry"),
       'second-registry': valueOption('URL', "address of the second cluster's schema registry"),
       ...targetOptions,
-      json,
+      json: jsonOption,
     },
   }),
 } as const satisfies Readonly<Record<string, CommandDefinition>>;

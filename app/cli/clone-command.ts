@@ -2,7 +2,7 @@
 
 import type { CommandDefinition } from './command-definition.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { confirmOptions, json, registry, targetOptions } from './shared-options.ts';
+import { confirmOptions, jsonOption, registryOption, targetOptions } from './shared-options.ts';
 
 export const topicsOption = valueOption(
   'PATTERN',
@@ -40,8 +40,8 @@ export const cloneCommand = {
     'max-replicas': valueOption('N', 'above this many replicas, only representative topics are kept (default 3000)'),
     port: valueOption('PORT', "client port of the clone's first broker (default: a free one from 19092)"),
     ...confirmOptions,
-    registry,
+    registry: registryOption,
     ...targetOptions,
-    json,
+    json: jsonOption,
   },
 } as const satisfies CommandDefinition;

@@ -4,7 +4,7 @@ import { parseArguments, type OptionDefinitions, type ParsedArguments } from './
 import { unknownSubcommandError, UsageError } from './usage.ts';
 
 /** The headings of `highwater help`. */
-export const tasks = {
+export const helpHeadings = {
   run: 'Local clusters',
   data: 'Topics and records',
   inspect: 'Administration',
@@ -13,7 +13,7 @@ export const tasks = {
 } as const;
 
 export type CommandDefinition = {
-  readonly task: keyof typeof tasks;
+  readonly task: keyof typeof helpHeadings;
   /** The command's line in `highwater help`, at most 26 characters. */
   readonly summary: string;
   /** Each form of the command: the words after its name, and their description. */
@@ -39,7 +39,7 @@ type WithSubcommands<Name extends string> = Pick<CommandDefinition, 'task' | 'su
 };
 
 /** Builds the table entry of a command such as `topic list | create`. Parse its arguments with `parseSubcommand`. */
-export function withSubcommands<Name extends string>(
+export function defineCommandWithSubcommands<Name extends string>(
   command: WithSubcommands<Name>,
 ): Omit<CommandDefinition, 'subcommands'> & WithSubcommands<Name> {
   const subcommands = Object.entries<Subcommand>(command.subcommands);

@@ -7,7 +7,7 @@ import type { CommandDefinition } from './command-definition.ts';
 import { connectorCommand } from './connector-command.ts';
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
 import { flagOption, repeatableOption, valueOption } from './parse-options.ts';
-import { data, json, registry, targetOptions } from './shared-options.ts';
+import { dataOption, jsonOption, registryOption, targetOptions } from './shared-options.ts';
 
 const brokerPort = valueOption('PORT', 'client port of the first broker (default 19092); 0 picks free ports');
 
@@ -15,7 +15,7 @@ const upOptions = {
   file: valueOption('FILE', 'a project file (highwater.yaml) with settings, topics, schemas, seeds, users and ACLs'),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),
-  data,
+  data: dataOption,
   port: brokerPort,
   config: repeatableOption('NAME=VALUE', 'a Kafka broker setting'),
   'log-dirs': valueOption('N', 'log directories per broker (default 1)'),
@@ -86,7 +86,7 @@ export const commands = {
       from: repeatableOption('FILE', 'a file to convert; its scripts are never run'),
       out: valueOption('FILE', 'the file to write (default: highwater.yaml)'),
       force: flagOption('replaces an existing file'),
-      json,
+      json: jsonOption,
     },
   },
   clone: cloneCommand,
@@ -108,8 +108,8 @@ export const commands = {
     options: {
       rack: valueOption('NAME', 'add: rack of the new broker'),
       empty: flagOption('add: moves no replicas to the new broker'),
-      data,
-      json,
+      data: dataOption,
+      json: jsonOption,
     },
   },
   fault: {
@@ -123,8 +123,8 @@ export const commands = {
     options: {
       broker: valueOption('ID', 'add: the broker that gets the fault'),
       all: flagOption('heal: ends every fault'),
-      data,
-      json,
+      data: dataOption,
+      json: jsonOption,
       ...faultKindOptions,
     },
     appendix: faultKindsHelp,
@@ -133,7 +133,7 @@ export const commands = {
     task: 'inspect',
     summary: 'show brokers, partitions',
     forms: [['', 'Shows brokers, quorum and partitions of a running cluster.']],
-    options: { ...targetOptions, json },
+    options: { ...targetOptions, json: jsonOption },
   },
   quorum: {
     task: 'run',
@@ -146,7 +146,7 @@ export const commands = {
       ],
     ],
     takesArguments: true,
-    options: { data, json },
+    options: { data: dataOption, json: jsonOption },
   },
   certs: {
     task: 'run',
@@ -158,12 +158,12 @@ export const commands = {
       ],
     ],
     options: {
-      data,
+      data: dataOption,
       out: valueOption('DIR', 'writes the files there instead of into the data directory'),
       host: repeatableOption('NAME', "a host name for the brokers' certificate"),
       client: repeatableOption('NAME', 'creates a certificate for this client'),
       force: flagOption('replaces existing certificates'),
-      json,
+      json: jsonOption,
     },
   },
   connector: connectorCommand,
@@ -195,7 +195,7 @@ export const commands = {
       finding: valueOption('ID', 'the finding to rehearse, as printed in brackets'),
       'with-fix': flagOption('rehearses once more, on a clone that has the suggested fix'),
       report: valueOption('FILE.html', 'saves a report'),
-      json,
+      json: jsonOption,
       ...targetOptions,
     },
   },
@@ -209,7 +209,12 @@ export const commands = {
           'and each advertised address, and prints the setting to change.',
       ],
     ],
-    options: { ...targetOptions, registry, timeout: valueOption('MS', 'time limit of each step (default 4000)'), json },
+    options: {
+      ...targetOptions,
+      registry: registryOption,
+      timeout: valueOption('MS', 'time limit of each step (default 4000)'),
+      json: jsonOption,
+    },
   },
   generate: {
     task: 'data',
@@ -229,7 +234,7 @@ export const commands = {
         'takes the schema from a file (.avsc, .proto, JSON Schema; up to 8 MB); messages then carry no id',
       ),
       template: valueOption('FILE', 'takes the values from a text with placeholders like {{email}} (up to 8 MB)'),
-      registry,
+      registry: registryOption,
       message: valueOption('NAME', 'which message of a .proto schema (default: the first)'),
       rate: valueOption('N', 'messages per second (default 100)'),
       count: valueOption('N', 'stops after N messages'),
@@ -243,7 +248,7 @@ export const commands = {
       seed: valueOption('TEXT', 'the same seed makes the same messages (default 1)'),
       'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
       ...targetOptions,
-      json,
+      json: jsonOption,
     },
   },
   drill: {
@@ -267,7 +272,7 @@ export const commands = {
       report: valueOption('FILE.html', 'saves a report'),
       junit: valueOption('FILE', 'saves the verdict as JUnit XML'),
       journal: valueOption('FILE', 'saves the run for "drill replay"'),
-      json,
+      json: jsonOption,
     },
   },
   probe: {
@@ -309,7 +314,7 @@ export const commands = {
       output: flagOption("prints the program's output"),
       save: valueOption('FILE.yaml', 'saves the case that breaks the program as a drill'),
       report: valueOption('FILE.html', 'saves a report of all moments'),
-      json,
+      json: jsonOption,
     },
   },
   mcp: {
@@ -326,7 +331,7 @@ export const commands = {
       'allow-changes': flagOption('lets the assistant write to the connected cluster'),
       'all-clusters': flagOption('lets the assistant use every cluster and connection that is saved in the app'),
       'allow-programs': flagOption('lets the assistant start programs in order to probe them'),
-      registry,
+      registry: registryOption,
       ...targetOptions,
     },
   },

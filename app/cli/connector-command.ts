@@ -1,12 +1,12 @@
 // The entry of `highwater connector` in the command table.
 
-import { withSubcommands } from './command-definition.ts';
+import { defineCommandWithSubcommands } from './command-definition.ts';
 import { flagOption, valueOption } from './parse-options.ts';
-import { confirmOptions, json, loginOptions, targetOptions } from './shared-options.ts';
+import { confirmOptions, jsonOption, loginOptions, targetOptions } from './shared-options.ts';
 
 const confirmed = Object.keys(confirmOptions);
 
-export const connectorCommand = withSubcommands({
+export const connectorCommand = defineCommandWithSubcommands({
   task: 'inspect',
   summary: 'manage Kafka Connect',
   subcommands: {
@@ -38,7 +38,7 @@ export const connectorCommand = withSubcommands({
     task: valueOption('N', 'restarts only this task'),
     'with-offsets': flagOption('also removes its offsets, which a new connector of that name would use'),
     ...confirmOptions,
-    json,
+    json: jsonOption,
     cluster: targetOptions.cluster,
     data: targetOptions.data,
     connect: valueOption('URL[,…]', 'addresses of the workers, instead of those saved for a cluster'),

@@ -16,16 +16,16 @@ const thisProcess: Environment = { process, nowMs: () => performance.now() };
 const sameKeyMs = 500;
 
 export function listenForShutdownSignals({ process, nowMs }: Environment = thisProcess): ShutdownSignal {
-  let askedMs: number | null = null;
-  let resolveAsked: () => void = () => undefined;
-  const whenRequested = new Promise<void>((resolve) => (resolveAsked = resolve));
+  let requestedMs: number | null = null;
+  let resolveRequested: () => void = () => undefined;
+  const whenRequested = new Promise<void>((resolve) => (resolveRequested = resolve));
   const now = (): void => {
-    askedMs ??= nowMs();
-    resolveAsked();
+    requestedMs ??= nowMs();
+    resolveRequested();
   };
   const receive = (): void => {
     // A second signal exits without stopping the brokers. They exit on their own when their IPC channel closes.
-    if (askedMs !== null && nowMs() - askedMs > sameKeyMs) process.exit(130);
+    if (requestedMs !== null && nowMs() - requestedMs > sameKeyMs) process.exit(130);
     now();
   };
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

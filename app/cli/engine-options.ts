@@ -13,7 +13,7 @@ import {
   parseConfigOptions,
   validateHostNames,
   integerOption,
-  ownHostName,
+  localCertificateHostNames,
   profileOption,
   parseSecurityOptions,
   resolveDataDir,
@@ -38,7 +38,10 @@ export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Om
   const secured = parseSecurityOptions(parsed);
   const advertise = advertisedHost(parsed);
   const startTimeout = integerOption(parsed, 'start-timeout');
-  const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'tls-host'), '--tls-host'), ...ownHostName()];
+  const hosts = [
+    ...validateHostNames(repeatedOptionValues(parsed, 'tls-host'), '--tls-host'),
+    ...localCertificateHostNames(),
+  ];
   const options = {
     ...(brokers === undefined ? {} : { brokers }),
     ...(racks === undefined ? {} : { racks }),

@@ -21,9 +21,9 @@ import { UsageError } from './usage.ts';
  */
 const powerLoss = 'power-loss';
 
-type Given = FaultKind | typeof powerLoss;
+type FaultKindArgument = FaultKind | typeof powerLoss;
 
-const placeOptions = {
+const targetOptionSynopses = {
   link: ['--peer PEER', '--direction both|in|out'],
   message: ['--peer PEER'],
   requests: [],
@@ -58,22 +58,22 @@ export const faultKindsHelp = [
 /** Returns a kind's synopsis, such as `--ms N [--jitter N] [--peer …]`, for the help and docs/FAULTS.md. */
 export function faultKindSynopsis(kind: FaultKind): string {
   const { on, amounts, needsOne } = faultKindDefinition(kind);
-  const own = Object.values(amounts).map((amount) => {
+  const kindOptions = Object.values(amounts).map((amount) => {
     // Show signed values as `--option=N`, because a separate negative number would be parsed as another option.
     const isSigned = amount.form === 'number' && amount.least < 0;
     const option = `--${amount.option}${isSigned ? '=' : ' '}${placeholderOf(amount)}`;
     return amount.otherwise === undefined || needsOne === true ? option : `[${option}]`;
   });
-  const place = placeOptions[on].map((option) => `[${option}]`);
-  return [own.join(needsOne === true ? ' and/or ' : ' '), ...place].filter((each) => each !== '').join(' ');
+  const target = targetOptionSynopses[on].map((option) => `[${option}]`);
+  return [kindOptions.join(needsOne === true ? ' and/or ' : ' '), ...target].filter((each) => each !== '').join(' ');
 }
 
 /**
  * Parses the name of a fault kind. Throws UsageError if the kind is unknown or does not accept one of the given
  * options.
  */
-export function parseFaultKind(name: string, parsed: ParsedArguments): Given {
-  const known: readonly Given[] = [...faultKindNames, powerLoss];
+export function parseFaultKind(name: string, parsed: ParsedArguments): FaultKindArgument {
+  const known: readonly FaultKindArgument[] = [...faultKindNames, powerLoss];
   const kind = known.find((each) => each === name);
   if (kind === undefined) {
     const near = findClosestName(name, known);
@@ -82,22 +82,25 @@ export function parseFaultKind(name: string, parsed: ParsedArguments): Given {
     );
   }
   // Reject options of other kinds, which would otherwise be ignored silently.
-  const own = kind === powerLoss ? ['torn'] : optionNames(kind);
-  const allowed = ['data', 'json', 'broker', ...own];
+  const kindOptions = kind === powerLoss ? ['torn'] : optionNames(kind);
+  const allowed = ['data', 'json', 'broker', ...kindOptions];
   const foreign = Object.keys(parsed.values).find((each) => !allowed.includes(each));
   if (foreign === undefined) return kind;
-  const takes = ['broker', ...own].map((each) => `--${each}`).join(', ');
+  const takes = ['broker', ...kindOptions].map((each) => `--${each}`).join(', ');
   throw new UsageError(`fault ${kind} does not take --${foreign}; it takes ${takes}`);
 }
 
 export function buildFaultFromOptions(kind: FaultKind, brokerId: number, parsed: ParsedArguments): Fault {
   const { amounts, needsOne } = faultKindDefinition(kind);
-  const own = Object.entries(amounts);
-  if (needsOne === true && own.every(([, { option }]) => stringOption(parsed, option) === undefined))
-    throw new UsageError(`fault ${kind} needs ${own.map(([, { option }]) => `--${option}`).join(' or ')}`);
-  const values = own.map(([name, amount]) => [name, valueOf(kind, amount, stringOption(parsed, amount.option))]);
-  const place = { brokerId, peer: peerOf(kind, parsed), direction: directionOf(parsed) };
-  return makeFault(kind, place, Object.fromEntries(values));
+  const kindOptions = Object.entries(amounts);
+  if (needsOne === true && kindOptions.every(([, { option }]) => stringOption(parsed, option) === undefined))
+    throw new UsageError(`fault ${kind} needs ${kindOptions.map(([, { option }]) => `--${option}`).join(' or ')}`);
+  const values = kindOptions.map(([name, amount]) => [
+    name,
+    valueOf(kind, amount, stringOption(parsed, amount.option)),
+  ]);
+  const target = { brokerId, peer: peerOf(kind, parsed), direction: directionOf(parsed) };
+  return makeFault(kind, target, Object.fromEntries(values));
 }
 
 function entry(kind: string, options: string, does: string): string {
@@ -106,8 +109,8 @@ function entry(kind: string, options: string, does: string): string {
 
 function optionNames(kind: FaultKind): readonly string[] {
   const { on, amounts } = faultKindDefinition(kind);
-  const place = { link: ['peer', 'direction'], message: ['peer'], requests: [], disk: [], clock: [] }[on];
-  return [...Object.values(amounts).map(({ option }) => option), ...place];
+  const target = { link: ['peer', 'direction'], message: ['peer'], requests: [], disk: [], clock: [] }[on];
+  return [...Object.values(amounts).map(({ option }) => option), ...target];
 }
 
 function placeholderOf(amount: FaultParameter): string {

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { parseSubcommand, type CommandDefinition } from './command-definition.ts';
 import { commands } from './command-table.ts';
-import { generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
+import { generateCompletionScript, formatHelp, formatUsageError } from './help.ts';
 import { parseArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
@@ -47,7 +47,7 @@ test.each([
 });
 
 test('a usage error is two lines even if it quotes a value with a line break', () => {
-  expect(usageErrorText(new UsageError('not "a\nb"'), 'up')).toBe(
+  expect(formatUsageError(new UsageError('not "a\nb"'), 'up')).toBe(
     'highwater: not "a b"\n  Run "highwater help up" for its usage.',
   );
 });

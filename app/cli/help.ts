@@ -1,6 +1,6 @@
 // Formats the command table as help and as shell completion.
 
-import { tasks, type CommandDefinition } from './command-definition.ts';
+import { helpHeadings, type CommandDefinition } from './command-definition.ts';
 import { commands, isCommandName } from './command-table.ts';
 import type { OptionDefinition } from './parse-options.ts';
 import { unknownSubcommandError, type UsageError } from './usage.ts';
@@ -30,7 +30,7 @@ export function formatHelp(name: string | undefined): string {
 
 /** Lists the commands by task, in two columns, so that they fit a terminal of 80 by 24 characters. */
 function formatOverview(): string {
-  const sections = Object.entries(tasks).flatMap(([task, heading]) => {
+  const sections = Object.entries(helpHeadings).flatMap(([task, heading]) => {
     const cells = table
       .filter(([, command]) => command.task === task)
       .map(([name, { summary }]) => name.padEnd(overviewNameWidth) + summary);
@@ -43,7 +43,7 @@ function formatOverview(): string {
 }
 
 /** Formats a usage error as two lines: what is wrong, and where to get help. */
-export function usageErrorText({ message }: UsageError, name: string | undefined): string {
+export function formatUsageError({ message }: UsageError, name: string | undefined): string {
   const help =
     isCommandName(name) && name !== 'help'
       ? `"highwater help ${name}" for its usage`
@@ -70,13 +70,13 @@ function wrap(text: string, indent: number): string[] {
 }
 
 /** The subcommands and options of a command. Subcommands are the lower-case words of its synopses. */
-function wordsOf({ forms, options }: CommandDefinition): string {
+function completionWords({ forms, options }: CommandDefinition): string {
   const subcommands = forms.flatMap(([synopsis]) => synopsis.split(/[ |]/)).filter((word) => /^[a-z]/.test(word));
   return [...subcommands, ...Object.keys(options).map((name) => `--${name}`)].join(' ');
 }
 
 /** The hidden command with which the completion scripts request the names of topics, groups and clusters. */
-export const completeCommand = '__complete';
+export const completionCommandName = '__complete';
 
 /**
  * Returns the completion script for bash, zsh or fish. Load it with `eval "$(highwater completion bash)"`, or in fish
@@ -88,14 +88,15 @@ export function generateCompletionScript(shell: string | undefined): string {
   if (shell === 'fish') {
     const first = `complete -c highwater -f -n __fish_use_subcommand -a '${names}'`;
     const others = table.map(
-      ([name, command]) => `complete -c highwater -n '__fish_seen_subcommand_from ${name}' -a '${wordsOf(command)}'`,
+      ([name, command]) =>
+        `complete -c highwater -n '__fish_seen_subcommand_from ${name}' -a '${completionWords(command)}'`,
     );
-    const live = `complete -c highwater -n '__fish_seen_subcommand_from ${withNames.join(' ')}' -a '(highwater ${completeCommand} (commandline -opc)[2..-1] 2>/dev/null)'`;
+    const live = `complete -c highwater -n '__fish_seen_subcommand_from ${withNames.join(' ')}' -a '(highwater ${completionCommandName} (commandline -opc)[2..-1] 2>/dev/null)'`;
     return [first, ...others, live].join('\n');
   }
   if (shell !== 'bash' && shell !== 'zsh') throw unknownSubcommandError('completion', shell, ['bash', 'zsh', 'fish']);
   const cases = table.flatMap(([name, command]) =>
-    name === 'help' ? [] : [`    ${name}) words="${wordsOf(command)}" ;;`],
+    name === 'help' ? [] : [`    ${name}) words="${completionWords(command)}" ;;`],
   );
   return [
     ...(shell === 'zsh' ? ['autoload -U +X bashcompinit && bashcompinit'] : []),
@@ -107,7 +108,7 @@ export function generateCompletionScript(shell: string | undefined): string {
     '    while IFS= read -r name; do',
     '      case "$name" in *[!A-Za-z0-9._-]*) name=$(printf %q "$name") ;; esac',
     '      case "$name" in "$current"*) COMPREPLY+=("$name") ;; esac',
-    `    done < <("\${COMP_WORDS[0]}" ${completeCommand} "\${COMP_WORDS[@]:1:$((COMP_CWORD - 1))}" 2>/dev/null) ;;`,
+    `    done < <("\${COMP_WORDS[0]}" ${completionCommandName} "\${COMP_WORDS[@]:1:$((COMP_CWORD - 1))}" 2>/dev/null) ;;`,
     '  esac',
     '  [ "${#COMPREPLY[@]}" -gt 0 ] && return',
     '  [ "$COMP_CWORD" -gt 1 ] && case "${COMP_WORDS[1]}" in',

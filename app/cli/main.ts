@@ -4,12 +4,12 @@
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { escapeConsoleOutput, isClosedPipe } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
-import { completeCommand, generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
+import { completionCommandName, generateCompletionScript, formatHelp, formatUsageError } from './help.ts';
 import { didYouMean, isClusterError, UsageError } from './usage.ts';
 
-type Load = () => Promise<{ run(args: string[]): Promise<number> }>;
+type CommandLoader = () => Promise<{ run(args: string[]): Promise<number> }>;
 
-const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'version'>, Load>> = {
+const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'version'>, CommandLoader>> = {
   up: () => import('./commands/up.ts'),
   app: () => import('./commands/app.ts'),
   init: () => import('./commands/init.ts'),
@@ -53,10 +53,10 @@ function unknownCommand(name: string): UsageError {
 async function runCommand(argv: string[]): Promise<number> {
   const [first, ...args] = argv;
   const name = first === '--version' ? 'version' : first;
-  if (name === completeCommand) return (await import('./complete-names.ts')).run(args);
+  if (name === completionCommandName) return (await import('./complete-names.ts')).run(args);
   // Arguments after `--` belong to another program.
-  const own = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
-  if (name === undefined || own.includes('--help') || own.includes('-h')) {
+  const argsBeforeSeparator = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
+  if (name === undefined || argsBeforeSeparator.includes('--help') || argsBeforeSeparator.includes('-h')) {
     console.log(formatHelp(name === 'help' ? args[0] : name));
     return name === undefined ? 2 : 0;
   }
@@ -73,7 +73,7 @@ declare const __HIGHWATER_VERSION__: string;
 
 function refuse(error: unknown): void {
   if (error instanceof UsageError) {
-    console.error(usageErrorText(error, process.argv[2]));
+    console.error(formatUsageError(error, process.argv[2]));
     process.exitCode = 2;
   } else if (isClusterError(error)) {
     console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);

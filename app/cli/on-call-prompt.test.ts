@@ -23,21 +23,21 @@ function desk() {
 
 test('records each diagnosis with its cause and target, and rejects an unknown target', async () => {
   const { terminal, onCall, printed } = desk();
-  await terminal.answer('cause slow-disk broker 1');
-  await terminal.answer('cause quota checkout');
+  await terminal.handleLine('cause slow-disk broker 1');
+  await terminal.handleLine('cause quota checkout');
   expect(onCall.view().diagnoses).toMatchObject([
     { cause: 'slow-disk', place: '1' },
     { cause: 'quota', place: 'checkout' },
   ]);
   expect(onCall.view().noticedAtMs).toBe(1000);
-  await terminal.answer('cause quota broker');
+  await terminal.handleLine('cause quota broker');
   expect(printed.at(-1)).toBe('there is no client "broker": there are checkout');
 });
 
 test('prints and records the reason for a failed repair', async () => {
   const { terminal, onCall, printed, done } = desk();
-  await terminal.answer('repair clock 1');
-  await terminal.answer('repair restart-broker 2');
+  await terminal.handleLine('repair clock 1');
+  await terminal.handleLine('repair restart-broker 2');
   expect(done).toEqual(['clock 1']);
   expect(printed.at(-1)).toBe('it does not start');
   expect(onCall.view().repairs.map(({ refusal }) => refusal)).toEqual([null, 'it does not start']);
@@ -45,10 +45,10 @@ test('prints and records the reason for a failed repair', async () => {
 
 test('prints the help or the available choices for unknown input', async () => {
   const { terminal, printed } = desk();
-  await terminal.answer('what now');
+  await terminal.handleLine('what now');
   expect(printed.at(-1)).toContain('cause KIND WHERE');
-  await terminal.answer('cause');
+  await terminal.handleLine('cause');
   expect(printed.at(-1)).toMatch(/topic-setting .*payments/);
-  await terminal.answer('cause bad-luck 1');
+  await terminal.handleLine('cause bad-luck 1');
   expect(printed.at(-1)).toMatch(/topic-setting/);
 });

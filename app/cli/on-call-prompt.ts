@@ -7,7 +7,7 @@ import type { ClientTimelineEvent, DrillProgress, DrillSample } from '../../main
 import {
   incidentCauses,
   incidentRepairs,
-  type CauseKind,
+  type IncidentCauseKind,
   type IncidentTargetKind,
   type IncidentTargets,
   type RepairKind,
@@ -61,7 +61,7 @@ ${help}
 `);
     this.#lines = createInterface({ input: process.stdin });
     this.#lines.on('line', (line) => {
-      this.#work = this.#work.then(() => this.answer(line));
+      this.#work = this.#work.then(() => this.handleLine(line));
     });
   }
 
@@ -78,21 +78,22 @@ ${help}
     }
   }
 
-  async answer(line: string): Promise<void> {
+  async handleLine(line: string): Promise<void> {
     const [verb = '', kind = '', ...rest] = line.trim().split(/\s+/);
     const onCall = this.#onCall;
     if (verb === '' || onCall === null) return;
     const { places } = onCall.view();
     // Accept both `broker 2` and `2`.
-    const place = rest.at(-1) ?? '';
+    const target = rest.at(-1) ?? '';
     try {
       if (verb === 'clients') this.#print(this.#clientsText());
       else if (verb === 'noticed') onCall.notice();
       else if (verb === 'close') onCall.close();
-      else if (verb === 'cause' && Object.hasOwn(incidentCauses, kind)) onCall.diagnose(kind as CauseKind, place);
+      else if (verb === 'cause' && Object.hasOwn(incidentCauses, kind))
+        onCall.diagnose(kind as IncidentCauseKind, target);
       else if (verb === 'cause') this.#print(choicesText(incidentCauses, places));
       else if (verb === 'repair' && Object.hasOwn(incidentRepairs, kind))
-        await onCall.repair(kind as RepairKind, place);
+        await onCall.repair(kind as RepairKind, target);
       else if (verb === 'repair') this.#print(choicesText(incidentRepairs, places));
       else {
         this.#print(help);

@@ -9,12 +9,12 @@ import type { SchemaHandlers } from '../../main/registry/schema-handlers.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { connectInProcess } from './in-process.ts';
 import { requestRunningCluster } from './running.ts';
-import { connectionOf, type Target } from './target/select-target.ts';
+import { resolveTargetConnection, type ClusterTarget } from './target/select-target.ts';
 
 export type CliClusterConnection = {
   readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
   readonly client: Bridge;
-  readonly target: Target;
+  readonly target: ClusterTarget;
   readonly bootstrap: string;
   /** The URL of the cluster's schema registry, or null if none is known. */
   readonly registryUrl: string | null;
@@ -32,7 +32,7 @@ type OpenOptions = {
  * fails at once, before the command shows a preview or reads its input.
  */
 export async function withCluster<Result>(
-  target: Target,
+  target: ClusterTarget,
   options: OpenOptions,
   use: (opened: CliClusterConnection) => Promise<Result>,
 ): Promise<Result> {
@@ -49,8 +49,11 @@ export async function withCluster<Result>(
 }
 
 /** Connects to a cluster. The caller must stop `cluster`. */
-export async function openTarget(target: Target, { readOnly, needsView }: OpenOptions): Promise<CliClusterConnection> {
-  const { settings, secrets, privateSockets } = await connectionOf(target);
+export async function openTarget(
+  target: ClusterTarget,
+  { readOnly, needsView }: OpenOptions,
+): Promise<CliClusterConnection> {
+  const { settings, secrets, privateSockets } = await resolveTargetConnection(target);
   // When the plaintext port is closed, the registry's only address needs a login. The control port does not.
   const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
   const cluster = await ExternalCluster.open({
@@ -75,7 +78,7 @@ function schemasOfRunningCluster(dataDir: string): SchemaHandlers {
 }
 
 /** Replaces the advice of an unreachable-cluster error, which refers to the app's connection settings. */
-function forTerminal(error: unknown, target: Target): unknown {
+function forTerminal(error: unknown, target: ClusterTarget): unknown {
   if (!(error instanceof ClusterError) || error.code !== 'CLUSTER_UNREACHABLE') return error;
   const advice =
     target.kind === 'local'

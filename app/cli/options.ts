@@ -7,10 +7,10 @@ import { fileURLToPath } from 'node:url';
 import { isHostName } from '../../main/core/host-name.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { SecuredAccess } from '../../main/cluster/security/secured-access.ts';
-import { textOfFile } from '../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../main/serde/file-text.ts';
 import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
-import { isUserLine, usersFileWarnings } from './users-file.ts';
+import { isUserLine, checkUsersFile } from './users-file.ts';
 
 export function stringOption(parsed: ParsedArguments, name: string): string | undefined {
   const value = parsed.values[name];
@@ -51,7 +51,7 @@ export function partitionsOption(parsed: ParsedArguments): number[] | null {
 }
 
 /** Throws UsageError if more than one of the options was given. */
-export function rejectCombination(parsed: ParsedArguments, ...names: readonly string[]): void {
+export function rejectCombinedOptions(parsed: ParsedArguments, ...names: readonly string[]): void {
   const given = names.filter((name) => name in parsed.values);
   if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
 }
@@ -61,16 +61,16 @@ export function resolveDataDir(parsed: ParsedArguments, otherwise = join(homedir
   const given = stringOption(parsed, 'data');
   // `--data "$DIR"` with an unset DIR would otherwise put the cluster in the current directory.
   if (given === '') throw new UsageError('--data needs a directory, but the value is empty');
-  return resolve(given ?? fromEnvironment('HIGHWATER_DATA') ?? otherwise);
+  return resolve(given ?? readEnvironmentVariable('HIGHWATER_DATA') ?? otherwise);
 }
 
 /** Returns the directory of the app's workspaces. */
 export function resolveWorkspacesDir(otherwise = join(homedir(), '.highwater')): string {
-  return resolve(fromEnvironment('HIGHWATER_HOME') ?? otherwise);
+  return resolve(readEnvironmentVariable('HIGHWATER_HOME') ?? otherwise);
 }
 
 /** Treats an empty variable as unset. */
-export function fromEnvironment(name: string): string | undefined {
+export function readEnvironmentVariable(name: string): string | undefined {
   const value = process.env[name];
   return value === '' ? undefined : value;
 }
@@ -109,7 +109,7 @@ export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | u
   if (file !== undefined) {
     const lines = linesOf(file);
     for (const [index, line] of lines.entries()) if (isUserLine(line)) add(line, `line ${index + 1} of ${file}`);
-    for (const warning of usersFileWarnings(lines, file)) console.error(`highwater: ${warning}`);
+    for (const warning of checkUsersFile(lines, file)) console.error(`highwater: ${warning}`);
     if (Object.keys(users).length === 0) {
       throw new UsageError(`${file} names no user. Each line is name:password; lines that begin with # are comments.`);
     }
@@ -148,7 +148,7 @@ export function validateHostNames(names: readonly string[], option: string): rea
 }
 
 /** Returns a list with this machine's host name, or an empty list if that name is not valid in a certificate. */
-export function ownHostName(): readonly string[] {
+export function localCertificateHostNames(): readonly string[] {
   return [hostname()].filter(isHostName);
 }
 
@@ -160,7 +160,7 @@ export function repeatedOptionValues(parsed: ParsedArguments, name: string): rea
 
 function linesOf(file: string): string[] {
   try {
-    return textOfFile(readFileSync(file)).split(/\r\n|\r|\n/);
+    return decodeTextFile(readFileSync(file)).split(/\r\n|\r|\n/);
   } catch (error) {
     throw new UsageError(`--users-file: ${errorMessage(error)}`);
   }

@@ -13,10 +13,10 @@ const wrapperCommand =
 /** Calls `onGone` when the program that started this one has ended. */
 export function watchParentExit(onGone: () => void): void {
   const direct = process.ppid;
-  const starter = starterAbove(direct);
+  const launcherPid = skipWrapperProcesses(direct);
   const timer = setInterval(() => {
     // An orphaned process gets a new parent, except on Windows, where it keeps the old parent id.
-    if (process.ppid === direct && isProcessRunning(direct) && isProcessRunning(starter)) return;
+    if (process.ppid === direct && isProcessRunning(direct) && isProcessRunning(launcherPid)) return;
     clearInterval(timer);
     onGone();
   }, pollIntervalMs);
@@ -35,9 +35,9 @@ export function watchStdinClose(onClosed: () => void): void {
 }
 
 /** Returns the first ancestor that is not a wrapper. On Windows, where ancestors cannot be inspected, returns `pid`. */
-function starterAbove(pid: number): number {
-  const about = lookUpProcess(pid);
-  return about !== null && about.parent > 1 && wrapperCommand.test(about.commandLine)
-    ? starterAbove(about.parent)
+function skipWrapperProcesses(pid: number): number {
+  const processInfo = lookUpProcess(pid);
+  return processInfo !== null && processInfo.parent > 1 && wrapperCommand.test(processInfo.commandLine)
+    ? skipWrapperProcesses(processInfo.parent)
     : pid;
 }

@@ -2,12 +2,12 @@
 
 import { flagOption, valueOption } from './parse-options.ts';
 
-export const data = valueOption(
+export const dataOption = valueOption(
   'DIR',
   'data directory of the cluster (default: $HIGHWATER_DATA or ~/.highwater/default)',
 );
-export const json = flagOption('prints the result as JSON');
-export const registry = valueOption('URL', 'address of the schema registry (default: that of the cluster)');
+export const jsonOption = flagOption('prints the result as JSON');
+export const registryOption = valueOption('URL', 'address of the schema registry (default: that of the cluster)');
 
 /** The options that give the credentials for `--bootstrap`. */
 export const loginOptions = {
@@ -26,7 +26,7 @@ export const loginOptions = {
 /** The options that select a cluster. `selectTarget` reads them. */
 export const targetOptions = {
   cluster: valueOption('NAME', 'a cluster or connection saved in the app (default: $HIGHWATER_CLUSTER)'),
-  data,
+  data: dataOption,
   bootstrap: valueOption('HOST:PORT[,…]', 'address of a Kafka cluster'),
   'config-file': valueOption('FILE', 'a client configuration with the address and login, such as client.properties'),
   profile: valueOption('NAME', 'the profile to read from --config-file, if it has several'),

@@ -1,7 +1,7 @@
 // Finds likely mistakes in the lines of a `--users-file`. Names and passwords are used exactly as written, because any
 // character can be part of them. Without a warning, such a mistake would show up only as a failed login.
 
-const suspects: readonly (readonly [RegExp, string])[] = [
+const commonMistakes: readonly (readonly [RegExp, string])[] = [
   [/^\s|^[^:]*\s:/, 'the space around the name is part of the name'],
   [/^[^:]*:\s|\s$/, 'the space around the password is part of the password'],
   [/^[^:]*:.*\s#/, 'the text from # on is part of the password, not a comment'],
@@ -13,11 +13,11 @@ export function isUserLine(line: string): boolean {
 }
 
 /** Returns one warning per mistake. A warning never contains a password. */
-export function usersFileWarnings(lines: readonly string[], file: string): readonly string[] {
+export function checkUsersFile(lines: readonly string[], file: string): readonly string[] {
   const lineOfName = new Map<string, number>();
   return lines.flatMap((line, index) => {
     if (!isUserLine(line)) return [];
-    const found = suspects.filter(([pattern]) => pattern.test(line)).map(([, mistake]) => mistake);
+    const found = commonMistakes.filter(([pattern]) => pattern.test(line)).map(([, mistake]) => mistake);
     const name = line.slice(0, line.indexOf(':'));
     const earlier = lineOfName.get(name);
     if (earlier !== undefined) found.push(`it replaces the password that line ${earlier} gives the same user`);

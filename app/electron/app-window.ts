@@ -6,7 +6,7 @@ import { pageOrigin } from './app-protocol.ts';
 import {
   windowPlacementToSave,
   defaultWindowSize,
-  restoredBounds,
+  restoreWindowBounds,
   minWindowSize,
   type WindowPlacement,
 } from './window-bounds.ts';
@@ -34,7 +34,7 @@ export class AppWindow {
   #crashedAtMs = -Infinity;
 
   constructor({ preload, address, placement, onClose, onClosed, onSessionEnd }: AppWindowOptions) {
-    const bounds = restoredBounds(
+    const bounds = restoreWindowBounds(
       placement,
       screen.getAllDisplays().map((display) => display.workArea),
     );

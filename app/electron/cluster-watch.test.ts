@@ -7,7 +7,7 @@ import {
   countRunningBrokers,
   ClusterStatusTracker,
   alertForFinishedDrill,
-  statusText,
+  formatClusterStatus,
 } from './cluster-watch.ts';
 
 const broker = (id: number, process: BrokerView['process']) => ({ id, process }) as BrokerView;
@@ -22,7 +22,7 @@ function watch(): ClusterStatusTracker {
 
 test('updates the status from cluster deltas', () => {
   const cluster = watch();
-  expect(statusText(cluster.status())).toBe('ready, 2 of 2 brokers up');
+  expect(formatClusterStatus(cluster.status())).toBe('ready, 2 of 2 brokers up');
   cluster.apply({ number: 1, cluster: { state: 'degraded' }, brokers: [broker(2, 'killed')] });
   expect(cluster.status()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
 });

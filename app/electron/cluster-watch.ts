@@ -47,8 +47,9 @@ export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspa
 /** Returns the desktop alerts for a journal event. A broker exit raises an alert only if it was not requested. */
 export function alertsForEvent({ entry }: JournalEvent): DesktopAlert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
-    const how = entry.signal === null ? `exited with code ${entry.code}` : `was terminated by ${entry.signal}`;
-    return [{ title: `Broker ${entry.brokerId} died`, body: `Its process ${how}.`, hash: '#/events' }];
+    const exitDescription =
+      entry.signal === null ? `exited with code ${entry.code}` : `was terminated by ${entry.signal}`;
+    return [{ title: `Broker ${entry.brokerId} died`, body: `Its process ${exitDescription}.`, hash: '#/events' }];
   }
   if (entry.kind === 'log.directoryFailed') {
     return [{ title: 'A log directory failed', body: `${entry.directory}: ${entry.reason}`, hash: '#/events' }];
@@ -72,7 +73,7 @@ export function alertForFinishedDrill({ isOver, state, title, runId }: DrillProg
 }
 
 /** Formats the status as one line for the tray and the window title. */
-export function statusText({ state, brokersUp, brokerCount }: ClusterStatus): string {
+export function formatClusterStatus({ state, brokersUp, brokerCount }: ClusterStatus): string {
   const words = { starting: 'starting', ready: 'ready', degraded: 'degraded', stopping: 'stopping', failed: 'failed' };
   return `${words[state]}, ${brokersUp} of ${brokerCount} brokers up`;
 }

@@ -13,8 +13,8 @@ export function prepareLocalDataDir(): string {
   const userData = app.getPath('userData');
   const local = process.env['LOCALAPPDATA'];
   if (process.platform !== 'win32' || local === undefined || existsSync(join(userData, 'clusters'))) return userData;
-  const own = join(local, app.getName());
-  mkdirSync(own, { recursive: true });
-  app.setPath('sessionData', own);
-  return own;
+  const appDir = join(local, app.getName());
+  mkdirSync(appDir, { recursive: true });
+  app.setPath('sessionData', appDir);
+  return appDir;
 }

@@ -42,10 +42,10 @@ async function start(): Promise<void> {
   }
   // On macOS, a link or file that launches the app arrives as an event before the app is ready.
   let shell: DesktopShell | null = null;
-  const early: ((ready: DesktopShell) => void)[] = [];
+  const pendingOpens: ((ready: DesktopShell) => void)[] = [];
   const openWith = (event: { preventDefault(): void }, open: (ready: DesktopShell) => void): void => {
     event.preventDefault();
-    if (shell === null) early.push(open);
+    if (shell === null) pendingOpens.push(open);
     else open(shell);
   };
   app.on('open-url', (event, url) => openWith(event, (ready) => ready.openLink(findDeepLink([url]))));
@@ -74,7 +74,7 @@ async function start(): Promise<void> {
   const api = withUserEnvironment(workspaces, loadUserEnvironment());
   serveApiOverIpc(api, isAppUrl);
   shell = new DesktopShell({ engine, workspaces, distDir });
-  for (const open of early) open(shell);
+  for (const open of pendingOpens) open(shell);
   // Make sure that a window opens. If the app was launched with a file that is not a drill, only an error box has been
   // shown so far.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());

@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parsePlacement, type WindowPlacement } from './window-bounds.ts';
 
-type Stored = {
+type StoredSettings = {
   window?: unknown;
   windows?: Record<string, unknown>;
   quit?: unknown;
@@ -31,7 +31,7 @@ export class ShellSettings {
     this.#path = path;
     this.#homeId = homeId;
     try {
-      const stored = JSON.parse(readFileSync(path, 'utf8')) as Stored | null;
+      const stored = JSON.parse(readFileSync(path, 'utf8')) as StoredSettings | null;
       this.#remember(homeId, stored?.window);
       for (const [id, placement] of Object.entries(stored?.windows ?? {}).slice(-placementsMax))
         this.#remember(id, placement);

@@ -7,14 +7,14 @@ import { app, dialog, Menu, Notification, powerMonitor, shell } from 'electron';
 import * as v from 'valibot';
 import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { textOfFile } from '../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import { isProjectFile } from '../../main/contract/project-source.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
 import { lastRouteEntry, lastRouteSchema, routeToReopen } from '../../renderer/state/last-route.ts';
 import { AppWindows } from './app-windows.ts';
 import { createClusterMenuActions } from './cluster-actions.ts';
-import { countRunningBrokers, ClusterStatusTracker, statusText } from './cluster-watch.ts';
+import { countRunningBrokers, ClusterStatusTracker, formatClusterStatus } from './cluster-watch.ts';
 import { findDeepLink, drillFileRoute, projectFileRoute, type DeepLink } from './deep-links.ts';
 import { restrictWebContents } from './lockdown.ts';
 import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
@@ -160,7 +160,7 @@ export class DesktopShell {
 
   #setTitles(): void {
     const { workspaces } = this.#workspaces.list();
-    const home = `Highwater: cluster ${statusText(this.#watch.status())}`;
+    const home = `Highwater: cluster ${formatClusterStatus(this.#watch.status())}`;
     this.#windows.setTitles((id) => {
       const workspace = workspaces.find((each) => each.id === id);
       return workspace === undefined || workspace.isHome ? home : workspaceTitle(workspace);
@@ -198,7 +198,7 @@ export class DesktopShell {
       const { size } = statSync(path);
       if (size > drillCharactersMax)
         throw new Error(`the file has ${size} bytes, and the limit is ${drillCharactersMax}`);
-      const [name, text] = [basename(path), textOfFile(readFileSync(path))];
+      const [name, text] = [basename(path), decodeTextFile(readFileSync(path))];
       const routeOf = isProjectFile(name, text) ? projectFileRoute : drillFileRoute;
       this.#windows.showCurrent(routeOf(name, text));
     } catch (error) {

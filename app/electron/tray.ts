@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { Menu, nativeImage, Tray } from 'electron';
-import { statusText, type ClusterStatus } from './cluster-watch.ts';
+import { formatClusterStatus, type ClusterStatus } from './cluster-watch.ts';
 import { buildTrayMenuTemplate, type MenuActions } from './menu.ts';
 
 const iconNames: Readonly<Record<ClusterStatus['state'], string>> = {
@@ -30,7 +30,7 @@ export class ClusterTray {
   }
 
   update(status: ClusterStatus): void {
-    const text = statusText(status);
+    const text = formatClusterStatus(status);
     // Rebuilding a native menu is expensive, so do it only when the text has changed.
     if (text === this.#shown) return;
     this.#shown = text;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parsePlacement, restoredBounds } from './window-bounds.ts';
+import { parsePlacement, restoreWindowBounds } from './window-bounds.ts';
 
 const laptop = { x: 0, y: 0, width: 1440, height: 900 };
 const external = { x: 1440, y: -200, width: 2560, height: 1440 };
@@ -9,26 +9,31 @@ const at = (x: number, y: number, width = 1280, height = 800) => ({
 });
 
 test('restores the saved bounds', () => {
-  expect(restoredBounds(at(1600, -100), [laptop, external])).toEqual({ x: 1600, y: -100, width: 1280, height: 800 });
+  expect(restoreWindowBounds(at(1600, -100), [laptop, external])).toEqual({
+    x: 1600,
+    y: -100,
+    width: 1280,
+    height: 800,
+  });
 });
 
 test('lets the system position a window that is no longer on any screen', () => {
-  expect(restoredBounds(at(1600, -100), [laptop])).toBeNull();
-  expect(restoredBounds(at(100, 890), [laptop])).toBeNull();
-  expect(restoredBounds(at(1400, 10), [laptop])).toBeNull();
-  expect(restoredBounds(null, [laptop])).toBeNull();
+  expect(restoreWindowBounds(at(1600, -100), [laptop])).toBeNull();
+  expect(restoreWindowBounds(at(100, 890), [laptop])).toBeNull();
+  expect(restoreWindowBounds(at(1400, 10), [laptop])).toBeNull();
+  expect(restoreWindowBounds(null, [laptop])).toBeNull();
 });
 
 test('shrinks a window that is larger than the remaining screens', () => {
-  expect(restoredBounds(at(0, 0, 2560, 1400), [laptop])).toEqual(laptop);
-  expect(restoredBounds(at(20, 0, 2560, 850), [laptop])).toEqual({ x: 0, y: 0, width: 1440, height: 850 });
-  expect(restoredBounds(at(1600, 0, 2560, 1400), [laptop])).toBeNull();
+  expect(restoreWindowBounds(at(0, 0, 2560, 1400), [laptop])).toEqual(laptop);
+  expect(restoreWindowBounds(at(20, 0, 2560, 850), [laptop])).toEqual({ x: 0, y: 0, width: 1440, height: 850 });
+  expect(restoreWindowBounds(at(1600, 0, 2560, 1400), [laptop])).toBeNull();
   const both = at(100, 0, 3000, 850);
-  expect(restoredBounds(both, [laptop, external])).toEqual(both.bounds);
+  expect(restoreWindowBounds(both, [laptop, external])).toEqual(both.bounds);
 });
 
 test('enforces the minimum window size', () => {
-  expect(restoredBounds(at(0, 0, 10, 10), [laptop])).toEqual({ x: 0, y: 0, width: 900, height: 600 });
+  expect(restoreWindowBounds(at(0, 0, 10, 10), [laptop])).toEqual({ x: 0, y: 0, width: 900, height: 600 });
 });
 
 test('rejects malformed stored bounds', () => {

@@ -20,17 +20,20 @@ const minVisibleTitleBar = { width: 100, height: 30 } as const;
  * Returns the bounds to open a window with, or null to let the system choose if the window would be off screen. A
  * window that is larger than all screens together is shrunk, because its buttons would be out of reach.
  */
-export function restoredBounds(placement: WindowPlacement | null, screens: readonly Rectangle[]): Rectangle | null {
+export function restoreWindowBounds(
+  placement: WindowPlacement | null,
+  screens: readonly Rectangle[],
+): Rectangle | null {
   if (placement === null) return null;
   const { x, y } = placement.bounds;
   const width = Math.max(placement.bounds.width, minWindowSize.width);
   const height = Math.max(placement.bounds.height, minWindowSize.height);
-  const seen = screens.some((screen) => {
+  const isTitleBarVisible = screens.some((screen) => {
     const right = Math.min(x + width, screen.x + screen.width);
     const isWide = right - Math.max(x, screen.x) >= minVisibleTitleBar.width;
     return isWide && y >= screen.y && y <= screen.y + screen.height - minVisibleTitleBar.height;
   });
-  if (!seen) return null;
+  if (!isTitleBarVisible) return null;
   const across = shrinkToFit(
     { start: x, length: width },
     screens.map((each) => ({ start: each.x, length: each.width })),

@@ -1,7 +1,7 @@
 // Raises alerts for all of the app's clusters when a broker dies, a drill ends, a watched group stalls or a cluster
 // fails. Subscribes and unsubscribes as workspaces are created and deleted.
 
-import type { Channel, PushPayloads } from '../../main/contract/contract.ts';
+import type { PushChannel, PushPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { type DesktopAlert, alertsForEvent, alertForFinishedDrill } from './cluster-watch.ts';
 
@@ -9,7 +9,7 @@ export type WorkspaceAlert = DesktopAlert & { readonly workspaceId: string };
 
 type Source = {
   list(): { readonly workspaces: readonly WorkspaceView[] };
-  subscribe<Name extends Channel>(
+  subscribe<Name extends PushChannel>(
     channel: Name,
     workspace: string | null,
     receive: (payload: PushPayloads[Name]) => void,

@@ -1,6 +1,6 @@
 // An error shown to the user, with a code, a message and optional advice on how to fix it.
 
-import type { Refusal } from '../contract/contract.ts';
+import type { ErrorResponse } from '../contract/contract.ts';
 import { ErrorCode, errorName } from '../wire/protocol/errors.ts';
 
 export class ClusterError extends Error {
@@ -14,7 +14,8 @@ export class ClusterError extends Error {
   }
 }
 
-export const refusalToClusterError = ({ code, message, advice }: Refusal) => new ClusterError(code, message, advice);
+export const refusalToClusterError = ({ code, message, advice }: ErrorResponse) =>
+  new ClusterError(code, message, advice);
 
 /**
  * Throws ClusterError unless the code is NONE. An undefined code means that the response lacked the expected entry, and

@@ -2,7 +2,7 @@
 // rebalances, but never repeats a change that may have been applied.
 
 import type * as v from 'valibot';
-import { connectorNameProblem, type ConnectAccess } from '../contract/connect-views.ts';
+import { validateConnectorName, type ConnectAccess } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import {
   resolveRegistryEndpoint,
@@ -183,7 +183,7 @@ export const workerAddress = (url: URL): string => url.href.replace(/\/$/, '');
 
 /** Throws ClusterError for a name that the REST API cannot address. */
 export function connectorPath(name: string): string {
-  const problem = connectorNameProblem(name);
+  const problem = validateConnectorName(name);
   if (problem === null) return `/connectors/${encodeURIComponent(name)}`;
   throw new ClusterError('BAD_CONNECTOR_NAME', problem, 'the REST API cannot read or delete a connector of that name');
 }

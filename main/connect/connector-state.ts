@@ -1,7 +1,12 @@
 // Derives one state per connector. Connect reports RUNNING for a connector whose tasks have failed, which has no tasks,
 // or whose worker is dead. Pure.
 
-import type { ConnectorState, ConnectorView, InstanceView, WorkerView } from '../contract/connect-views.ts';
+import type {
+  ConnectorState,
+  ConnectorView,
+  ConnectorOrTaskView,
+  ConnectWorkerView,
+} from '../contract/connect-views.ts';
 import type { ConnectorStatus, ExpandedConnector } from './responses.ts';
 import { isWorkerResponsive } from './worker-health.ts';
 
@@ -21,11 +26,14 @@ export function extractRootCause(trace: string): string {
 export function buildConnectorView(
   name: string,
   { status, info }: ExpandedConnector,
-  workers: readonly WorkerView[],
+  workers: readonly ConnectWorkerView[],
   redact: (text: string) => string,
 ): ConnectorView {
   const config = info?.config ?? {};
-  const viewOf = (task: number | null, { state, worker_id, trace }: ConnectorStatus['connector']): InstanceView => ({
+  const viewOf = (
+    task: number | null,
+    { state, worker_id, trace }: ConnectorStatus['connector'],
+  ): ConnectorOrTaskView => ({
     task,
     state,
     worker: worker_id,
@@ -56,7 +64,7 @@ export function buildConnectorView(
 }
 
 /** A status is stale if its worker fails the health check, or if no configured worker passes it. */
-function isStale(workerId: string | null, workers: readonly WorkerView[]): boolean {
+function isStale(workerId: string | null, workers: readonly ConnectWorkerView[]): boolean {
   const own = workers.find(({ url }) => workerId !== null && hostAndPort(url) === withoutLoopbackAlias(workerId));
   return own === undefined ? !workers.some(isWorkerResponsive) : !isWorkerResponsive(own);
 }
@@ -69,8 +77,8 @@ function hostAndPort(url: string): string {
 const withoutLoopbackAlias = (address: string): string => address.toLowerCase().replace(/^localhost:/, '127.0.0.1:');
 
 function deriveState(
-  instance: InstanceView | null,
-  tasks: readonly InstanceView[],
+  instance: ConnectorOrTaskView | null,
+  tasks: readonly ConnectorOrTaskView[],
 ): { readonly state: ConnectorState; readonly reason: string | null } {
   if (instance === null) return { state: 'starting', reason: 'Connect has not reported a status yet.' };
   const all = [instance, ...tasks];

@@ -1,7 +1,7 @@
 // Checks the health of the configured workers. A connector's status stays RUNNING while its worker is dead or cut off
 // from Kafka, so a status is only as reliable as the worker's health check.
 
-import type { WorkerView } from '../contract/connect-views.ts';
+import type { ConnectWorkerView } from '../contract/connect-views.ts';
 import { NetworkError } from '../runtime/runtime.ts';
 import { workerAddress, type ConnectClient } from './connect-client.ts';
 import { classifyErrorResponse, parseConnectErrorMessage } from './connect-errors.ts';
@@ -11,19 +11,20 @@ const checkTimeoutMs = 12_000;
 /** How long a caller waits for a check. The check continues, and later callers get its result. */
 const waitMs = 3000;
 
-export const isWorkerResponsive = ({ health }: WorkerView): boolean => health === 'healthy' || health === 'unchecked';
+export const isWorkerResponsive = ({ health }: ConnectWorkerView): boolean =>
+  health === 'healthy' || health === 'unchecked';
 
 export class WorkerHealthChecker {
   readonly #client: ConnectClient;
-  readonly #inFlight = new Map<URL, Promise<WorkerView>>();
-  readonly #latest = new Map<URL, WorkerView>();
+  readonly #inFlight = new Map<URL, Promise<ConnectWorkerView>>();
+  readonly #latest = new Map<URL, ConnectWorkerView>();
 
   constructor(client: ConnectClient) {
     this.#client = client;
   }
 
   /** Checks all workers, and directs the client's next requests to a healthy one. */
-  async check(): Promise<readonly WorkerView[]> {
+  async check(): Promise<readonly ConnectWorkerView[]> {
     const { urls } = this.#client.endpoint;
     const workers = await Promise.all(urls.map((url) => this.#checkWithinWait(url)));
     const healthy = urls[workers.findIndex(isWorkerResponsive)];
@@ -31,7 +32,7 @@ export class WorkerHealthChecker {
     return workers;
   }
 
-  #checkWithinWait(url: URL): Promise<WorkerView> {
+  #checkWithinWait(url: URL): Promise<ConnectWorkerView> {
     const { clock } = this.#client;
     const check = this.#inFlight.get(url) ?? this.#request(url).finally(() => this.#inFlight.delete(url));
     this.#inFlight.set(url, check);
@@ -46,8 +47,8 @@ export class WorkerHealthChecker {
     });
   }
 
-  async #request(url: URL): Promise<WorkerView> {
-    const view = (health: WorkerView['health'], problem: string | null): WorkerView => {
+  async #request(url: URL): Promise<ConnectWorkerView> {
+    const view = (health: ConnectWorkerView['health'], problem: string | null): ConnectWorkerView => {
       const worker = { url: workerAddress(url), health, problem };
       this.#latest.set(url, worker);
       return worker;

@@ -36,13 +36,14 @@ export function javaSaslSettings({ mechanism, user, token }: ClientLogin): Setti
     case 'OAUTHBEARER': {
       const { url = '', scope = '', extensions = {} } = token ?? {};
       const named = Object.fromEntries(Object.entries(extensions).map(([name, value]) => [`extension_${name}`, value]));
-      const asking = url === '' ? {} : { clientId: user, clientSecret: passwordPlaceholder, ...(scope && { scope }) };
+      const clientCredentials =
+        url === '' ? {} : { clientId: user, clientSecret: passwordPlaceholder, ...(scope && { scope }) };
       return [
         ['sasl.mechanism', mechanism],
         // Without a token endpoint, the Java client reads a static token from a file.
         ['sasl.oauthbearer.token.endpoint.url', url === '' ? 'file:///PATH/TO/TOKEN' : url],
         ['sasl.login.callback.handler.class', callback],
-        jaas(`${security}.oauthbearer.OAuthBearerLoginModule`, { ...asking, ...named }),
+        jaas(`${security}.oauthbearer.OAuthBearerLoginModule`, { ...clientCredentials, ...named }),
       ];
     }
     default: {

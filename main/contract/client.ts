@@ -1,20 +1,20 @@
 // The client side of the contract, shared by the page, the command line and MCP. It matches responses to requests and
 // pushes to subscribers. Pure: the transport passes messages in and out.
 
-import type { Bridge, Channel, ClientMessage, HostMessage, Refusal } from './contract.ts';
+import type { Bridge, PushChannel, ClientMessage, HostMessage, ErrorResponse } from './contract.ts';
 
 /** Returns the key that both the client and the host use for one channel of one workspace. */
 export const channelKey = (channel: string, workspace: string | undefined): string => `${workspace ?? ''} ${channel}`;
 
 type Pending = { resolve(output: unknown): void; reject(error: unknown): void };
 type Subscription = {
-  readonly scope: { readonly channel: Channel; readonly workspace?: string };
+  readonly scope: { readonly channel: PushChannel; readonly workspace?: string };
   readonly receivers: Set<(payload: never) => void>;
 };
 
 export class ContractClient implements Bridge {
   readonly #send: (message: ClientMessage) => void;
-  readonly #toError: (refusal: Refusal) => unknown;
+  readonly #toError: (refusal: ErrorResponse) => unknown;
   readonly #pending = new Map<number, Pending>();
   readonly #subscriptions = new Map<string, Subscription>();
   #lastId = 0;
@@ -23,7 +23,7 @@ export class ContractClient implements Bridge {
    * `send` may throw to reject a request. `toError` converts an error response into the Error with which the request is
    * rejected.
    */
-  constructor(send: (message: ClientMessage) => void, toError: (refusal: Refusal) => unknown) {
+  constructor(send: (message: ClientMessage) => void, toError: (refusal: ErrorResponse) => unknown) {
     this.#send = send;
     this.#toError = toError;
   }

@@ -1,6 +1,6 @@
 // The plan of a clone: the local cluster that is built from another cluster's shape. A plan is plain JSON.
 
-import type { Settings } from './cluster-shape.ts';
+import type { ConfigValues } from './cluster-shape.ts';
 
 /** The default limit on reading records, which keeps a clone from loading the source's brokers. */
 export const defaultCloneMegabytesPerSecond = 10;
@@ -8,7 +8,7 @@ export const defaultCloneMegabytesPerSecond = 10;
 export type ClonePlan = {
   readonly brokers: readonly CloneBroker[];
   /** The settings of every broker. */
-  readonly settings: Settings;
+  readonly settings: ConfigValues;
   /** Includes the internal topics. */
   readonly topics: readonly CloneTopic[];
   readonly groups: readonly CloneGroup[];
@@ -27,7 +27,7 @@ export type CloneTopic = {
   readonly name: string;
   /** The broker ids of each partition's replicas, with the preferred leader first. */
   readonly replicaAssignment: readonly (readonly number[])[];
-  readonly configs: Settings;
+  readonly configs: ConfigValues;
 };
 
 export type CloneGroup = {

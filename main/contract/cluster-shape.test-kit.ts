@@ -1,7 +1,14 @@
 // Builds cluster shapes for tests. Without arguments, every builder returns a healthy and well-configured part.
 
 import { coordinatorPartition } from '../wire/protocol/partitioning.ts';
-import type { ClusterShape, Settings, ShapeBroker, ShapeGroup, ShapePartition, ShapeTopic } from './cluster-shape.ts';
+import type {
+  ClusterShape,
+  ConfigValues,
+  ShapeBroker,
+  ShapeGroup,
+  ShapePartition,
+  ShapeTopic,
+} from './cluster-shape.ts';
 
 const offsetsPartitions = 3;
 const rotations = [
@@ -35,9 +42,9 @@ type PartitionInput = readonly number[] | (Partial<ShapePartition> & Pick<ShapeP
 export function topicShape(
   name: string,
   partitions: readonly PartitionInput[] = rotations,
-  settings: Settings = {},
+  settings: ConfigValues = {},
 ): ShapeTopic {
-  const effectiveSettings: Settings = {
+  const effectiveSettings: ConfigValues = {
     'cleanup.policy': 'delete',
     'message.timestamp.type': 'CreateTime',
     'min.insync.replicas': '2',

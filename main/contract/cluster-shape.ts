@@ -24,7 +24,7 @@ export type ClusterShape = {
   readonly gaps: readonly ShapeGap[];
 };
 
-export type Settings = Readonly<Record<string, string>>;
+export type ConfigValues = Readonly<Record<string, string>>;
 
 export type ShapeBroker = {
   readonly id: number;
@@ -35,7 +35,7 @@ export type ShapeBroker = {
   /** True if the broker is down or fenced, and therefore missing from Metadata. */
   readonly isFenced: boolean;
   /** The effective values of the settings in `shapeBrokerSettings`. */
-  readonly settings: Settings | null;
+  readonly settings: ConfigValues | null;
   readonly logDirs: readonly ShapeLogDir[] | null;
 };
 
@@ -79,9 +79,9 @@ export type ShapeTopic = {
   /** True for Kafka's own topics, such as `__consumer_offsets`. False for `_schemas`. */
   readonly isInternal: boolean;
   /** The settings that are set on the topic itself. */
-  readonly explicitSettings: Settings | null;
+  readonly explicitSettings: ConfigValues | null;
   /** The value in force of every setting, whether it comes from the topic, the broker or Kafka's default. */
-  readonly effectiveSettings: Settings | null;
+  readonly effectiveSettings: ConfigValues | null;
   /** The effective `min.insync.replicas`. It may exceed the replication factor, which then caps it. */
   readonly minInSyncReplicas: number | null;
   /** The effective `unclean.leader.election.enable`. */

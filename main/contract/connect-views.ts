@@ -24,7 +24,7 @@ export type ConnectCheck = {
 
 export type ConnectorConfig = Readonly<Record<string, string>>;
 
-export type WorkerView = {
+export type ConnectWorkerView = {
   readonly url: string;
   /**
    * `slow` means that the health check is still in progress. `unchecked` means that the worker responds but has no
@@ -48,7 +48,7 @@ export type ConnectorState =
   | 'unknown';
 
 /** The status of the connector instance or of one task, as Connect reports it. */
-export type InstanceView = {
+export type ConnectorOrTaskView = {
   /** Null for the connector instance. */
   readonly task: number | null;
   readonly state: string;
@@ -67,8 +67,8 @@ export type ConnectorView = {
   /** Why the connector is in this state. For a failure, it is the root cause. Null if the state needs no reason. */
   readonly reason: string | null;
   /** Null until Connect reports a status. */
-  readonly instance: InstanceView | null;
-  readonly tasks: readonly InstanceView[];
+  readonly instance: ConnectorOrTaskView | null;
+  readonly tasks: readonly ConnectorOrTaskView[];
   /** The topics that the config names. */
   readonly topics: readonly string[];
   /** The consumer group of a sink. */
@@ -80,7 +80,7 @@ export type ConnectOverview = {
   readonly version: string | null;
   /** The id of the Kafka cluster that the workers use. */
   readonly kafkaClusterId: string | null;
-  readonly workers: readonly WorkerView[];
+  readonly workers: readonly ConnectWorkerView[];
   /** Sorted by name. */
   readonly connectors: readonly ConnectorView[];
 };
@@ -124,7 +124,7 @@ export type ConfigValidation = {
 export type ConnectorOffset = { readonly partition: string; readonly offset: string | null };
 
 /** Returns why Connect could create a connector of this name but never address it again, or null. */
-export function connectorNameProblem(name: string): string | null {
+export function validateConnectorName(name: string): string | null {
   if (name.trim() === '') return 'a connector needs a name';
   if (/[/\\%\p{Cc}]/u.test(name)) return 'a connector name cannot contain /, \\, % or control characters';
   return /^\.\.?$/.test(name.trim()) ? 'a connector name cannot be . or ..' : null;

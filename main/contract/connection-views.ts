@@ -190,7 +190,7 @@ export type ConnectionProgress = {
 };
 
 /** Summarizes a connection test that discovered no brokers. */
-export function noBrokersFoundText(steps: readonly Pick<ConnectionStep, 'stage' | 'outcome'>[]): string {
+export function explainNoBrokersFound(steps: readonly Pick<ConnectionStep, 'stage' | 'outcome'>[]): string {
   const hasFailed = (stage: ConnectionStage): boolean =>
     steps.some((step) => step.stage === stage && step.outcome === 'failed');
   if (hasFailed('sasl')) return 'A Kafka broker answered, and the login failed.';

@@ -128,8 +128,8 @@ export type PushPayloads = {
   /** The only app-wide channel. All others belong to one cluster. */
   readonly 'workspaces.changed': WorkspaceList;
 };
-export type Channel = keyof PushPayloads;
-export type ClusterChannel = Exclude<Channel, 'workspaces.changed'>;
+export type PushChannel = keyof PushPayloads;
+export type ClusterChannel = Exclude<PushChannel, 'workspaces.changed'>;
 export const pushChannelNames = [
   'cluster.delta',
   'cluster.sample',
@@ -142,10 +142,10 @@ export const pushChannelNames = [
   'requests.clients',
   'requests.brokers',
   'workspaces.changed',
-] as const satisfies readonly Channel[];
+] as const satisfies readonly PushChannel[];
 
 /** An error response for the user: what failed, and how to fix it. */
-export type Refusal = { readonly code: string; readonly message: string; readonly advice: string | null };
+export type ErrorResponse = { readonly code: string; readonly message: string; readonly advice: string | null };
 
 /**
  * The maximum size of a message from the page. It is large enough for a Base64-encoded request of 100 MiB, the default
@@ -162,7 +162,7 @@ export const clientMessageSchema = v.union([
 export type ClientMessage = v.InferOutput<typeof clientMessageSchema>;
 export type HostMessage =
   | { readonly type: 'answer'; readonly id: number; readonly output: unknown }
-  | { readonly type: 'refusal'; readonly id: number; readonly refusal: Refusal }
+  | { readonly type: 'refusal'; readonly id: number; readonly refusal: ErrorResponse }
   | { readonly type: 'push'; readonly channel: string; readonly payload: unknown; readonly workspace?: string };
 
 /**
@@ -171,7 +171,7 @@ export type HostMessage =
 export type Bridge = {
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>, workspace?: string): Promise<OutputOf<Name>>;
   /** Returns a function that unsubscribes. */
-  subscribe<Name extends Channel>(
+  subscribe<Name extends PushChannel>(
     channel: Name,
     receive: (payload: PushPayloads[Name]) => void,
     workspace?: string,

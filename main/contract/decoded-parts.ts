@@ -6,7 +6,10 @@ import type { DecodedView, MessageView } from './endpoints/messages.ts';
  * Returns the decoded key and value to export next to the raw bytes. Each is null if it needs no decoding, if decoding
  * failed, or if it was guessed to be a number from its length alone.
  */
-export function decodedParts({ decoded }: Pick<MessageView, 'decoded'>): { key: string | null; value: string | null } {
+export function decodedKeyAndValueText({ decoded }: Pick<MessageView, 'decoded'>): {
+  key: string | null;
+  value: string | null;
+} {
   const textOf = (part: DecodedView | null): string | null => {
     if (part === null || part.isVerbatim || part.problem !== null) return null;
     return part.guess !== null && part.kind !== 'json' ? null : part.text;

@@ -224,10 +224,10 @@ export type LostRecord = {
  * A record's final state: in the log once, more than once, or lost. `unknown` means that the record is not in the log
  * and the producer saw neither success nor failure.
  */
-export type LedgerBucket = 'once' | 'twice' | 'lost' | 'unknown';
+export type LedgerOutcome = 'once' | 'twice' | 'lost' | 'unknown';
 
 export type LedgerRecord = {
-  readonly bucket: LedgerBucket;
+  readonly bucket: LedgerOutcome;
   /**
    * The number that the drill's producer gave the record. For a user program under test, it is the offset of the input
    * record.
@@ -280,7 +280,7 @@ export type AnsweredQuestion = DrillQuestion & {
 };
 
 /** A timeout that affected the run and was shorter than Kafka's default. */
-export type ShortTimeout = { readonly setting: string; readonly defaultMs: number };
+export type ShortenedTimeout = { readonly setting: string; readonly defaultMs: number };
 
 /** The charts of a verdict. `records` shows the ledgers, and the others are plotted over time. */
 export const drillChartKinds = ['writes', 'reads', 'latency', 'lag', 'offsets', 'bandwidth', 'records'] as const;
@@ -314,14 +314,14 @@ export type DrillVerdict = {
   readonly violations: readonly string[];
   readonly questions: readonly AnsweredQuestion[];
   /** Absent in runs saved by earlier Highwater versions. */
-  readonly shortTimeouts?: readonly ShortTimeout[];
+  readonly shortTimeouts?: readonly ShortenedTimeout[];
   /** Null unless the drill is an incident. Absent in runs saved by earlier Highwater versions. */
   readonly incident?: IncidentReport | null;
   /** Present only if the run rehearses a predicted outage on a clone. */
   readonly rehearsal?: RehearsalResult;
 };
 
-export type RunState = 'preparing' | 'running' | 'settling' | 'passed' | 'failed' | 'aborted';
+export type DrillRunState = 'preparing' | 'running' | 'settling' | 'passed' | 'failed' | 'aborted';
 
 /** The current state of a run. */
 export type DrillRunView = {
@@ -329,7 +329,7 @@ export type DrillRunView = {
   readonly drill: string;
   readonly title: string;
   readonly seed: number;
-  readonly state: RunState;
+  readonly state: DrillRunState;
   readonly startedWallMs: number;
   /** Monotonic time at which the run began. Subtract it from an event's time to get `atMs`. */
   readonly originMs: number;
@@ -350,7 +350,7 @@ export type DrillProgress = {
   readonly title: string;
   readonly originMs: number;
   readonly topics: readonly string[];
-  readonly state: RunState;
+  readonly state: DrillRunState;
   readonly elapsedMs: number;
   readonly narration: string;
   readonly steps: readonly DrillStepRecord[];
@@ -389,7 +389,7 @@ export type DrillRunSummary = {
   readonly drill: string;
   readonly title: string;
   readonly seed: number;
-  readonly state: RunState;
+  readonly state: DrillRunState;
   readonly startedWallMs: number;
   readonly elapsedMs: number;
   readonly summary: string;

@@ -1,6 +1,6 @@
 // The result of a health check: the risks that were found in a cluster, and the checks that could not run.
 
-import type { ClusterShape, Settings } from './cluster-shape.ts';
+import type { ClusterShape, ConfigValues } from './cluster-shape.ts';
 
 /** The checks and their names, in descending order of harm. */
 export const checkNames = {
@@ -75,7 +75,7 @@ export type FixAction =
   /** `partitions.move` */
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }
   /** `topic.alterConfigs` */
-  | { readonly kind: 'set-topic-settings'; readonly topic: string; readonly settings: Settings }
+  | { readonly kind: 'set-topic-settings'; readonly topic: string; readonly settings: ConfigValues }
   /** `transactions.abortHanging` */
   | {
       readonly kind: 'abort-transaction';

@@ -10,7 +10,7 @@ import {
   clientMessageSchema,
   endpointInputSchemas,
   type AppEndpoint,
-  type Channel,
+  type PushChannel,
   type ClusterChannel,
   type ClusterEndpoint,
   type Endpoint,
@@ -18,7 +18,7 @@ import {
   type InputOf,
   type OutputOf,
   type PushPayloads,
-  type Refusal,
+  type ErrorResponse,
 } from './contract.ts';
 import { cloneInputs } from './endpoints/clone.ts';
 import { preferenceInputs } from './endpoints/preferences.ts';
@@ -53,7 +53,7 @@ export type AppApi = {
    * Subscribes to a channel and returns a function that unsubscribes. The subscription survives restarts of the
    * cluster.
    */
-  subscribe<Name extends Channel>(
+  subscribe<Name extends PushChannel>(
     channel: Name,
     workspace: string | null,
     receive: (payload: PushPayloads[Name]) => void,
@@ -84,7 +84,7 @@ export type HostSession = { receive(message: unknown): void; close(): void };
  */
 const requestsInFlightMax = 256;
 
-const tooManyRequests: Refusal = {
+const tooManyRequests: ErrorResponse = {
   code: 'TOO_MANY_REQUESTS',
   message: `more than ${requestsInFlightMax} requests at once`,
   advice: 'wait for answers before asking more',
@@ -111,7 +111,7 @@ export function openSession(app: AppApi, send: (message: HostMessage) => void): 
           return;
         }
         inFlight++;
-        void answer(app, client).then((result) => {
+        void handleRequest(app, client).then((result) => {
           inFlight--;
           if (!isClosed) send({ ...result, id });
         });
@@ -137,10 +137,10 @@ export function openSession(app: AppApi, send: (message: HostMessage) => void): 
 }
 
 /** Validates and handles one request. Errors are returned as error responses, never thrown. */
-async function answer(
+async function handleRequest(
   app: AppApi,
   { endpoint, input, workspace }: { endpoint: string; input: unknown; workspace?: string | undefined },
-): Promise<{ type: 'answer'; output: unknown } | { type: 'refusal'; refusal: Refusal }> {
+): Promise<{ type: 'answer'; output: unknown } | { type: 'refusal'; refusal: ErrorResponse }> {
   if (!isEndpoint(endpoint)) {
     const advice = 'the cluster may run an older version of Highwater: restart it';
     return {
@@ -163,7 +163,7 @@ async function answer(
     const handler = (handlers as Record<string, (value: unknown) => unknown>)[endpoint];
     return { type: 'answer', output: (await handler?.(parsed.output)) ?? null };
   } catch (error) {
-    return { type: 'refusal', refusal: refusalOf(error) };
+    return { type: 'refusal', refusal: toErrorResponse(error) };
   }
 }
 
@@ -175,7 +175,7 @@ function isEndpoint(name: string): name is Endpoint {
   return Object.hasOwn(endpointInputSchemas, name);
 }
 
-export function refusalOf(error: unknown): Refusal {
+export function toErrorResponse(error: unknown): ErrorResponse {
   if (!(error instanceof Error)) return { code: 'FAILED', message: String(error), advice: null };
   const { code, advice } = error as { code?: unknown; advice?: unknown };
   return {

@@ -61,10 +61,10 @@ export const incidentCauses = {
     at: 'client',
   },
 } as const satisfies Readonly<Record<string, Choice>>;
-export type CauseKind = keyof typeof incidentCauses;
+export type IncidentCauseKind = keyof typeof incidentCauses;
 
 /** The recommended fix for each cause. */
-export const incidentRemedies: Readonly<Record<CauseKind, string>> = {
+export const incidentRemedies: Readonly<Record<IncidentCauseKind, string>> = {
   'broker-gone': 'Start the broker again, from its menu or as a repair.',
   'broker-hangs': 'Restart the broker.',
   'clients-cut-off': 'Ask for a repair of that broker’s network.',
@@ -81,7 +81,7 @@ export const incidentRemedies: Readonly<Record<CauseKind, string>> = {
   'slow-consumer': 'Roll the consumers back to their last release.',
   'open-transaction': 'Restart the processes of that client, or fence it on Producers under Transactions.',
 };
-export const causeKinds = Object.keys(incidentCauses) as readonly CauseKind[];
+export const causeKinds = Object.keys(incidentCauses) as readonly IncidentCauseKind[];
 
 /** Repairs outside Kafka that the user on call can request. */
 export const incidentRepairs = {
@@ -110,7 +110,7 @@ export const repairKinds = Object.keys(incidentRepairs) as readonly RepairKind[]
 /** The selectable targets of each kind: broker ids (such as `2`), topic names and client names. */
 export type IncidentTargets = Readonly<Record<IncidentTargetKind, readonly string[]>>;
 
-export type Diagnosis = { readonly atMs: number; readonly cause: CauseKind; readonly place: string };
+export type Diagnosis = { readonly atMs: number; readonly cause: IncidentCauseKind; readonly place: string };
 export type RepairAttempt = {
   readonly atMs: number;
   readonly repair: RepairKind;
@@ -134,7 +134,7 @@ export type OnCallView = {
 };
 
 /** A symptom of the incident, and the screen, metric and command that showed it. */
-export type SignalReport = {
+export type IncidentSymptom = {
   /** When the symptom first became visible, or null if it never did. */
   readonly atMs: number | null;
   readonly sees: string;
@@ -145,7 +145,7 @@ export type SignalReport = {
 
 /** The final report of an incident. All times are measured from the start of the run. */
 export type IncidentReport = {
-  readonly cause: CauseKind;
+  readonly cause: IncidentCauseKind;
   /** The targets that count as a correct diagnosis. There can be several, because a broken link has two ends. */
   readonly at: readonly string[];
   readonly why: string;
@@ -154,7 +154,7 @@ export type IncidentReport = {
   /** When clients were first affected, according to their own history. `wellAtMs` is when they finally recovered. */
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
-  readonly signals: readonly SignalReport[];
+  readonly signals: readonly IncidentSymptom[];
   /** Null if no user was on call and the drill file's own steps applied the fix. */
   readonly onCall:
     | (Omit<OnCallView, 'level' | 'places' | 'isClosed'> & {
@@ -164,11 +164,11 @@ export type IncidentReport = {
     | null;
 };
 
-const placeWords: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
+const targetPrefixes: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
 
 /** Formats a cause or repair with its targets, for example `The disk of broker 2 is slow`. */
-export function formatCauseOrRepair({ sentence, at }: Choice, places: readonly string[]): string {
-  const text = sentence.replace('{target}', () => places.map((place) => placeWords[at] + place).join(' or '));
+export function formatCauseOrRepair({ sentence, at }: Choice, targets: readonly string[]): string {
+  const text = sentence.replace('{target}', () => targets.map((target) => targetPrefixes[at] + target).join(' or '));
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 

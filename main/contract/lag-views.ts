@@ -54,7 +54,7 @@ export type GroupAlert = {
 };
 
 /** Returns the next offset that the group reads: its committed offset, or a share group's start offset. */
-export function positionOf(partition: GroupPartitionView): number | null {
+export function groupReadOffset(partition: GroupPartitionView): number | null {
   return partition.committedOffset ?? partition.startOffset ?? null;
 }
 
@@ -62,7 +62,7 @@ export function positionOf(partition: GroupPartitionView): number | null {
 export function isLagMissing(partition: GroupPartitionView): boolean {
   if (partition.lag !== null) return false;
   const isEmpty = partition.logEndOffset !== null && partition.logEndOffset === (partition.logStartOffset ?? 0);
-  return positionOf(partition) !== null || !isEmpty;
+  return groupReadOffset(partition) !== null || !isEmpty;
 }
 
 /** Returns the total lag of the partitions whose lag is known, or null if there are none. */
@@ -73,7 +73,7 @@ export function sumKnownLag({ partitions }: Pick<GroupView, 'partitions'>): numb
 const namesMax = 3;
 
 /** Returns a sentence for each reason why the group's lag cannot be taken at face value. */
-export function lagWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPartitions'>): readonly string[] {
+export function listLagWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPartitions'>): readonly string[] {
   const { partitions, uncommittedPartitions = 0 } = group;
   const warnings: string[] = [];
   const warn = (applies: (partition: GroupPartitionView) => boolean, sentence: (names: string) => string): void => {
@@ -95,11 +95,11 @@ export function lagWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPa
     (names) => `The committed offset of ${names} is beyond the log end, so its lag is unknown.`,
   );
   warn(
-    (each) => isLagMissing(each) && positionOf(each) === null,
+    (each) => isLagMissing(each) && groupReadOffset(each) === null,
     (names) => `The lag is incomplete: the group has no offset for ${names}.`,
   );
   warn(
-    (each) => isLagMissing(each) && positionOf(each) !== null && each.isBeyondEnd !== true,
+    (each) => isLagMissing(each) && groupReadOffset(each) !== null && each.isBeyondEnd !== true,
     (names) => `The lag is incomplete: the cluster did not report a current figure for ${names}.`,
   );
   if (uncommittedPartitions > 0) {

@@ -1,8 +1,8 @@
 // The client's side of `messages.latest`: applies each step of the scan to a bounded set of values. Pure.
 
-import type { MessageOutputs, MessageView, PartitionBounds, Position } from './endpoints/messages.ts';
+import type { MessageOutputs, MessageView, PartitionBounds, PartitionOffset } from './endpoints/messages.ts';
 
-export class LatestScan {
+export class LatestPerKeyScan {
   /** Whether matching keys were left out because of the limit. */
   isLimited = false;
   /** The number of records without a key, which have no latest value. */
@@ -16,12 +16,12 @@ export class LatestScan {
     this.#offsets = new Map(bounds.map(({ partition, logStartOffset }) => [partition, logStartOffset]));
   }
 
-  get positions(): Position[] {
+  get positions(): PartitionOffset[] {
     return [...this.#offsets].map(([partition, offset]) => ({ partition, offset }));
   }
 
   /** The positions of the partitions that are not at their end. */
-  get unfinished(): Position[] {
+  get unfinished(): PartitionOffset[] {
     return this.positions.filter(({ partition }) => !this.#isFinished(partition));
   }
 

@@ -3,8 +3,8 @@
 
 import type { PackedPartitionMetrics, PartitionView } from './views.ts';
 
-const ownFigures = 4;
-const replicaFigures = 3;
+const partitionMetricCount = 4;
+const replicaMetricCount = 3;
 
 export function packPartitionMetrics(view: PartitionView): PackedPartitionMetrics {
   return [
@@ -17,17 +17,17 @@ export function packPartitionMetrics(view: PartitionView): PackedPartitionMetric
 }
 
 /** Returns a copy of the view with updated numbers. The leader and ISR are unchanged. */
-export function applyPartitionMetrics(view: PartitionView, figures: PackedPartitionMetrics): PartitionView {
-  const at = (index: number): number | null => figures[index] ?? null;
+export function applyPartitionMetrics(view: PartitionView, metrics: PackedPartitionMetrics): PartitionView {
+  const at = (index: number): number | null => metrics[index] ?? null;
   // The engine has already capped the followers, except in drill runs saved by earlier Highwater versions.
-  return capInSyncFollowers({
+  return capInSyncFollowerOffsets({
     ...view,
     logStartOffset: at(0),
     highWatermark: at(1),
     logEndOffset: at(2),
     messagesInPerSecond: at(3),
     replicas: view.replicas.map((replica, index) => {
-      const from = ownFigures + index * replicaFigures;
+      const from = partitionMetricCount + index * replicaMetricCount;
       return { ...replica, logEndOffset: at(from), highWatermark: at(from + 1), sizeBytes: at(from + 2) };
     }),
   });
@@ -38,7 +38,7 @@ export function applyPartitionMetrics(view: PartitionView, figures: PackedPartit
  * follower's report can be newer than its leader's, but a follower only has what it fetched from the leader. Replicas
  * outside the ISR keep their offsets, because a diverged log can really be longer.
  */
-export function capInSyncFollowers(view: PartitionView): PartitionView {
+export function capInSyncFollowerOffsets(view: PartitionView): PartitionView {
   const cap = (offset: number | null, limit: number | null) =>
     offset === null ? null : Math.min(offset, limit ?? offset);
   const replicas = view.replicas.map((replica) => {

@@ -1,23 +1,23 @@
 // Tracks the subscribers of each push channel and delivers the engine's pushes to them.
 
-import type { Channel, PushPayloads } from './contract.ts';
+import type { PushChannel, PushPayloads } from './contract.ts';
 
 export class PushDispatcher {
-  readonly #receivers = new Map<Channel, Set<(payload: never) => void>>();
+  readonly #receivers = new Map<PushChannel, Set<(payload: never) => void>>();
 
   /** Returns a function that unsubscribes. */
-  subscribe<Name extends Channel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void {
+  subscribe<Name extends PushChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void {
     const receivers = this.#receivers.get(channel) ?? new Set();
     this.#receivers.set(channel, receivers);
     receivers.add(receive);
     return () => receivers.delete(receive);
   }
 
-  hasReceivers(channel: Channel): boolean {
+  hasReceivers(channel: PushChannel): boolean {
     return (this.#receivers.get(channel)?.size ?? 0) > 0;
   }
 
-  push<Name extends Channel>(channel: Name, payload: PushPayloads[Name]): void {
+  push<Name extends PushChannel>(channel: Name, payload: PushPayloads[Name]): void {
     for (const receive of this.#receivers.get(channel) ?? []) receive(payload as never);
   }
 }

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { addObstacles, noObstacles, obstacleText } from './read-obstacles.ts';
+import { addReadWarnings, noReadWarnings, formatReadWarnings } from './read-obstacles.ts';
 
 test('describes the first few gaps of each cause, the size of the remaining gaps, and the longest throttle', () => {
   const deleted = [0, 1, 2, 3, 4].map(
     (partition) => ({ partition, fromOffset: 10, toOffset: 20, cause: 'deleted' }) as const,
   );
-  const first = addObstacles(noObstacles, { gaps: deleted, throttledMs: 7600 });
+  const first = addReadWarnings(noReadWarnings, { gaps: deleted, throttledMs: 7600 });
   const truncated = { partition: 9, fromOffset: 5, toOffset: 8, cause: 'truncated' } as const;
-  expect(obstacleText(addObstacles(first, { gaps: [truncated], throttledMs: 0 }))).toBe(
+  expect(formatReadWarnings(addReadWarnings(first, { gaps: [truncated], throttledMs: 0 }))).toBe(
     'Deleted before they could be read: offsets 10 to 19 of partition 0, offsets 10 to 19 of partition 1, ' +
       'offsets 10 to 19 of partition 2, and 20 more offsets. ' +
       'Truncated from the log during the read: offsets 5 to 7 of partition 9. ' +
       'A quota slows this read: a broker throttled it for up to 8 s at a time.',
   );
-  expect(obstacleText(addObstacles(noObstacles, { gaps: [], throttledMs: 0 }))).toBe('');
+  expect(formatReadWarnings(addReadWarnings(noReadWarnings, { gaps: [], throttledMs: 0 }))).toBe('');
 });

@@ -3,7 +3,7 @@
 
 import type { MessageOutputs, ReadGap } from './endpoints/messages.ts';
 
-export type ReadObstacles = {
+export type ReadWarnings = {
   /** The first gaps, kept as examples. */
   readonly gaps: readonly ReadGap[];
   /** The number of offsets in all gaps. */
@@ -12,17 +12,17 @@ export type ReadObstacles = {
   readonly throttledMs: number;
 };
 
-export const noObstacles: ReadObstacles = { gaps: [], offsets: { deleted: 0, truncated: 0 }, throttledMs: 0 };
+export const noReadWarnings: ReadWarnings = { gaps: [], offsets: { deleted: 0, truncated: 0 }, throttledMs: 0 };
 
 const examplesPerCause = 3;
 
 /**
  * Adds a response's gaps and throttle time to `known`. Returns the same `known` object if the response has nothing new.
  */
-export function addObstacles(
-  known: ReadObstacles,
+export function addReadWarnings(
+  known: ReadWarnings,
   response: Pick<MessageOutputs['messages.read'], 'gaps' | 'throttledMs'>,
-): ReadObstacles {
+): ReadWarnings {
   if (response.gaps.length === 0 && response.throttledMs <= known.throttledMs) return known;
   const gaps = [...known.gaps];
   const offsets = { ...known.offsets };
@@ -34,7 +34,7 @@ export function addObstacles(
 }
 
 /** Returns one sentence per cause of missing records. */
-export function gapSentences({ gaps, offsets }: ReadObstacles): readonly string[] {
+export function describeReadGaps({ gaps, offsets }: ReadWarnings): readonly string[] {
   const openings = {
     deleted: 'Deleted before they could be read',
     truncated: 'Truncated from the log during the read',
@@ -52,13 +52,13 @@ export function gapSentences({ gaps, offsets }: ReadObstacles): readonly string[
 }
 
 /** Returns null if no broker throttled the read. */
-export function throttleSentence({ throttledMs }: ReadObstacles): string | null {
+export function describeThrottling({ throttledMs }: ReadWarnings): string | null {
   if (throttledMs === 0) return null;
   return `A quota slows this read: a broker throttled it for up to ${Math.ceil(throttledMs / 1000)} s at a time.`;
 }
 
-export function obstacleText(obstacles: ReadObstacles): string {
-  return [...gapSentences(obstacles), throttleSentence(obstacles) ?? []].flat().join(' ');
+export function formatReadWarnings(obstacles: ReadWarnings): string {
+  return [...describeReadGaps(obstacles), describeThrottling(obstacles) ?? []].flat().join(' ');
 }
 
 function sizeOf({ fromOffset, toOffset }: ReadGap): number {

@@ -31,7 +31,7 @@ export type RegistrySettings = {
 /**
  * Splits and normalizes registry URLs for comparison. Paths are kept, because they may identify different registries.
  */
-export function registryUrls(url: string): readonly string[] {
+export function splitRegistryUrls(url: string): readonly string[] {
   return url
     .split(',')
     .map((each) => each.trim().replace(/\/+$/, ''))
@@ -45,10 +45,10 @@ type SecretDestination = Pick<RegistrySettings, 'url' | 'login' | 'token'>;
  * only to the URLs it was saved for, so that editing a URL cannot disclose it to another host.
  */
 export function canReuseRegistrySecrets(before: SecretDestination, now: SecretDestination): boolean {
-  const known = registryUrls(before.url);
+  const known = splitRegistryUrls(before.url);
   return (
     now.login === before.login &&
     (now.login !== 'oauth' || now.token?.url.trim() === before.token?.url.trim()) &&
-    registryUrls(now.url).every((each) => known.includes(each))
+    splitRegistryUrls(now.url).every((each) => known.includes(each))
   );
 }

@@ -1,6 +1,6 @@
 // Types for the Requests screen. Brokers report requests only while the screen is open.
 
-import type { FieldView } from './endpoints/segments.ts';
+import type { BinaryFieldView } from './endpoints/segments.ts';
 
 /** One client program: all connections with the same client id, software, address and principal. */
 export type ClientView = {
@@ -93,7 +93,7 @@ export type RequestsPush = {
 export type CapturedFrame = { readonly size: number; readonly bytes: string; readonly gaps: readonly number[] };
 
 /** A field and its nested fields. `from` and `to` are byte positions in the frame. */
-export type MessageField = FieldView & { readonly fields: readonly MessageField[] };
+export type MessageField = BinaryFieldView & { readonly fields: readonly MessageField[] };
 
 export type MessageTree = {
   readonly fields: readonly MessageField[];

@@ -12,7 +12,7 @@ export type RetentionConfigs = {
 
 type Config = { readonly name: string; readonly value: string | null };
 
-export function readConfigs(configs: readonly Config[]): RetentionConfigs {
+export function parseRetentionConfigs(configs: readonly Config[]): RetentionConfigs {
   const value = (name: string): string => configs.find((config) => config.name === name)?.value ?? '';
   const number = (name: string): number => (value(name) === '' ? -1 : Number(value(name)));
   const policies = value('cleanup.policy').split(',');
@@ -28,7 +28,7 @@ export function readConfigs(configs: readonly Config[]): RetentionConfigs {
 
 /** Returns the retention period that a record with this timestamp has already exceeded, or null if it has not. */
 export function exceededRetentionMs(configs: readonly Config[], timestamp: number, nowMs: number): number | null {
-  const { deletes, retentionMs } = readConfigs(configs);
+  const { deletes, retentionMs } = parseRetentionConfigs(configs);
   // With LogAppendTime the broker replaces the timestamp. A negative timestamp means that the record has none.
   const isReplaced = configs.some(({ name, value }) => name === 'message.timestamp.type' && value === 'LogAppendTime');
   if (!deletes || retentionMs < 0 || isReplaced || timestamp < 0) return null;

@@ -4,7 +4,7 @@
 // A schema id is valid only in its own registry. Another schema with that id may read the same bytes without an error,
 // as different data.
 
-import { decodeFramed } from '../serde/decoders/registry-decoder.ts';
+import { decodeSchemaFramed } from '../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   schemaReferenceOf,
@@ -58,7 +58,10 @@ export class SchemaIdCheck {
       return hasSubject ? `its ${part} was encoded with schema ${reference}, which this registry does not have` : null;
     }
     if (decoded === null) return null;
-    const { text, problem } = decodeFramed({ topic: this.#topic, part, bytes, header }, { status: 'found', schema });
+    const { text, problem } = decodeSchemaFramed(
+      { topic: this.#topic, part, bytes, header },
+      { status: 'found', schema },
+    );
     // Compare parsed values, because a tool such as jq may have reformatted the JSON and rounded its long numbers.
     const isSame = text === decoded || isSameValue(isJson(text) ? JSON.parse(text) : text, JSON.parse(decoded));
     if (problem === null && isSame) return null;

@@ -5,8 +5,8 @@
 // the same schema by it.
 
 import { errorMessage } from '../core/error-message.ts';
-import { framingBytes } from '../serde/decoders/decoders.ts';
-import { isLongKey } from '../serde/decoders/registry-decoder.ts';
+import { confluentFramingBytes } from '../serde/decoders/decoders.ts';
+import { isInt64Key } from '../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   schemaHeaders,
@@ -66,7 +66,7 @@ export class SchemaTranslator {
       });
       const lookup =
         schema === null ? ({ status: 'unknown', reason: '' } as const) : ({ status: 'found', schema } as const);
-      if (isLongKey({ topic: source.topic, part, bytes, header }, lookup)) continue;
+      if (isInt64Key({ topic: source.topic, part, bytes, header }, lookup)) continue;
       const id = await remembered(this.#translations, key, () => this.#translateReference(part, reference, schema));
       if (typeof id === 'string') return `the ${part} ${id}`;
       if (id !== null) result = withSchemaId(result, part, id);
@@ -80,12 +80,13 @@ export class SchemaTranslator {
     schema: SchemaForReading | null,
   ): Promise<Translation> {
     const { source, target, registers } = this.#options;
-    const namesake = await resolve(target, part, reference);
-    const isTaken = namesake !== null && namesake !== noRegistry;
+    const targetSchemaWithSameId = await resolve(target, part, reference);
+    const isTaken = targetSchemaWithSameId !== null && targetSchemaWithSameId !== noRegistry;
     if (schema === null) {
       return isTaken ? 'has a schema id that is unknown in the source and means another schema in the target' : null;
     }
-    if (isTaken && namesake.kind === schema.kind && namesake.text === schema.text) return null;
+    if (isTaken && targetSchemaWithSameId.kind === schema.kind && targetSchemaWithSameId.text === schema.text)
+      return null;
     const name = schema.subject.replace(/^:[^:]*:/, '');
     const subject = name === `${source.topic}-${part}` ? `${target.topic}-${part}` : name;
     const described = `has version ${schema.version} of the schema ${schema.subject}`;
@@ -112,18 +113,20 @@ export class SchemaTranslator {
       if (text === undefined) throw error;
       return null;
     });
-    const own = listed?.versions.find((each) => each.version === version && (schema.id ?? each.id) === each.id);
+    const listedVersion = listed?.versions.find(
+      (each) => each.version === version && (schema.id ?? each.id) === each.id,
+    );
     // A deleted version is not listed, but its id still resolves to a text that includes its references.
-    if (own === undefined) return kind && text !== undefined ? { subject, kind, text, references: [] } : null;
+    if (listedVersion === undefined) return kind && text !== undefined ? { subject, kind, text, references: [] } : null;
     const references: SchemaReferenceView[] = [];
-    for (const reference of own.references) {
+    for (const reference of listedVersion.references) {
       const sent = await this.#withTargetReferences(reference);
       if (sent === null) return null;
       const found = (await this.#find(sent)) ?? (registers ? await target.request('schemas.register', sent) : null);
       if (found === null) return null;
       references.push({ ...reference, version: found.version });
     }
-    return { subject, kind: own.kind, text: own.text, references };
+    return { subject, kind: listedVersion.kind, text: listedVersion.text, references };
   }
 
   /** Lets the target's registry compare the schemas, because registries format the same schema differently. */
@@ -168,7 +171,8 @@ async function remembered<Value>(known: Map<string, Value>, key: string, load: (
 
 /** Replaces the id where the record has it: in its schema header, or else in the framing. */
 function withSchemaId(record: PackedRecord, part: RecordPart, id: number): PackedRecord {
-  const reframe = (framed: Uint8Array): Uint8Array => addConfluentFraming(id, null, framed.subarray(framingBytes));
+  const reframe = (framed: Uint8Array): Uint8Array =>
+    addConfluentFraming(id, null, framed.subarray(confluentFramingBytes));
   const fromHeader = withHeaderFraming(new Uint8Array(), findSchemaHeader(part, record.headers));
   if (fromHeader.length === 0) return { ...record, [part]: reframe(record[part] ?? new Uint8Array()) };
   const value = reframe(fromHeader);

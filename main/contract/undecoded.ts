@@ -1,16 +1,16 @@
 // Counts the records that could not be decoded, by reason. The engine reports counts per read, and clients sum them
 // across reads.
 
-export type UndecodedCount = { readonly reason: string; readonly count: number };
+export type UndecodedCountByReason = { readonly reason: string; readonly count: number };
 
 /** The maximum number of distinct failure reasons that are listed. Further reasons are counted in one shared entry. */
 const reasonsMax = 5;
 const otherReasons = 'other reasons';
 
-export function addUndecoded(
-  counts: readonly UndecodedCount[],
-  more: readonly UndecodedCount[],
-): readonly UndecodedCount[] {
+export function mergeUndecodedCounts(
+  counts: readonly UndecodedCountByReason[],
+  more: readonly UndecodedCountByReason[],
+): readonly UndecodedCountByReason[] {
   const sums = new Map<string, number>();
   for (const { reason, count } of [...counts, ...more]) {
     const name = sums.has(reason) || sums.size < reasonsMax ? reason : otherReasons;
@@ -19,6 +19,6 @@ export function addUndecoded(
   return Array.from(sums, ([reason, count]) => ({ reason, count }));
 }
 
-export function undecodedTotal(counts: readonly UndecodedCount[]): number {
+export function sumUndecodedCounts(counts: readonly UndecodedCountByReason[]): number {
   return counts.reduce((sum, { count }) => sum + count, 0);
 }

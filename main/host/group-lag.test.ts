@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../broker/simulated/simulated-cluster.test-kit.ts';
-import { lagWarnings, type GroupAlert } from '../contract/lag-views.ts';
+import { listLagWarnings, type GroupAlert } from '../contract/lag-views.ts';
 import { present } from '../core/assert.ts';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { alterShareGroupOffsetsApi } from '../wire/protocol/messages/alter-share-group-offsets.ts';
@@ -110,7 +110,7 @@ test('a commit beyond the log end keeps the real log end and has no lag', async 
   await commit('g-ahead', 5000);
   const group = await (await connect()).group('g-ahead');
   expect(group).toMatchObject({ totalLag: null, partitions: [{ logEndOffset: 10, lag: null, isBeyondEnd: true }] });
-  expect(lagWarnings(group)).toEqual([expect.stringContaining('orders-0 is beyond the log end')]);
+  expect(listLagWarnings(group)).toEqual([expect.stringContaining('orders-0 is beyond the log end')]);
 });
 
 test('an assigned partition without a commit makes the lag incomplete', async () => {
@@ -122,7 +122,7 @@ test('an assigned partition without a commit makes the lag incomplete', async ()
   )(10_000);
   const group = await (await connect()).group('g-two');
   expect(group).toMatchObject({ totalLag: null, status: null, partitions: [{ lag: 0 }, { lag: null }] });
-  expect(lagWarnings(group)).toEqual(['The lag is incomplete: the group has no offset for orders-1.']);
+  expect(listLagWarnings(group)).toEqual(['The lag is incomplete: the group has no offset for orders-1.']);
 });
 
 test('records that were deleted unread are reported, and do not make a group caught up', async () => {
@@ -135,7 +135,9 @@ test('records that were deleted unread are reported, and do not make a group cau
   await world.runFor(65_000);
   const group = await connection.group('g-trunc');
   expect(group).toMatchObject({ status: 'stopped', partitions: [{ lag: 900, deletedUnread: 900 }] });
-  expect(lagWarnings(group)).toEqual([expect.stringContaining('900 records were deleted before the group read them')]);
+  expect(listLagWarnings(group)).toEqual([
+    expect.stringContaining('900 records were deleted before the group read them'),
+  ]);
 });
 
 test('every one of 1,201 groups is listed with its lag', async () => {

@@ -37,18 +37,18 @@ export type {
   GroupSample,
   GroupVerdict,
   Ledger,
-  LedgerBucket,
+  LedgerOutcome as LedgerBucket,
   LedgerCounts,
   LedgerRecord,
   LostRecord,
   ProducerSample,
   ProducerVerdict,
-  RunState,
-  ShortTimeout,
+  DrillRunState as RunState,
+  ShortenedTimeout as ShortTimeout,
   TopicSample,
 } from '../contract/drill-views.ts';
 export type {
-  CauseKind,
+  IncidentCauseKind as CauseKind,
   Diagnosis,
   IncidentReport,
   OnCallView,
@@ -56,7 +56,7 @@ export type {
   IncidentTargets as Places,
   RepairAttempt as RepairDone,
   RepairKind,
-  SignalReport,
+  IncidentSymptom as SignalReport,
 } from '../contract/incident-views.ts';
 export type {
   ApiUsageSummary as ConversationStep,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOfFile } from './file-text.ts';
+import { decodeTextFile } from './file-text.ts';
 
 const utf16 = (text: string): number[] =>
   [...text].flatMap((letter) => [letter.charCodeAt(0) & 0xff, letter.charCodeAt(0) >> 8]);
@@ -15,10 +15,10 @@ test.each([
   ['UTF-16 without a mark, big end first', swapped(utf16(text))],
   ['Windows-1252', [...text].map((letter) => letter.charCodeAt(0))],
 ])('decodes %s', (_, bytes) => {
-  expect(textOfFile(Uint8Array.from(bytes))).toBe(text);
+  expect(decodeTextFile(Uint8Array.from(bytes))).toBe(text);
 });
 
 test('reads an empty file, and does not mistake a single zero byte for UTF-16', () => {
-  expect(textOfFile(new Uint8Array())).toBe('');
-  expect(textOfFile(Uint8Array.from([0x61, 0, 0x62, 0x63]))).toBe('a\0bc');
+  expect(decodeTextFile(new Uint8Array())).toBe('');
+  expect(decodeTextFile(Uint8Array.from([0x61, 0, 0x62, 0x63]))).toBe('a\0bc');
 });

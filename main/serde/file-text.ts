@@ -10,7 +10,7 @@ const sampleBytes = 4096;
 /**
  * Returns a file's text without its byte-order mark. Invalid UTF-8 is decoded as Windows-1252, which accepts any bytes.
  */
-export function textOfFile(bytes: Uint8Array): string {
+export function decodeTextFile(bytes: Uint8Array): string {
   const encoding = detectUtf16(bytes);
   if (encoding !== null) return new TextDecoder(encoding).decode(bytes);
   try {

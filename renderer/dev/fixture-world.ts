@@ -1,7 +1,7 @@
 // The fixture cluster's data and initial state: brokers, partitions, groups, a journal and a manually advanced clock.
 // Its behavior is in `fixture-cluster.ts`.
 
-import type { Refusal } from '../../main/contract/contract.ts';
+import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { ActiveFault, BrokerView, JournalEntry, JournalEvent, TopicView } from '../../main/contract/views.ts';
 
 export type FixtureScenario = 'healthy' | 'empty' | 'large' | 'starting' | 'failed' | 'silent';
@@ -51,8 +51,8 @@ export const electionTimeoutMs = 600;
 export const workloadTopic = 'highwater.demo';
 
 export class FixtureRefusal extends Error {
-  readonly refusal: Refusal;
-  constructor(refusal: Refusal) {
+  readonly refusal: ErrorResponse;
+  constructor(refusal: ErrorResponse) {
     super(refusal.message);
     this.refusal = refusal;
   }

@@ -2,7 +2,7 @@
 // browser implement it.
 
 import { errorMessage } from '../../main/core/error-message.ts';
-import type { Bridge, Refusal } from '../../main/contract/contract.ts';
+import type { Bridge, ErrorResponse } from '../../main/contract/contract.ts';
 
 export type ConnectionState =
   | { readonly phase: 'connecting' }
@@ -25,19 +25,19 @@ export type EngineLink = {
  * unchanged.
  */
 export class RequestRefused extends Error {
-  readonly refusal: Refusal;
-  constructor(refusal: Refusal) {
+  readonly refusal: ErrorResponse;
+  constructor(refusal: ErrorResponse) {
     super(refusal.message);
     this.name = 'RequestRefused';
     this.refusal = refusal;
   }
 }
 
-/** Converts any request failure to a `Refusal`, the only error form that the screens display. */
-export function toRefusal(error: unknown): Refusal {
+/** Converts any request failure to a `ErrorResponse`, the only error form that the screens display. */
+export function toRefusal(error: unknown): ErrorResponse {
   if (error instanceof RequestRefused) return error.refusal;
   if (typeof error === 'object' && error !== null && 'refusal' in error) {
-    const { refusal } = error as { refusal: Refusal };
+    const { refusal } = error as { refusal: ErrorResponse };
     if (typeof refusal.message === 'string') return refusal;
   }
   const message = errorMessage(error);

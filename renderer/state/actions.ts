@@ -1,7 +1,7 @@
 // The actions that the page performs on the cluster. Each sends a request to the engine and reports the result.
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
-import type { CauseKind, RepairKind } from '../../main/contract/incident-views.ts';
+import type { IncidentCauseKind, RepairKind } from '../../main/contract/incident-views.ts';
 import { describeFault } from '../../main/core/fault-text.ts';
 import type { BrokerView, Fault, MessageHold } from '../../main/contract/views.ts';
 import { toRefusal } from '../engine/engine-link.ts';
@@ -231,7 +231,7 @@ export class ClusterActions {
     await this.#requestOrNotify('incident.notice', {}, 'That could not be saved');
   }
 
-  async diagnose(cause: CauseKind, place: string): Promise<void> {
+  async diagnose(cause: IncidentCauseKind, place: string): Promise<void> {
     await this.#requestOrNotify('incident.diagnose', { cause, place }, 'The diagnosis could not be saved');
   }
 

@@ -2,7 +2,7 @@
 // response to pace the run. Timer throttling in a hidden tab therefore cannot slow a run down, and a run stops when the
 // page closes.
 
-import type { Bridge, InputOf, Refusal } from '../../main/contract/contract.ts';
+import type { Bridge, InputOf, ErrorResponse } from '../../main/contract/contract.ts';
 import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
@@ -73,7 +73,7 @@ export class GenerationRun {
     this.problem = answer.problem ?? (answer.written === 0 ? this.problem : null);
   }
 
-  #refused(count: number, { message }: Refusal): void {
+  #refused(count: number, { message }: ErrorResponse): void {
     this.failed += count;
     this.problem = message;
   }

@@ -1,12 +1,12 @@
 // Reactive state of a request: loading, loaded or failed. Only the latest request's result is used. The previous value,
 // which may come from the response cache, stays visible while the next request is in flight.
 
-import type { Refusal } from '../../main/contract/contract.ts';
+import type { ErrorResponse } from '../../main/contract/contract.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
 export class RequestState<Value> {
   value = $state.raw<Value | null>(null);
-  refusal = $state.raw<Refusal | null>(null);
+  refusal = $state.raw<ErrorResponse | null>(null);
   loading = $state(false);
   #latestRequest = 0;
 

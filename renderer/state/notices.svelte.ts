@@ -1,6 +1,6 @@
 // Toast notifications that report the result of an action (with an optional undo button) or why it was refused.
 
-import type { Refusal } from '../../main/contract/contract.ts';
+import type { ErrorResponse } from '../../main/contract/contract.ts';
 
 export type Notice = {
   readonly id: number;
@@ -40,7 +40,7 @@ export class Notices {
   }
 
   /** Shows an error notice, which has no timeout, so that the user does not miss it. */
-  refused(what: string, refusal: Refusal): void {
+  refused(what: string, refusal: ErrorResponse): void {
     const code = refusal.code === 'REQUEST_FAILED' ? '' : ` (${refusal.code})`;
     this.#add({
       tone: 'refused',
@@ -114,7 +114,7 @@ export class ClusterNotices implements Notifier {
     this.#all.warn(this.#named(title), detail, this.#hasLeft ? null : action, subject);
   }
 
-  refused(what: string, refusal: Refusal): void {
+  refused(what: string, refusal: ErrorResponse): void {
     this.#all.refused(this.#named(what), refusal);
   }
 

@@ -4,7 +4,7 @@
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import * as v from 'valibot';
-import type { Refusal } from '../../main/contract/contract.ts';
+import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { PreferenceScope } from '../../main/contract/endpoints/preferences.ts';
 import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
 
@@ -24,7 +24,7 @@ export type PreferenceImport = {
 type Options = {
   readonly link: EngineLink;
   readonly scope: PreferenceScope;
-  readonly onRefused: (what: string, refusal: Refusal) => void;
+  readonly onRefused: (what: string, refusal: ErrorResponse) => void;
   readonly imported?: PreferenceImport | null;
 };
 
@@ -141,7 +141,7 @@ export class PreferenceStore {
   }
 
   /** Reports a lasting problem, such as a full disk, once instead of at every keystroke. */
-  #report(what: string, refusal: Refusal): void {
+  #report(what: string, refusal: ErrorResponse): void {
     if (refusal.code !== this.#lastRefusalCode) this.#options.onRefused(what, refusal);
     this.#lastRefusalCode = refusal.code;
   }

@@ -1,13 +1,13 @@
 // The list of workspaces. It is requested on connect, then updated by push.
 
-import type { Refusal } from '../../main/contract/contract.ts';
+import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
 
 export class WorkspacesState {
   /** Null until the first response arrives. */
   list = $state.raw<WorkspaceList | null>(null);
-  refusal = $state.raw<Refusal | null>(null);
+  refusal = $state.raw<ErrorResponse | null>(null);
   /** Number of restarts seen per workspace. A workspace's page is recreated when its count changes. */
   #restarts = $state.raw<ReadonlyMap<string, number>>(new Map());
   readonly #link: EngineLink;

@@ -6,7 +6,7 @@
 -->
 <script lang="ts">
   import { onDestroy, tick, type Snippet } from 'svelte';
-  import type { Refusal } from '../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../main/contract/contract.ts';
   import { toRefusal } from '../engine/engine-link.ts';
   import Button from './Button.svelte';
   import { getLateRefusalHandler } from './late-refusal.ts';
@@ -25,7 +25,7 @@
     /** Styles the submit button as destructive. */
     danger?: boolean;
     columns?: 1 | 2;
-    refusal?: Refusal | null;
+    refusal?: ErrorResponse | null;
     /** Error codes that a field displays itself, and that the form's error box therefore omits. */
     shownByFields?: readonly string[];
     children: Snippet;

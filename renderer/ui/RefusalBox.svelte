@@ -1,11 +1,11 @@
 <!-- Displays an error from Kafka or the engine: its code, its message and any advice. -->
 <script lang="ts">
-  import type { Refusal } from '../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../main/contract/contract.ts';
   import Button from './Button.svelte';
   import StateGlyph from './StateGlyph.svelte';
 
   type Props = {
-    refusal: Refusal;
+    refusal: ErrorResponse;
     /** Adds a "Try again" button, for errors that may be transient. */
     onretry?: () => unknown;
   };

@@ -4,7 +4,7 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { decodeJson } from '../../main/serde/records/record-text.ts';
+import { parseJsonRecord } from '../../main/serde/records/record-text.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -32,7 +32,7 @@ async function exportedHashes(page: Page): Promise<string[]> {
   await dialog.getByLabel(/All, from/).check();
   const path = await downloaded(page, dialog.getByRole('button', { name: 'Save' }));
   await dialog.getByRole('button', { name: 'Close' }).first().click();
-  const records = readFileSync(path, 'utf8').trimEnd().split('\n').map(decodeJson);
+  const records = readFileSync(path, 'utf8').trimEnd().split('\n').map(parseJsonRecord);
   return records
     .toSorted((a, b) => Number(a.offset) - Number(b.offset))
     .map(({ value }) => hashOf(value ?? Buffer.of()));

@@ -8,7 +8,7 @@ import { parseArgs, promisify } from 'node:util';
 import { connectInProcess } from '../../app/cli/in-process.ts';
 import { connectToRunningCluster } from '../../app/cli/running.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
-import { positionOf } from '../../main/contract/lag-views.ts';
+import { groupReadOffset } from '../../main/contract/lag-views.ts';
 import type { GroupView } from '../../main/contract/views.ts';
 import { present } from '../../main/core/assert.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
@@ -45,7 +45,7 @@ function rowsOf(groups: readonly GroupView[]): string[] {
     partitions.map((each) => {
       // The tool prints a negative lag for a commit beyond the log end, where Highwater shows a warning.
       const lag = each.isBeyondEnd === true ? (each.logEndOffset ?? 0) - (each.committedOffset ?? 0) : each.lag;
-      const figures = [positionOf(each), ...(protocolType === 'share' ? [] : [each.logEndOffset]), lag];
+      const figures = [groupReadOffset(each), ...(protocolType === 'share' ? [] : [each.logEndOffset]), lag];
       return [groupId, each.topic, each.partition, ...figures.map((figure) => figure ?? '-')].join(' ');
     }),
   );

@@ -6,7 +6,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { InputOf } from '../../main/contract/contract.ts';
 import { encodeBase64, encodeHex } from '../../main/core/bytes.ts';
 import { RecordPacker } from '../../main/serde/records/packed-records.ts';
-import { decodeJson, encodeJson, type FileRecord, type MessageRecord } from '../../main/serde/records/record-text.ts';
+import {
+  parseJsonRecord,
+  formatRecordAsJson,
+  type FileRecord,
+  type MessageRecord,
+} from '../../main/serde/records/record-text.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { bytesOfPart, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
@@ -67,7 +72,7 @@ test('random records are unchanged by export and import, “Produce again” and
 
   const imported = await topicOf('imported', 1, anyTime);
   const packer = new RecordPacker();
-  for (const record of records) packer.add({ ...decodeJson(encodeJson(record)), partition: 0 });
+  for (const record of records) packer.add({ ...parseJsonRecord(formatRecordAsJson(record)), partition: 0 });
   const answer = await messages['messages.import']({
     topic: imported,
     records: encodeBase64(packer.take()),

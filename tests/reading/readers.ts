@@ -14,7 +14,7 @@ import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { LogBackedRegistry } from '../../main/registry/server/log-backed-registry.ts';
 import { createLocalSchemaHandlers } from '../../main/registry/server/schema-screens.ts';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
-import { createMessageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
 import { exportEncoder } from '../../renderer/features/messages/export-messages.ts';
@@ -66,7 +66,7 @@ export async function startMessageSearchHarness() {
     const { id } = await request('schemas.register', { subject, kind, text, references: [] });
     const writer = createMessageWriter({ kind, text }).writing(null);
     return (value: unknown): Uint8Array =>
-      addConfluentFraming(id, writer.places, writeJson(writer, JSON.stringify(value)));
+      addConfluentFraming(id, writer.messageIndexes, encodeJsonText(writer, JSON.stringify(value)));
   }
 
   async function createTopic(topic: string, written: readonly RecordToWrite[], numPartitions = 1): Promise<void> {

@@ -2,7 +2,7 @@
 
 import { buildAclEntries, clusterResourceName, operationsByResource } from '../../../main/contract/acl-purposes.ts';
 import { aclOperations, type AclView } from '../../../main/contract/endpoints/access.ts';
-import { rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
+import { rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
@@ -35,7 +35,7 @@ function operationsOf(parsed: ParsedArguments): readonly AclView['operation'][] 
 }
 
 /** Returns the ACLs that the options describe completely. Throws UsageError. */
-export function describedAcls(parsed: ParsedArguments): readonly AclView[] {
+export function parseAclOptions(parsed: ParsedArguments): readonly AclView[] {
   const principal = nameOption(parsed, 'principal');
   if (principal === undefined) throw new UsageError('--principal NAME is required');
   const [resources, operations] = [resourcesOf(parsed), operationsOf(parsed)];
@@ -52,7 +52,7 @@ export function describedAcls(parsed: ParsedArguments): readonly AclView[] {
   } as const;
   const roles = (['producer', 'consumer'] as const).filter((role) => role in parsed.values);
   for (const role of roles) {
-    rejectCombination(parsed, role, 'operation', 'deny', 'cluster-resource');
+    rejectCombinedOptions(parsed, role, 'operation', 'deny', 'cluster-resource');
     if (request.topic === '') throw new UsageError(`--${role} needs --topic`);
     if (role === 'consumer' && request.group === '') throw new UsageError('--consumer needs --group');
   }
@@ -75,12 +75,12 @@ export function describedAcls(parsed: ParsedArguments): readonly AclView[] {
   ];
   const unused = resources.find(({ type }) => !acls.some(({ resourceType }) => resourceType === type));
   if (unused !== undefined) throw new UsageError(`--${roles.join(' --')} does not use --${unused.type}`);
-  return [...new Map(acls.map((acl) => [aclCells(acl).join('\n'), acl])).values()];
+  return [...new Map(acls.map((acl) => [formatAclCells(acl).join('\n'), acl])).values()];
 }
 
 export const aclColumns = ['principal', 'permission', 'operation', 'resource', 'name', 'pattern', 'host'];
 
-export function aclCells(acl: AclView): readonly string[] {
+export function formatAclCells(acl: AclView): readonly string[] {
   return [acl.principal, acl.permission, acl.operation, acl.resourceType, acl.resourceName, acl.patternType, acl.host];
 }
 
@@ -88,10 +88,10 @@ export function aclCells(acl: AclView): readonly string[] {
  * Returns a filter that accepts the ACLs matching every given option. For a removal, the absence of --deny and --prefix
  * counts too, as in kafka-acls: removing a user's permissions must not remove the ACLs that restrict the user.
  */
-export function aclFilter(parsed: ParsedArguments, isRemoval: boolean): (acl: AclView) => boolean {
+export function createAclFilter(parsed: ParsedArguments, isRemoval: boolean): (acl: AclView) => boolean {
   if ('producer' in parsed.values || 'consumer' in parsed.values) {
-    const described = new Set(describedAcls(parsed).map((acl) => aclCells(acl).join('\n')));
-    return (acl) => described.has(aclCells(acl).join('\n'));
+    const described = new Set(parseAclOptions(parsed).map((acl) => formatAclCells(acl).join('\n')));
+    return (acl) => described.has(formatAclCells(acl).join('\n'));
   }
   const [resources, operations] = [resourcesOf(parsed), operationsOf(parsed)];
   const [user, host] = [nameOption(parsed, 'principal'), nameOption(parsed, 'host')];

@@ -7,7 +7,7 @@ import { parseConfigOptions, positiveIntegerOption, repeatedOptionValues } from 
 import type { ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 import { requireTopic } from './describe-topic.ts';
-import { cell } from './view-gaps.ts';
+import { formatCell } from './view-gaps.ts';
 
 type SettingChange = { readonly name: string; readonly before: string | null; readonly after: string | null };
 
@@ -39,7 +39,7 @@ export async function alterTopic(
   const lines = [
     ...changes.map((change) => {
       const warning = mayLoseRecords(change) ? ' (can delete records)' : '';
-      return `  ${change.name}: ${cell(change.before)} → ${change.after ?? 'default'}${warning}`;
+      return `  ${change.name}: ${formatCell(change.before)} → ${change.after ?? 'default'}${warning}`;
     }),
     ...(partitions === null
       ? []

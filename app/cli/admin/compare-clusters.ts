@@ -12,13 +12,13 @@ import { formatTable } from '../output/table.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { targetOptions } from '../shared-options.ts';
 import { listSavedClusters } from '../target/saved-clusters.ts';
-import { selectTarget, type Target } from '../target/select-target.ts';
+import { selectTarget, type ClusterTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 
-type Names = { readonly first: string; readonly second: string };
+type ClusterNames = { readonly first: string; readonly second: string };
 
 /** Returns 1 if the clusters differ, or if something could not be compared. */
-export async function compareCommand(parsed: ParsedArguments, io: CommandConsole): Promise<number> {
+export async function runCompareCommand(parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const [first, second] = selectTargets(parsed);
   const pattern = stringOption(parsed, 'topics') ?? '';
   const comparison = await read(first, (one) => read(second, (other) => readAndCompare([one, other], pattern)));
@@ -27,13 +27,13 @@ export async function compareCommand(parsed: ParsedArguments, io: CommandConsole
   return comparison.differences.length + comparison.notCompared.length > 0 ? 1 : 0;
 }
 
-function read<Result>(target: Target, use: (source: Requester) => Promise<Result>): Promise<Result> {
+function read<Result>(target: ClusterTarget, use: (source: Requester) => Promise<Result>): Promise<Result> {
   return withCluster(target, { readOnly: true, needsView: false }, ({ client }) =>
     use((endpoint, input) => client.request(endpoint, input)),
   );
 }
 
-function selectTargets(parsed: ParsedArguments): readonly [Target, Target] {
+function selectTargets(parsed: ParsedArguments): readonly [ClusterTarget, ClusterTarget] {
   const [one = '', other] = parsed.positionals;
   const secondRegistry = stringOption(parsed, 'second-registry');
   if (other === undefined) return [selectTarget(parsed), namedTarget(one, secondRegistry)];
@@ -42,7 +42,7 @@ function selectTargets(parsed: ParsedArguments): readonly [Target, Target] {
   return [namedTarget(one, stringOption(parsed, 'registry')), namedTarget(other, secondRegistry)];
 }
 
-function namedTarget(name: string, registryUrl: string | undefined): Target {
+function namedTarget(name: string, registryUrl: string | undefined): ClusterTarget {
   return { ...selectTarget({ values: { [optionFor(name)]: name }, positionals: [] }), registryUrl };
 }
 
@@ -55,7 +55,7 @@ function optionFor(name: string): keyof typeof targetOptions {
   return entry.isDirectory() ? 'data' : 'config-file';
 }
 
-function formatComparison(comparison: ClusterComparison, names: Names): string {
+function formatComparison(comparison: ClusterComparison, names: ClusterNames): string {
   const rows = comparison.differences.map(({ kind, name, property, first, second }) => [
     `${kind} ${name}`,
     property,

@@ -2,7 +2,7 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
-import { lagWarnings } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings } from '../../../main/contract/lag-views.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { didYouMean } from '../usage.ts';
@@ -52,7 +52,7 @@ export async function measureLag(request: Bridge['request'], polled: GroupView) 
     isTimeBehindPartial: times?.isPartial ?? true,
     expiresInMs: times?.expiresInMs ?? null,
     warnings: [
-      ...lagWarnings(group),
+      ...listLagWarnings(group),
       ...failures,
       ...(problem === undefined ? [] : [`Some times are unknown: ${problem}.`]),
     ],

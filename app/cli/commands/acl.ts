@@ -4,7 +4,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
-import { aclCells, aclColumns, aclFilter, describedAcls } from '../admin/acl-options.ts';
+import { formatAclCells, aclColumns, createAclFilter, parseAclOptions } from '../admin/acl-options.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
 import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
@@ -20,7 +20,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   return withCluster(selectTarget(parsed), options, (opened) => action(opened, parsed, io));
 }
 
-const aclTable = (acls: readonly AclView[]): string => formatTable(aclColumns, acls.map(aclCells));
+const aclTable = (acls: readonly AclView[]): string => formatTable(aclColumns, acls.map(formatAclCells));
 
 async function findAcls(
   { client, target }: CliClusterConnection,
@@ -31,11 +31,11 @@ async function findAcls(
     const advice = 'set authorizer.class.name on the brokers to use ACLs';
     throw new ClusterError('SECURITY_DISABLED', `${target.name} has no authorizer, so it allows everything`, advice);
   }
-  return acls.filter(filter).sort((a, b) => (aclCells(a).join('\n') < aclCells(b).join('\n') ? -1 : 1));
+  return acls.filter(filter).sort((a, b) => (formatAclCells(a).join('\n') < formatAclCells(b).join('\n') ? -1 : 1));
 }
 
 async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  const acls = await findAcls(opened, aclFilter(parsed, false));
+  const acls = await findAcls(opened, createAclFilter(parsed, false));
   printResult(io, parsed, acls, aclTable(acls));
   return 0;
 }
@@ -45,7 +45,7 @@ async function add(
   parsed: ParsedArguments,
   io: CommandConsole,
 ): Promise<number> {
-  const acls = [...describedAcls(parsed)];
+  const acls = [...parseAclOptions(parsed)];
   const count = plural(acls.length, 'ACL');
   if ('deny' in parsed.values || 'dry-run' in parsed.values) {
     const text = `This adds to ${target.name}:\n${aclTable(acls)}`;
@@ -70,7 +70,7 @@ async function add(
 
 async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const { client, target } = opened;
-  const acls = await findAcls(opened, aclFilter(parsed, true));
+  const acls = await findAcls(opened, createAclFilter(parsed, true));
   if (acls.length === 0) {
     const advice = 'add --deny for ACLs that deny, and --prefix for prefixed ones; highwater acl list shows all';
     throw new ClusterError('NO_MATCH', `no ACL on ${target.name} matches`, advice);
@@ -90,7 +90,8 @@ async function remove(opened: CliClusterConnection, parsed: ParsedArguments, io:
       (error: unknown) => refused.push({ acl, message: errorMessage(error) }),
     );
   }
-  for (const { acl, message } of refused) io.note(`highwater: ${aclCells(acl).join(' ')} was not removed: ${message}`);
+  for (const { acl, message } of refused)
+    io.note(`highwater: ${formatAclCells(acl).join(' ')} was not removed: ${message}`);
   const text = `Removed ${plural(removed.length, 'ACL')} on ${target.name}.`;
   printResult(io, parsed, { cluster: target.name, removed, refused }, text);
   return refused.length > 0 ? 1 : 0;

@@ -44,8 +44,8 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
       error,
     );
   });
-  const open = (place = ''): (() => void) =>
-    parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.urlForOnce()}${place}`);
+  const open = (route = ''): (() => void) =>
+    parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.oneTimeUrl()}${route}`);
   let forgetEntry: () => void = () => undefined;
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {

@@ -8,7 +8,7 @@ import { stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
 
-const past = {
+const resultTextByVerb = {
   start: 'started',
   stop: 'stopped',
   kill: 'killed',
@@ -16,7 +16,7 @@ const past = {
   resume: 'resumed',
   remove: 'removed; its replicas were moved to the others',
 } as const;
-const verbs = Object.keys(past) as readonly (keyof typeof past)[];
+const verbs = Object.keys(resultTextByVerb) as readonly (keyof typeof resultTextByVerb)[];
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.broker);
@@ -37,7 +37,7 @@ export async function run(args: string[]): Promise<number> {
   console.log(
     parsed.values['json'] === true
       ? JSON.stringify({ broker: brokerId, done: verb })
-      : `broker ${brokerId} ${past[verb]}`,
+      : `broker ${brokerId} ${resultTextByVerb[verb]}`,
   );
   return 0;
 }

@@ -18,7 +18,13 @@ import {
 } from '../../../main/cluster/security/tls-material.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { resolveDataDir, validateHostNames, ownHostName, stringOption, repeatedOptionValues } from '../options.ts';
+import {
+  resolveDataDir,
+  validateHostNames,
+  localCertificateHostNames,
+  stringOption,
+  repeatedOptionValues,
+} from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
@@ -29,26 +35,26 @@ export async function run(args: string[]): Promise<number> {
   const directory =
     out === undefined ? new ClusterDirectory(resolveDataDir(parsed), disk).tls : new TlsDirectory(resolve(out));
   const clients = clientNames(repeatedOptionValues(parsed, 'client'));
-  const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'host'), '--host'), ...ownHostName()];
+  const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'host'), '--host'), ...localCertificateHostNames()];
   const options = { disk, clock, directory, hosts, clients };
   const isNew = parsed.values['force'] === true || !directory.isFilled(disk);
-  let made: readonly string[];
+  let issuedClients: readonly string[];
   if (isNew) {
     // Do not overwrite files such as a ca.pem that another tool created.
     const [first] = parsed.values['force'] === true ? [] : findConflictingCertificateFiles(options);
     if (first !== undefined) throw fileExistsError(first);
     await createCertificates(options);
-    made = [...new Set([defaultCertificateClient, ...clients])];
+    issuedClients = [...new Set([defaultCertificateClient, ...clients])];
   } else {
-    made = await issueClientCertificates(options);
-    if (made.length === 0) throw refusal(directory);
+    issuedClients = await issueClientCertificates(options);
+    if (issuedClients.length === 0) throw refusal(directory);
   }
   const files = {
     authority: directory.authorityFile,
     broker: directory.brokerFile,
-    clients: Object.fromEntries(made.map((name) => [name, directory.clientFile(name)])),
+    clients: Object.fromEntries(issuedClients.map((name) => [name, directory.clientFile(name)])),
   };
-  console.log(parsed.values['json'] === true ? JSON.stringify(files) : textOf(directory, made, isNew));
+  console.log(parsed.values['json'] === true ? JSON.stringify(files) : formatResult(directory, issuedClients, isNew));
   return 0;
 }
 
@@ -74,11 +80,11 @@ function clientNames(names: readonly string[]): readonly string[] {
   throw new UsageError(`--client needs a name of letters, digits, dots, dashes and underscores, not "${wrong}"`);
 }
 
-function textOf(directory: TlsDirectory, clients: readonly string[], isNew: boolean): string {
+function formatResult(directory: TlsDirectory, clients: readonly string[], isNew: boolean): string {
   const [client = defaultCertificateClient] = clients;
   const clientFile = directory.clientFile(client);
   const security = { protocol: 'SSL', authorityFile: directory.authorityFile, clientFile, login: null } as const;
-  const equations = (settings: readonly (readonly [string, string])[]): string[] =>
+  const formatProperties = (settings: readonly (readonly [string, string])[]): string[] =>
     settings.map(([name, value]) => `  ${name}=${value}`);
   const go = franzGoSecuritySettings(security);
   return [
@@ -90,10 +96,10 @@ function textOf(directory: TlsDirectory, clients: readonly string[], isNew: bool
     '`highwater up --tls --client-auth required` requires client certificates. Settings for clients:',
     '',
     'Java, Kafka’s tools (--command-config FILE)',
-    ...equations(javaSecuritySettings(security)),
+    ...formatProperties(javaSecuritySettings(security)),
     '',
     'librdkafka, kcat (-X name=value), confluent-kafka',
-    ...equations(librdkafkaSecuritySettings(security)),
+    ...formatProperties(librdkafkaSecuritySettings(security)),
     '',
     'kafkajs',
     ...kafkajsSecurityOptions(security).map((entry) => `  ${entry},`),

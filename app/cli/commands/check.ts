@@ -21,7 +21,7 @@ import { durationMs } from '../../../main/rehearsal/drills/drill-values.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
-import { choiceOption, rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
+import { choiceOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import { formatCheck, formatOutage } from '../output/check.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
@@ -34,8 +34,8 @@ const incompleteNote = 'highwater: --fail-on cannot pass, because some data coul
 
 export async function run(args: string[], io = processConsole()): Promise<number> {
   const parsed = parseArguments(args, commands.check);
-  rejectCombination(parsed, 'without', 'observe');
-  rejectCombination(parsed, 'without', 'ignore');
+  rejectCombinedOptions(parsed, 'without', 'observe');
+  rejectCombinedOptions(parsed, 'without', 'ignore');
   const without = repeatedOptionValues(parsed, 'without').map(parseTarget);
   const failOn = choiceOption(parsed, 'fail-on', findingLevels);
   const subject = rehearsalSubject(parsed, without);
@@ -69,8 +69,8 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
     if (stray !== undefined) throw new UsageError(`--${stray} needs --rehearse`);
     return null;
   }
-  for (const name of ['observe', 'ignore']) rejectCombination(parsed, 'rehearse', name);
-  rejectCombination(parsed, 'without', 'finding');
+  for (const name of ['observe', 'ignore']) rejectCombinedOptions(parsed, 'rehearse', name);
+  rejectCombinedOptions(parsed, 'without', 'finding');
   const findingId = stringOption(parsed, 'finding');
   if (findingId !== undefined) return { findingId };
   if (without.length === 0) throw new UsageError('--rehearse needs --without or --finding');

@@ -27,7 +27,7 @@ import { listenForShutdownSignals } from '../end-signal.ts';
 import { withCluster } from '../open-cluster.ts';
 import { brokerScript, positiveIntegerOption, stringOption } from '../options.ts';
 import { clonePreviewLines, cloneReportLines } from '../output/clone.ts';
-import { projectHeaderFor } from '../output/project-header.ts';
+import { buildProjectHeader } from '../output/project-header.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { parseRecordOptions } from '../records/clone-options.ts';
@@ -113,7 +113,7 @@ function resumedClone(
 
 function toProjectFile(path: string, prepared: PreparedClone) {
   const conversion = convertCloneToProject(prepared);
-  const text = convertedProjectText(projectHeaderFor(path), conversion);
+  const text = convertedProjectText(buildProjectHeader(path), conversion);
   // Loading the text proves that "up --file" accepts it.
   loadProject({ where: path, text, read: (file) => nodeRuntime().disk.readFile(file) });
   const { skipped } = conversion;

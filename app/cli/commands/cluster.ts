@@ -1,19 +1,19 @@
 // `highwater cluster`: lists the clusters and connections that `--cluster` can name, or compares two clusters.
 
-import { cell } from '../admin/view-gaps.ts';
+import { formatCell } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole } from '../console.ts';
 import { formatTable } from '../output/table.ts';
-import { clusterSummary, listSavedClusters } from '../target/saved-clusters.ts';
+import { summarizeSavedCluster, listSavedClusters } from '../target/saved-clusters.ts';
 
 export async function run(args: string[], io = processConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('cluster', commands.cluster, args);
-  if (subcommand === 'compare') return (await import('../admin/compare-clusters.ts')).compareCommand(parsed, io);
+  if (subcommand === 'compare') return (await import('../admin/compare-clusters.ts')).runCompareCommand(parsed, io);
   const { clusters, damaged } = listSavedClusters();
-  const summaries = clusters.map(clusterSummary);
+  const summaries = clusters.map(summarizeSavedCluster);
   const rows = summaries.map(({ name, kind, state, environment, readOnly, bootstrap, dataDir }) =>
-    [name, kind, state ?? `${environment}${readOnly ? ', read-only' : ''}`, bootstrap, dataDir].map(cell),
+    [name, kind, state ?? `${environment}${readOnly ? ', read-only' : ''}`, bootstrap, dataDir].map(formatCell),
   );
   printResult(io, parsed, summaries, formatTable(['name', 'kind', 'state', 'bootstrap', 'directory'], rows));
   for (const { path, problem } of damaged) io.note(`highwater: ${path} cannot be read: ${problem}`);

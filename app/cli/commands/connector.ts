@@ -3,9 +3,9 @@
 import { buffer } from 'node:stream/consumers';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { connectorPath } from '../../../main/connect/connect-client.ts';
-import { connectorNameProblem, type WorkerView } from '../../../main/contract/connect-views.ts';
+import { validateConnectorName, type ConnectWorkerView } from '../../../main/contract/connect-views.ts';
 import { parseConnectorConfig } from '../../../main/contract/connector-config-text.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { connectorCommand } from '../connector-command.ts';
 import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
@@ -35,7 +35,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   return 0;
 }
 
-function warnAbout(io: CommandConsole, workers: readonly WorkerView[]): void {
+function warnAbout(io: CommandConsole, workers: readonly ConnectWorkerView[]): void {
   for (const { url, health, problem } of workers)
     if (problem !== null) io.note(`Worker ${url} is ${health}: ${problem}`);
 }
@@ -55,10 +55,10 @@ async function describe({ io, parsed, target }: Context, name: string): Promise<
 
 async function create({ io, parsed, target }: Context): Promise<void> {
   const [file = '', givenName] = parsed.positionals;
-  const read = parseConnectorConfig(file === '-' ? textOfFile(await buffer(io.input())) : readTextFile(file));
+  const read = parseConnectorConfig(file === '-' ? decodeTextFile(await buffer(io.input())) : readTextFile(file));
   if ('problem' in read) throw new UsageError(`${file === '-' ? 'standard input' : file}: ${read.problem}`);
   const name = (givenName ?? read.config['name'] ?? '').trim();
-  const nameProblem = connectorNameProblem(name);
+  const nameProblem = validateConnectorName(name);
   if (nameProblem !== null) throw new UsageError(nameProblem);
 
   const config = { ...read.config, name };
@@ -97,10 +97,12 @@ async function restart({ io, parsed, target }: Context, name: string): Promise<v
   const isAll = parsed.values['all'] === true;
   if (isAll && task !== undefined) throw new UsageError('--all and --task exclude each other');
   const { restarting } = await target.handlers['connect.restart']({ name, scope: task ?? (isAll ? 'all' : 'failed') });
-  const what =
+  const restartScope =
     task === undefined ? (isAll ? `${name} and its tasks` : `the failed parts of ${name}`) : `task ${task} of ${name}`;
   const text =
-    restarting === 0 && !isAll ? `Nothing of ${name} has failed. --all restarts everything.` : `Restarting ${what}.`;
+    restarting === 0 && !isAll
+      ? `Nothing of ${name} has failed. --all restarts everything.`
+      : `Restarting ${restartScope}.`;
   printResult(io, parsed, { connector: name, action: 'restart', restarting }, text);
 }
 

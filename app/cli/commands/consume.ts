@@ -2,18 +2,23 @@
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
-import { addObstacles, gapSentences, noObstacles, throttleSentence } from '../../../main/contract/read-obstacles.ts';
-import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
+import {
+  addReadWarnings,
+  describeReadGaps,
+  noReadWarnings,
+  describeThrottling,
+} from '../../../main/contract/read-obstacles.ts';
+import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main/contract/undecoded.ts';
 import { formatCount, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import { commands } from '../command-table.ts';
 import { processConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
-import { partitionsOption, positiveIntegerOption, rejectCombination, stringOption } from '../options.ts';
+import { partitionsOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { escapeControlCharacters } from '../output/terminal.ts';
 import { parseArguments } from '../parse-options.ts';
 import { rangeOfLast } from '../../../main/cluster/messages/last-records.ts';
-import { positionOption, type LogPosition } from '../records/log-position.ts';
-import { readLines, type Lines, type LinesQuery } from '../records/read-lines.ts';
+import { parsePositionOption, type LogPosition } from '../records/log-position.ts';
+import { readRecordLines, type RecordLinesResponse, type RecordLinesQuery } from '../records/read-lines.ts';
 import { offsetsByPartition, rangeBetween, type ReadRange } from '../../../main/cluster/messages/read-range.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
@@ -22,14 +27,14 @@ export async function run(args: string[], io = processConsole()): Promise<number
   const parsed = parseArguments(args, commands.consume);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('consume needs the name of one topic');
-  rejectCombination(parsed, 'last', 'from');
-  rejectCombination(parsed, 'last', 'until');
-  rejectCombination(parsed, 'follow', 'until');
-  rejectCombination(parsed, 'json', 'raw');
-  const [from, until] = [positionOption(parsed, 'from'), positionOption(parsed, 'until')];
+  rejectCombinedOptions(parsed, 'last', 'from');
+  rejectCombinedOptions(parsed, 'last', 'until');
+  rejectCombinedOptions(parsed, 'follow', 'until');
+  rejectCombinedOptions(parsed, 'json', 'raw');
+  const [from, until] = [parsePositionOption(parsed, 'from'), parsePositionOption(parsed, 'until')];
   if (isReversed(from, until)) throw new UsageError('--until is before --from');
   const last = positiveIntegerOption(parsed, 'last');
-  const query: LinesQuery = {
+  const query: RecordLinesQuery = {
     topic,
     partitions: partitionsOption(parsed),
     isolation: 'uncommitted' in parsed.values ? 'read_uncommitted' : 'read_committed',
@@ -57,12 +62,12 @@ function isReversed(from: LogPosition | undefined, until: LogPosition | undefine
   return from?.kind === 'time' && until?.kind === 'time' && until.wallMs < from.wallMs;
 }
 
-async function print(client: Bridge, query: LinesQuery, range: ReadRange, io: CommandConsole): Promise<number> {
+async function print(client: Bridge, query: RecordLinesQuery, range: ReadRange, io: CommandConsole): Promise<number> {
   const report = new ReadReport(query, io);
   // One buffer serves all writes, because each write completes before the next begins.
   let buffer = Buffer.alloc(0);
   try {
-    for await (const read of readLines(client, query, range)) {
+    for await (const read of readRecordLines(client, query, range)) {
       if (buffer.length < read.lines.length) buffer = Buffer.alloc(2 * read.lines.length);
       const bytes = buffer.subarray(0, buffer.write(read.lines, 'latin1'));
       // Records are written by other programs, and must not be able to control the terminal.
@@ -80,7 +85,7 @@ async function print(client: Bridge, query: LinesQuery, range: ReadRange, io: Co
 }
 
 /** The share of the range's offsets that have been read. A response omits the partitions that are complete. */
-function shareRead({ positions, until }: ReadRange, read: Lines): number {
+function shareRead({ positions, until }: ReadRange, read: RecordLinesResponse): number {
   const ends = offsetsByPartition(until);
   const [all = 0, left = 0] = [positions, read.positions].map((each) =>
     each.reduce((sum, { partition, offset }) => sum + Math.max(0, (ends.get(partition) ?? offset) - offset), 0),
@@ -91,30 +96,30 @@ function shareRead({ positions, until }: ReadRange, read: Lines): number {
 /** Reports what the output does not show. With --follow there is no end, so each kind of warning is printed at once. */
 class ReadReport {
   count = 0;
-  readonly #query: LinesQuery;
+  readonly #query: RecordLinesQuery;
   readonly #io: CommandConsole;
   readonly #reported = new Set<string>();
-  #undecoded: readonly UndecodedCount[] = [];
-  #obstacles = noObstacles;
+  #undecoded: readonly UndecodedCountByReason[] = [];
+  #obstacles = noReadWarnings;
   #tombstones = 0;
   #failed = 0;
   #failedReason: string | undefined;
   #failedLookups = 0;
 
-  constructor(query: LinesQuery, io: CommandConsole) {
+  constructor(query: RecordLinesQuery, io: CommandConsole) {
     this.#query = query;
     this.#io = io;
   }
 
-  add(read: Lines): void {
+  add(read: RecordLinesResponse): void {
     this.count += read.count;
-    this.#undecoded = addUndecoded(this.#undecoded, read.undecoded);
-    this.#obstacles = addObstacles(this.#obstacles, read);
+    this.#undecoded = mergeUndecodedCounts(this.#undecoded, read.undecoded);
+    this.#obstacles = addReadWarnings(this.#obstacles, read);
     this.#tombstones += read.tombstones;
     this.#failed += read.failed;
     this.#failedReason ??= read.failedReason;
     this.#failedLookups += read.failedLookups;
-    this.#warn('throttled', throttleSentence(this.#obstacles));
+    this.#warn('throttled', describeThrottling(this.#obstacles));
     if (!this.#query.follows) return;
     for (const { partition, message } of read.problems) {
       this.#warn(`${partition} ${message}`, `${this.#query.topic}-${partition}: ${message}; retrying`);
@@ -132,7 +137,7 @@ class ReadReport {
     if (this.#failed > 0) {
       this.#warn('filter', `the filter failed on ${plural(this.#failed, 'record')}: ${this.#failedReason ?? ''}`);
     }
-    const gaps = gapSentences(this.#obstacles);
+    const gaps = describeReadGaps(this.#obstacles);
     for (const gap of gaps) this.#warn(gap, gap);
     return gaps.length + this.#failed + this.#failedLookups > 0 ? 1 : 0;
   }

@@ -3,7 +3,7 @@
 import { resolveConnectionSettings } from '../../../main/cluster/external/connection-settings.ts';
 import { testConnection } from '../../../main/cluster/external/connection-test.ts';
 import {
-  noBrokersFoundText,
+  explainNoBrokersFound,
   type ConnectionReport,
   type ConnectionStep,
 } from '../../../main/contract/connection-views.ts';
@@ -12,20 +12,20 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
 import { integerOption } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
-import { connectionOf, namesCluster, selectTarget } from '../target/select-target.ts';
+import { resolveTargetConnection, hasClusterSelection, selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.doctor);
   const isJson = parsed.values['json'] === true;
   const timeoutMs = integerOption(parsed, 'timeout');
-  if (!namesCluster(parsed)) {
+  if (!hasClusterSelection(parsed)) {
     throw new UsageError('doctor needs --bootstrap host:port, --cluster NAME, --config-file FILE or --data DIR');
   }
   const target = selectTarget(parsed);
   const { unusedSettings = [] } = target;
   if (unusedSettings.length > 0) console.error(`highwater: settings that are not used: ${unusedSettings.join(', ')}`);
-  const { settings, secrets } = await connectionOf(target);
+  const { settings, secrets } = await resolveTargetConnection(target);
   const connection = resolveConnectionSettings(settings, secrets);
   const runtime = nodeRuntime();
   const registrySteps: ConnectionStep[] = [];
@@ -63,7 +63,7 @@ function stepText({ stage, target, outcome, tookMs, message, advice, fixes }: Co
 
 function verdictText({ ok, brokers, clusterId, steps }: ConnectionReport): string {
   if (ok) return `\nClients with these settings can use cluster ${clusterId ?? 'without an id'}.`;
-  if (brokers.length === 0) return `\n${noBrokersFoundText(steps)}`;
+  if (brokers.length === 0) return `\n${explainNoBrokersFound(steps)}`;
   const lost = brokers.filter(({ reachable }) => !reachable).map(({ id }) => id);
   return `\nClients connect and then hang. Not reachable from here: broker ${lost.join(', ')}.`;
 }

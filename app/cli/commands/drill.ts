@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import type { DrillProgress, DrillRunRecord, DrillStepRecord } from '../../../main/contract/drill-views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { DrillLibrary, difficultyLevels } from '../../../main/rehearsal/drills/drill-library.ts';
 import type { DrillPlan } from '../../../main/rehearsal/drills/drill-plan.ts';
 import { chooseIncident } from '../../../main/rehearsal/drills/choose-incident.ts';
@@ -109,7 +109,7 @@ async function incident(subject: string | undefined, parsed: ParsedArguments): P
   }
   const dataDir = makeTemporaryDirectory('highwater-incident-');
   const end = listenForShutdownSignals();
-  const desk = new OnCallPrompt((line) => console.log(line));
+  const prompt = new OnCallPrompt((line) => console.log(line));
   console.log('Starting a cluster and its clients …');
   const record = await runDrillOnFreshCluster({
     plan,
@@ -117,21 +117,21 @@ async function incident(subject: string | undefined, parsed: ParsedArguments): P
     dataDir,
     brokerScript,
     isOnCall: true,
-    onProgress: (progress) => desk.take(progress),
+    onProgress: (progress) => prompt.take(progress),
     onStart: (started, bootstrap) => {
       void end.whenRequested.then(() => started.abort());
-      if (started.onCall !== null) desk.open(started.onCall, { bootstrap, dataDir, seed });
+      if (started.onCall !== null) prompt.open(started.onCall, { bootstrap, dataDir, seed });
     },
   });
   end.release();
-  desk.close();
+  prompt.close();
   return reportResult(record, parsed);
 }
 
 function replay(path: string, parsed: ParsedArguments): number {
   let content: string;
   try {
-    content = textOfFile(readFileSync(path));
+    content = decodeTextFile(readFileSync(path));
   } catch (error) {
     throw new ClusterError('UNREADABLE', `${path} can't be read`, 'drill run --journal FILE writes one', error);
   }

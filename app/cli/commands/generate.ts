@@ -5,7 +5,7 @@ import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
 import { keySkews } from '../../../main/serde/generator/key-skews.ts';
 import { templateExample } from '../../../main/serde/generator/text-template.ts';
@@ -19,7 +19,7 @@ import { listenForShutdownSignals } from '../end-signal.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
-import { choiceOption, positiveIntegerOption, rejectCombination, stringOption } from '../options.ts';
+import { choiceOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { listSubjects } from '../../../main/contract/schema-id-check.ts';
 import { selectTarget } from '../target/select-target.ts';
@@ -48,14 +48,14 @@ export async function run(args: string[], io = processConsole()): Promise<number
     const value = fromFile ?? (await registryPart(parsed, topic, 'value', opened)) ?? exampleValues;
     const key = (await keyPart(parsed, topic, opened, io)) ?? rest.key;
     const result = await write(opened.client, { topic, plan: { ...rest, key, value } }, pace, end.whenRequested, io);
-    printResult(io, parsed, { topic, ...result }, wordsOf(topic, result));
+    printResult(io, parsed, { topic, ...result }, formatResult(topic, result));
     return result.failed > 0 ? 1 : 0;
   }).finally(end.release);
 }
 
 function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
   const field = stringOption(parsed, 'key-field');
-  rejectCombination(parsed, 'key-field', 'key-subject');
+  rejectCombinedOptions(parsed, 'key-field', 'key-subject');
   return {
     key: field === undefined ? { kind: 'number' } : { kind: 'field', field },
     keyCount: positiveIntegerOption(parsed, 'keys') ?? 1000,
@@ -66,7 +66,7 @@ function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
 
 /** Returns how to generate record values according to --template or --schema, or null if neither was given. */
 function filePart(parsed: ParsedArguments): Plan['value'] | null {
-  rejectCombination(parsed, 'subject', 'schema', 'template');
+  rejectCombinedOptions(parsed, 'subject', 'schema', 'template');
   const template = contentOf(parsed, 'template');
   if (template !== null) return { kind: 'template', template };
   const schema = contentOf(parsed, 'schema');
@@ -84,7 +84,7 @@ function contentOf(parsed: ParsedArguments, name: string): string | null {
   const file = stringOption(parsed, name);
   if (file === undefined) return null;
   try {
-    return textOfFile(readWithinLimit(file));
+    return decodeTextFile(readWithinLimit(file));
   } catch (error) {
     throw new UsageError(`--${name}: ${errorMessage(error)}`);
   }
@@ -146,7 +146,7 @@ async function keyPart(
 
 async function write(
   client: Bridge,
-  what: Pick<InputOf<'messages.generate'>, 'topic' | 'plan'>,
+  generation: Pick<InputOf<'messages.generate'>, 'topic' | 'plan'>,
   pace: { readonly perSecond: number; readonly total: number | null },
   whenEnded: Promise<unknown>,
   io: CommandConsole,
@@ -160,8 +160,8 @@ async function write(
       nowMs: () => performance.now(),
       pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
       isRunning: () => isRunning,
-      ask: async (portion) => {
-        const { written, failed, problem } = await client.request('messages.generate', { ...what, ...portion });
+      ask: async (batch) => {
+        const { written, failed, problem } = await client.request('messages.generate', { ...generation, ...batch });
         result.written += written;
         result.failed += failed;
         result.problem = problem ?? result.problem;
@@ -174,14 +174,14 @@ async function write(
       },
       onPortion: (tookMs) => {
         result.tookMs = Math.round(tookMs);
-        io.progress(wordsOf(what.topic, result));
+        io.progress(formatResult(generation.topic, result));
       },
     },
   );
   return result;
 }
 
-function wordsOf(topic: string, { written, failed, problem, tookMs }: Result): string {
+function formatResult(topic: string, { written, failed, problem, tookMs }: Result): string {
   const lost = failed === 0 ? '' : `; ${failed} failed: ${problem ?? 'unknown reason'}`;
   return `${plural(written, 'message')} written to ${topic} in ${(tookMs / 1000).toFixed(1)} s${lost}`;
 }

@@ -3,22 +3,22 @@
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { OffsetTarget } from '../../../main/contract/endpoints/groups.ts';
 import type { OffsetResetRow } from '../../../main/contract/group-views.ts';
-import { lagWarnings, positionOf } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings, groupReadOffset } from '../../../main/contract/lag-views.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { describeGroup, type GroupDescription } from '../admin/describe-group.ts';
 import { requireTopic } from '../admin/describe-topic.ts';
-import { durationCell, expiryCell } from '../admin/lag-cells.ts';
-import { cell, reportGaps } from '../admin/view-gaps.ts';
+import { formatDurationCell, formatExpiryCell } from '../admin/lag-cells.ts';
+import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
 import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
-import { partitionsOption, rejectCombination, stringOption } from '../options.ts';
+import { partitionsOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { formatTable } from '../output/table.ts';
 import type { ParsedArguments } from '../parse-options.ts';
-import { positionOption } from '../records/log-position.ts';
+import { parsePositionOption } from '../records/log-position.ts';
 import { fetchRunningClusterView } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
@@ -30,7 +30,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   return withCluster(selectTarget(parsed), { readOnly }, (opened) => action(opened, parsed, io));
 }
 
-const concernsGroups = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
+const isGroupGap = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
 
 /** A status needs several observations. The command polls only once, but a local cluster's engine has made them. */
 async function viewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
@@ -50,17 +50,17 @@ async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: C
     .map(({ partitions, members, ...group }) => ({
       ...group,
       status: group.status ?? null,
-      warnings: lagWarnings({ ...group, partitions }),
+      warnings: listLagWarnings({ ...group, partitions }),
       members: members.length,
       topics: [...new Set(partitions.map(({ topic }) => topic))].sort(),
     }))
     .sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
   const rows = groups.map((each) =>
-    [each.groupId, each.state, each.members, each.totalLag, each.topics.join(','), each.status].map(cell),
+    [each.groupId, each.state, each.members, each.totalLag, each.topics.join(','), each.status].map(formatCell),
   );
   printResult(io, parsed, groups, formatTable(['group', 'state', 'members', 'lag', 'topics', 'status'], rows));
   for (const { groupId, warnings } of groups) for (const each of warnings) io.note(`highwater: ${groupId}: ${each}`);
-  return reportGaps(io, view, concernsGroups);
+  return reportMissingData(io, view, isGroupGap);
 }
 
 async function describe(opened: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
@@ -81,27 +81,27 @@ async function describe(opened: CliClusterConnection, parsed: ParsedArguments, i
   printResult(io, parsed, groups, groups.map(groupText).join('\n\n') || 'No groups.');
   const unknown = groups.filter(({ partitions }) => partitions === null);
   for (const { groupId } of unknown) io.note(`highwater: the offsets of ${groupId} are unknown`);
-  const isConcerned = (what: string): boolean =>
-    concernsGroups(what) && (isAll || unknown.length > 0 || names.some((name) => what.endsWith(` ${name}`)));
-  return reportGaps(io, view, isConcerned) + unknown.length > 0 || groups.length < names.length ? 1 : 0;
+  const isRelevantGap = (what: string): boolean =>
+    isGroupGap(what) && (isAll || unknown.length > 0 || names.some((name) => what.endsWith(` ${name}`)));
+  return reportMissingData(io, view, isRelevantGap) + unknown.length > 0 || groups.length < names.length ? 1 : 0;
 }
 
 function groupText(group: GroupDescription): string {
   const { groupId, type, state, coordinator, totalLag, members, partitions, status, timeBehindMs, warnings } = group;
   const bound = group.isTimeBehindPartial && timeBehindMs !== null ? 'at least ' : '';
-  const progress = `status ${cell(status)}, time behind ${bound}${durationCell(timeBehindMs)}`;
+  const progress = `status ${formatCell(status)}, time behind ${bound}${formatDurationCell(timeBehindMs)}`;
   const clientOf = new Map(members.map(({ memberId, clientId }) => [memberId, clientId]));
   const offsets = (partitions ?? []).map((each) =>
     [
       each.topic,
       each.partition,
-      positionOf(each),
+      groupReadOffset(each),
       each.logEndOffset,
       each.lag,
       clientOf.get(each.memberId ?? ''),
-      durationCell(each.timeBehindMs),
-      expiryCell(each),
-    ].map(cell),
+      formatDurationCell(each.timeBehindMs),
+      formatExpiryCell(each),
+    ].map(formatCell),
   );
   const memberRows = members.map(({ memberId, clientId, host, assignment }) => [
     memberId,
@@ -110,7 +110,7 @@ function groupText(group: GroupDescription): string {
     assignment.map((each) => `${each.topic}:${each.partitions.join(',')}`).join(' '),
   ]);
   return [
-    `${groupId}: ${state}, ${type} group, ${plural(members.length, 'member')}, coordinator ${coordinator}, lag ${cell(totalLag)}, ${progress}`,
+    `${groupId}: ${state}, ${type} group, ${plural(members.length, 'member')}, coordinator ${coordinator}, lag ${formatCell(totalLag)}, ${progress}`,
     ...(warnings.length === 0 ? [] : [warnings.join('\n')]),
     ...(offsets.length === 0
       ? []
@@ -134,8 +134,8 @@ function groupText(group: GroupDescription): string {
 }
 
 function offsetTarget(parsed: ParsedArguments): OffsetTarget {
-  rejectCombination(parsed, 'to', 'shift');
-  const [position, shift] = [positionOption(parsed, 'to'), stringOption(parsed, 'shift')];
+  rejectCombinedOptions(parsed, 'to', 'shift');
+  const [position, shift] = [parsePositionOption(parsed, 'to'), stringOption(parsed, 'shift')];
   if (position === undefined) {
     if (shift === undefined) throw new UsageError('group reset needs --to POSITION or --shift N');
     if (!/^[-+]?\d{1,15}$/.test(shift)) throw new UsageError(`--shift must be a whole number, not "${shift}"`);
@@ -188,7 +188,7 @@ function resetTable(rows: readonly OffsetResetRow[]): string {
   return formatTable(
     ['topic', 'partition', 'before', 'after', 'log start', 'end'],
     rows.map((row) =>
-      [row.topic, row.partition, row.before, row.after, row.logStartOffset, row.logEndOffset].map(cell),
+      [row.topic, row.partition, row.before, row.after, row.logStartOffset, row.logEndOffset].map(formatCell),
     ),
   );
 }

@@ -10,7 +10,7 @@ import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
 import { repeatedOptionValues, stringOption } from '../options.ts';
-import { projectHeaderFor } from '../output/project-header.ts';
+import { buildProjectHeader } from '../output/project-header.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
@@ -38,7 +38,7 @@ export function run(args: string[]): Promise<number> {
   const { disk } = nodeRuntime();
   const sources = sourcePaths.map((where) => ({ where, text: readTextFile(disk, where) }));
   const conversion = sources.length === 0 ? null : convertFiles(sources);
-  const header = projectHeaderFor(out);
+  const header = buildProjectHeader(out);
   const text = conversion === null ? starterProjectText(header) : convertedProjectText(header, conversion);
   const { cluster, topics } = loadProject({ where: out, text, read: (path) => disk.readFile(path) });
   writeFile(out, text);

@@ -9,8 +9,8 @@ import { openTarget } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
 import { requestRunningCluster } from '../running.ts';
-import { clusterSummary, listSavedClusters } from '../target/saved-clusters.ts';
-import { savedTarget, selectTarget, type Target } from '../target/select-target.ts';
+import { summarizeSavedCluster, listSavedClusters } from '../target/saved-clusters.ts';
+import { selectSavedTarget, selectTarget, type ClusterTarget } from '../target/select-target.ts';
 
 declare const __HIGHWATER_VERSION__: string;
 
@@ -19,7 +19,7 @@ export async function run(args: string[]): Promise<number> {
   const mayChange = parsed.values['allow-changes'] === true;
   const clusters = new Map<string | undefined, ReconnectingCluster>();
   const clusterNamed = (name: string | undefined): ReconnectingCluster => {
-    const select = (): Target => (name === undefined ? selectTarget(parsed) : savedTarget(name));
+    const select = (): ClusterTarget => (name === undefined ? selectTarget(parsed) : selectSavedTarget(name));
     // Reject an unknown name before it is remembered.
     if (name !== undefined) select();
     const cluster = clusters.get(name) ?? new ReconnectingCluster(async () => open(select(), !mayChange));
@@ -31,7 +31,9 @@ export async function run(args: string[]): Promise<number> {
     mayChange,
     mayRunPrograms: parsed.values['allow-programs'] === true,
     listClusters:
-      parsed.values['all-clusters'] === true ? () => listSavedClusters().clusters.map(clusterSummary) : undefined,
+      parsed.values['all-clusters'] === true
+        ? () => listSavedClusters().clusters.map(summarizeSavedCluster)
+        : undefined,
     cluster: (name) => clusterNamed(name).get(),
     // Log to stderr, because stdout carries the MCP messages.
     log: (line) => console.error(line),
@@ -48,7 +50,7 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-async function open(target: Target, readOnly: boolean): Promise<McpClusterConnection> {
+async function open(target: ClusterTarget, readOnly: boolean): Promise<McpClusterConnection> {
   const { cluster, client, bootstrap } = await openTarget(target, { readOnly });
   return {
     bootstrap,

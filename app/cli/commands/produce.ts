@@ -7,18 +7,18 @@ import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/co
 import { formatCount, formatList, formatPercent, plural } from '../../../main/rehearsal/timeline/format.ts';
 import type { FileAnalysis, ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
 import { isRecordFieldName, wholeLineColumn, wholeRowColumn } from '../../../main/serde/import/import-format.ts';
-import { decodedJsonOf, type DecodedJson, toRecord } from '../../../main/serde/import/import-records.ts';
+import { extractDecodedJson, type DecodedJson, rowToRecord } from '../../../main/serde/import/import-records.ts';
 import { UnreadableFile } from '../../../main/serde/import/unreadable-file.ts';
 import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
-import { choiceOption, integerOption, rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
+import { choiceOption, integerOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { withInputRows, type InputRows } from '../records/input-rows.ts';
 import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
 import { RecordWriter, type WriteResult } from '../records/record-writer.ts';
-import { retentionWarning } from '../records/retention-check.ts';
+import { checkTimestampRetention } from '../records/retention-check.ts';
 import { TopicSchemas } from '../records/topic-schemas.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
@@ -32,16 +32,23 @@ export async function run(args: string[], io = processConsole()): Promise<number
   if (isInternalOrSchemasTopic(topic) && !('allow-internal' in parsed.values)) {
     throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
   }
-  rejectCombination(parsed, 'file', 'value', 'value-file', 'tombstone');
-  rejectCombination(parsed, 'partition', 'keep-partitions');
-  rejectCombination(parsed, 'no-schema', 'reencode');
+  rejectCombinedOptions(parsed, 'file', 'value', 'value-file', 'tombstone');
+  rejectCombinedOptions(parsed, 'partition', 'keep-partitions');
+  rejectCombinedOptions(parsed, 'no-schema', 'reencode');
   const [single, choices, override] = [singleRecord(parsed), importChoices(parsed, io), recordOverrides(parsed)];
   const partition = integerOption(parsed, 'partition');
   const target = selectTarget(parsed, 'cert-key');
   return withCluster(target, { readOnly: false, needsView: false }, async ({ client }) => {
     // Fail for a missing topic or partition before any input is read.
-    const place = { topic, partitions: partition === undefined ? [] : [partition], from: { kind: 'newest' } as const };
-    requireInRange(place, await client.request('messages.positions', { ...place, isolation: 'read_uncommitted' }));
+    const destination = {
+      topic,
+      partitions: partition === undefined ? [] : [partition],
+      from: { kind: 'newest' } as const,
+    };
+    requireInRange(
+      destination,
+      await client.request('messages.positions', { ...destination, isolation: 'read_uncommitted' }),
+    );
     const options = { message: stringOption(parsed, 'message') ?? null, reencodes: 'reencode' in parsed.values };
     const schemas = 'no-schema' in parsed.values ? null : await TopicSchemas.load(client.request, topic, options);
     const writer = new RecordWriter(client, topic, (text) => io.note(`highwater: ${text}`));
@@ -73,7 +80,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
     }
     await writer.finish();
     if (writer.result.written > 0 && oldestTimestamp < Infinity) {
-      const warning = await retentionWarning(client, topic, oldestTimestamp);
+      const warning = await checkTimestampRetention(client, topic, oldestTimestamp);
       if (warning !== null) io.note(`highwater: ${warning}`);
     }
     summarize();
@@ -105,8 +112,8 @@ async function writeRows(
     isFirst &&= rows.length === 0;
     for (const row of rows) {
       if (writer.result.stoppedBy !== null) return;
-      const record = toRecord(row, plan);
-      if (record.problem === null) await write(record, record.line, decodedJsonOf(row, plan));
+      const record = rowToRecord(row, plan);
+      if (record.problem === null) await write(record, record.line, extractDecodedJson(row, plan));
       else writer.reject(record.line, record.problem);
     }
     writer.send();
@@ -118,9 +125,9 @@ async function writeRows(
 
 /** Returns the columns whose data reaches no part of the record, except for metadata such as the offset. */
 function omittedColumns({ columns, mapping }: FileAnalysis): readonly string[] {
-  const wholes = [wholeLineColumn, wholeRowColumn];
-  if (mapping.value !== null && wholes.includes(mapping.value)) return [];
-  const used = new Set([...Object.values(mapping), ...wholes]);
+  const pseudoColumns = [wholeLineColumn, wholeRowColumn];
+  if (mapping.value !== null && pseudoColumns.includes(mapping.value)) return [];
+  const used = new Set([...Object.values(mapping), ...pseudoColumns]);
   return columns.filter((column) => !used.has(column) && !isRecordFieldName(column));
 }
 
@@ -183,7 +190,7 @@ function importChoices(parsed: ParsedArguments, io: CommandConsole): ImportChoic
 
 /** Returns a function that applies --key, --header and --partition to a record. */
 function recordOverrides(parsed: ParsedArguments): (record: PackedRecord) => PackedRecord {
-  rejectCombination(parsed, 'key', 'key-column');
+  rejectCombinedOptions(parsed, 'key', 'key-column');
   const keyText = stringOption(parsed, 'key');
   const key = keyText === undefined ? undefined : Buffer.from(keyText);
   const partition = integerOption(parsed, 'partition');
@@ -204,9 +211,9 @@ function recordOverrides(parsed: ParsedArguments): (record: PackedRecord) => Pac
 
 function summaryText(topic: string, cluster: string, subjects: readonly string[], result: WriteResult): string {
   const { written, failed, unconfirmed, first, stoppedBy } = result;
-  const place = written === 1 && first !== null ? `${topic}-${first.partition} at offset ${first.offset}` : topic;
+  const destination = written === 1 && first !== null ? `${topic}-${first.partition} at offset ${first.offset}` : topic;
   return [
-    `${plural(written, 'record')} written to ${place} on ${cluster}`,
+    `${plural(written, 'record')} written to ${destination} on ${cluster}`,
     ...(subjects.length === 0 ? [] : [`encoded with ${formatList(subjects)}`]),
     ...(failed === 0 ? [] : [`${formatCount(failed)} failed`]),
     ...(unconfirmed === 0 ? [] : [`${formatCount(unconfirmed)} unconfirmed, and may have been written`]),

@@ -5,18 +5,18 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { InputOf } from '../../../main/contract/contract.ts';
 import type { SchemaCheckResult, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import {
   detectSchemaLanguage,
   schemaFileBytesMax,
   schemaFileLimitMessage,
 } from '../../../main/serde/schemas/schema-files.ts';
-import { cell } from '../admin/view-gaps.ts';
+import { formatCell } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster, type CliClusterConnection } from '../open-cluster.ts';
-import { choiceOption, positiveIntegerOption, rejectCombination, repeatedOptionValues } from '../options.ts';
+import { choiceOption, positiveIntegerOption, rejectCombinedOptions, repeatedOptionValues } from '../options.ts';
 import { formatTable } from '../output/table.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { selectTarget } from '../target/select-target.ts';
@@ -53,13 +53,13 @@ async function list({ client }: CliClusterConnection, parsed: ParsedArguments, i
       id: latest?.id ?? null,
     }))
     .sort((a, b) => (a.subject < b.subject ? -1 : 1));
-  const cells = subjects.map(({ subject, type, version, id }) => [subject, type, version, id].map(cell));
+  const cells = subjects.map(({ subject, type, version, id }) => [subject, type, version, id].map(formatCell));
   printResult(io, parsed, subjects, formatTable(['subject', 'type', 'version', 'id'], cells));
   return 0;
 }
 
 async function get({ client }: CliClusterConnection, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  rejectCombination(parsed, 'version', 'id');
+  rejectCombinedOptions(parsed, 'version', 'id');
   const [subject] = parsed.positionals;
   const [number, id] = ['version', 'id'].map((name) => positiveIntegerOption(parsed, name));
   if (id !== undefined && subject === undefined) {
@@ -143,7 +143,7 @@ async function readSchema(parsed: ParsedArguments, io: CommandConsole): Promise<
   } catch (error) {
     throw new UsageError(`${file}: ${errorMessage(error)}`);
   }
-  const text = textOfFile(Buffer.concat(chunks));
+  const text = decodeTextFile(Buffer.concat(chunks));
   const language = choiceOption(parsed, 'type', ['avro', 'protobuf', 'json']) ?? detectSchemaLanguage(file, text);
   return { subject, kind: kinds[language], text, references };
 }

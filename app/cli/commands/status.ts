@@ -7,9 +7,9 @@ import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatFaultTable } from './fault.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
-import { securedListenerLines } from '../output/secured.ts';
+import { formatSecuredListenerLines } from '../output/secured.ts';
 import { formatTable } from '../output/table.ts';
-import { selectTarget, type Target } from '../target/select-target.ts';
+import { selectTarget, type ClusterTarget } from '../target/select-target.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.status);
@@ -19,7 +19,7 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-async function fetchView(target: Target): Promise<ClusterView> {
+async function fetchView(target: ClusterTarget): Promise<ClusterView> {
   if (target.kind === 'local') return fetchRunningClusterView(target.dataDir);
   const { openTarget } = await import('../open-cluster.ts');
   const { cluster, client } = await openTarget(target, { readOnly: true });
@@ -90,7 +90,7 @@ function statusText(view: ClusterView): string {
   const hasRacks = status.brokers.some(({ rack }) => rack !== null);
   return [
     `${status.state}  ${status.bootstrap}  profile ${status.profile ?? '–'}  cluster ${status.clusterId}`,
-    ...securedListenerLines(view.secured),
+    ...formatSecuredListenerLines(view.secured),
     '',
     formatTable(
       ['broker', 'pid', 'process', 'registration', 'role', 'rss', 'metrics', ...(hasRacks ? ['rack'] : [])],

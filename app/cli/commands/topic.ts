@@ -9,7 +9,7 @@ import { formatBytes, formatCount, plural } from '../../../main/rehearsal/timeli
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { alterTopic } from '../admin/alter-topic.ts';
 import { describeTopic, requireTopic } from '../admin/describe-topic.ts';
-import { cell, reportGaps } from '../admin/view-gaps.ts';
+import { formatCell, reportMissingData } from '../admin/view-gaps.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { commands } from '../command-table.ts';
 import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
@@ -38,16 +38,21 @@ function summarize({ topics, partitions }: ClusterView) {
   const byTopic = groupBy(partitions, ({ topic }) => topic);
   return topics
     .map(({ topic, partitionCount, replicationFactor, internal }) => {
-      const own = byTopic.get(topic) ?? [];
-      const offsets = own.reduce((sum, each) => sum + (each.highWatermark ?? NaN) - (each.logStartOffset ?? NaN), 0);
+      const topicPartitions = byTopic.get(topic) ?? [];
+      const offsets = topicPartitions.reduce(
+        (sum, each) => sum + (each.highWatermark ?? NaN) - (each.logStartOffset ?? NaN),
+        0,
+      );
       return {
         topic,
         partitions: partitionCount,
         replicationFactor,
         internal,
         offsets: Number.isNaN(offsets) ? null : offsets,
-        offline: own.filter(({ leader }) => leader < 0).length,
-        underReplicated: own.filter(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length).length,
+        offline: topicPartitions.filter(({ leader }) => leader < 0).length,
+        underReplicated: topicPartitions.filter(
+          ({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length,
+        ).length,
       };
     })
     .sort((a, b) => (a.topic < b.topic ? -1 : 1));
@@ -59,11 +64,11 @@ async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: C
   const rows = topics.map(({ topic, partitions, replicationFactor, offsets, offline, underReplicated }) => {
     const problem =
       offline > 0 ? `${offline} offline` : underReplicated > 0 ? `${underReplicated} under-replicated` : 'ok';
-    return [topic, partitions, replicationFactor, offsets, problem].map(cell);
+    return [topic, partitions, replicationFactor, offsets, problem].map(formatCell);
   });
   printResult(io, parsed, topics, formatTable(['topic', 'partitions', 'replicas', 'offsets', 'health'], rows));
   // The list of topics is complete even if some offsets are unknown.
-  reportGaps(io, view, (what) => /^offsets of (?!group )/.test(what));
+  reportMissingData(io, view, (what) => /^offsets of (?!group )/.test(what));
   return 0;
 }
 
@@ -71,12 +76,12 @@ async function describe(opened: CliClusterConnection, parsed: ParsedArguments, i
   const [name = ''] = parsed.positionals;
   const topic = await describeTopic(opened.client.request, await viewOf(opened), name, 'all' in parsed.values);
   const partitions = topic.partitions.map((each) => [
-    ...[each.partition, each.leader ?? 'none', each.replicas.join(','), each.isr.join(',')].map(cell),
+    ...[each.partition, each.leader ?? 'none', each.replicas.join(','), each.isr.join(',')].map(formatCell),
     ...[each.logStartOffset, each.highWatermark, each.sizeBytes === null ? null : formatBytes(each.sizeBytes)].map(
-      cell,
+      formatCell,
     ),
   ]);
-  const configs = topic.configs?.map((config) => [config.name, cell(config.value), config.source]);
+  const configs = topic.configs?.map((config) => [config.name, formatCell(config.value), config.source]);
   const sections = [
     `${name}: ${plural(partitions.length, 'partition')}, replication factor ${topic.replicationFactor}, id ${topic.topicId}`,
     formatTable(['partition', 'leader', 'replicas', 'isr', 'log start', 'high watermark', 'size'], partitions),

@@ -21,10 +21,10 @@ import { watchStdinClose, watchParentExit } from '../parent-watch.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, parseConfigOptions, resolveDataDir, rendererDir, resolveWorkspacesDir } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
-import { projectLines } from '../output/project.ts';
+import { formatProjectReportLines } from '../output/project.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
-import { plaintextWarningLines, securedListenerLines } from '../output/secured.ts';
-import { externalListenerLines } from '../output/external.ts';
+import { formatPlaintextWarningLines, formatSecuredListenerLines } from '../output/secured.ts';
+import { formatExternalListenerLines } from '../output/external.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 
 export function run(args: string[]): Promise<number> {
@@ -168,27 +168,27 @@ export function formatReadyText(
   engine: Engine,
   readyMs: number,
   uiUrl: string | null,
-  wasEphemeralAsked: boolean,
+  wasEphemeralRequested: boolean,
 ): string {
   const view = engine.view();
   const count = view.brokers.length;
   return [
     `Highwater is ready: ${count} broker${count === 1 ? '' : 's'} in ${(readyMs / 1000).toFixed(2)} s`,
     `  bootstrap  ${view.bootstrap}`,
-    ...securedListenerLines(view.secured),
+    ...formatSecuredListenerLines(view.secured),
     ...(view.schemaRegistryUrl ? [`  schemas    ${view.schemaRegistryUrl}`] : []),
     ...(view.securedSchemaRegistryUrl && view.securedSchemaRegistryUrl !== view.schemaRegistryUrl
       ? [`  secured    ${view.securedSchemaRegistryUrl} (schemas)`]
       : []),
-    ...plaintextWarningLines(view.secured),
-    ...externalListenerLines(engine.supervisor.topology),
-    `  data       ${view.dataDir}${view.ephemeral ? ' (deleted on shutdown)' : wasEphemeralAsked ? ' (kept: it already held a cluster)' : ''}`,
+    ...formatPlaintextWarningLines(view.secured),
+    ...formatExternalListenerLines(engine.supervisor.topology),
+    `  data       ${view.dataDir}${view.ephemeral ? ' (deleted on shutdown)' : wasEphemeralRequested ? ' (kept: it already held a cluster)' : ''}`,
     `  metrics    ${view.brokers.map((broker) => metricsUrl(broker.metricsPort) ?? `none for broker ${broker.id}`).join(' ')}`,
     `  profile    ${view.profile}${view.profile === 'laptop' ? ' (short timeouts; --profile kafka for Kafka’s own)' : ''}`,
     ...(count < 3
       ? [`  note       with ${count} broker${count === 1 ? '' : 's'}, internal topics have replication factor ${count}`]
       : []),
-    ...projectLines(engine.projectReport),
+    ...formatProjectReportLines(engine.projectReport),
     ...(uiUrl === null ? [] : [`  UI         ${uiUrl}`]),
     'Press Ctrl-C to shut it down.',
   ].join('\n');

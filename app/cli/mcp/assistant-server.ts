@@ -15,7 +15,7 @@ import { describeTopic } from '../admin/describe-topic.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { checkCluster } from './check-cluster.ts';
 import { encodeRecord } from './encode-record.ts';
-import { lagWarnings } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings } from '../../../main/contract/lag-views.ts';
 import { measureLag } from '../admin/describe-group.ts';
 import { explainLag } from './explain-lag.ts';
 import { addProbeTool } from './probe-tool.ts';
@@ -59,21 +59,21 @@ const onCluster = { cluster: z.string().optional().describe('a name from list_cl
 
 export function createMcpServer(options: McpServerOptions): McpServer {
   const server = new McpServer({ name: 'highwater', version: options.version }, { instructions });
-  addReading(server, options);
-  addDetails(server, options);
-  addCheck(server, options);
+  addReadTools(server, options);
+  addDescribeTools(server, options);
+  addCheckTool(server, options);
   const { listClusters } = options;
   if (listClusters !== undefined) {
     const description = 'The clusters and connections that are saved in the app. Other tools take their names.';
-    server.registerTool('list_clusters', { description, annotations: reads }, () => answer(listClusters()));
+    server.registerTool('list_clusters', { description, annotations: reads }, () => toolResult(listClusters()));
   }
-  addDrills(server, options);
-  if (options.mayChange) addChanges(server, options);
+  addDrillTools(server, options);
+  if (options.mayChange) addWriteTools(server, options);
   if (options.mayRunPrograms) addProbeTool(server, options.log);
   return server;
 }
 
-function answer(result: unknown) {
+function toolResult(result: unknown) {
   return { content: [{ type: 'text' as const, text: JSON.stringify(result, null, 1) }] };
 }
 
@@ -97,7 +97,7 @@ async function viewOf({ request }: McpClusterConnection): Promise<ClusterView> {
   return (await request('cluster.snapshot', {})).view;
 }
 
-function addReading(server: McpServer, options: McpServerOptions): void {
+function addReadTools(server: McpServer, options: McpServerOptions): void {
   const { lagPollIntervalMs = lagPollIntervalMsDefault } = options;
   const { registerTool } = boundTo(server);
   registerTool(
@@ -111,7 +111,7 @@ function addReading(server: McpServer, options: McpServerOptions): void {
       const cluster = await clusterFor(options, on, 'describe_cluster', '');
       const { clusterId, brokers, quorum, partitions, topics, groups } = await viewOf(cluster);
       const name = (each: (typeof partitions)[number]): string => `${each.topic}-${each.partition}`;
-      return answer({
+      return toolResult({
         clusterId,
         bootstrap: cluster.bootstrap,
         mayChange: options.mayChange,
@@ -145,7 +145,7 @@ function addReading(server: McpServer, options: McpServerOptions): void {
       const listed = found.slice(0, topicsMax).map(({ topic, partitionCount, replicationFactor, internal }) => {
         return { topic, partitions: partitionCount, replicationFactor, internal };
       });
-      return answer({ count: found.length, topics: listed });
+      return toolResult({ count: found.length, topics: listed });
     },
   );
   registerTool(
@@ -157,7 +157,7 @@ function addReading(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: on }) => {
       const { groups } = await viewOf(await clusterFor(options, on, 'list_groups', ''));
-      return answer(
+      return toolResult(
         groups.map((group) => {
           const { groupId, state, members, totalLag, status = null } = group;
           return {
@@ -166,7 +166,7 @@ function addReading(server: McpServer, options: McpServerOptions): void {
             members: members.length,
             lag: totalLag,
             status,
-            warnings: lagWarnings(group),
+            warnings: listLagWarnings(group),
           };
         }),
       );
@@ -193,12 +193,12 @@ function addReading(server: McpServer, options: McpServerOptions): void {
         cluster.request,
         now,
       );
-      return answer({ ...report, status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings });
+      return toolResult({ ...report, status, timeBehindMs, isTimeBehindPartial, expiresInMs, warnings });
     },
   );
 }
 
-function addDetails(server: McpServer, options: McpServerOptions): void {
+function addDescribeTools(server: McpServer, options: McpServerOptions): void {
   const { registerTool } = boundTo(server);
   registerTool(
     'describe_topic',
@@ -213,7 +213,7 @@ function addDetails(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: on, topic, allSettings }) => {
       const cluster = await clusterFor(options, on, 'describe_topic', topic);
-      return answer(await describeTopic(cluster.request, await viewOf(cluster), topic, allSettings));
+      return toolResult(await describeTopic(cluster.request, await viewOf(cluster), topic, allSettings));
     },
   );
   registerTool(
@@ -225,7 +225,7 @@ function addDetails(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: on, group }) => {
       const cluster = await clusterFor(options, on, 'describe_group', group);
-      return answer(await describeGroup(cluster.request, await viewOf(cluster), group));
+      return toolResult(await describeGroup(cluster.request, await viewOf(cluster), group));
     },
   );
   registerTool(
@@ -250,12 +250,12 @@ function addDetails(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: on, ...query }) => {
       const { request } = await clusterFor(options, on, 'read_messages', query.topic);
-      return answer(await readMessages(request, query));
+      return toolResult(await readMessages(request, query));
     },
   );
 }
 
-function addCheck(server: McpServer, options: McpServerOptions): void {
+function addCheckTool(server: McpServer, options: McpServerOptions): void {
   boundTo(server).registerTool(
     'check_cluster',
     {
@@ -272,19 +272,19 @@ function addCheck(server: McpServer, options: McpServerOptions): void {
     },
     async ({ cluster: on, without }) => {
       const { request } = await clusterFor(options, on, 'check_cluster', without.join(' '));
-      return answer(await checkCluster(request, without));
+      return toolResult(await checkCluster(request, without));
     },
   );
 }
 
 /** Drills run on temporary clusters and never touch the connected one. */
-function addDrills(server: McpServer, { log }: McpServerOptions): void {
+function addDrillTools(server: McpServer, { log }: McpServerOptions): void {
   const { registerTool } = boundTo(server);
   const library = new DrillLibrary(nodeRuntime().disk, drillDirectory);
   registerTool(
     'list_drills',
     { description: 'Failures that can be rehearsed, and what each teaches.', annotations: reads },
-    () => Promise.resolve(answer(library.drills().map(({ name, title, teaches }) => ({ name, title, teaches })))),
+    () => Promise.resolve(toolResult(library.drills().map(({ name, title, teaches }) => ({ name, title, teaches })))),
   );
   registerTool(
     'run_drill',
@@ -299,7 +299,7 @@ function addDrills(server: McpServer, { log }: McpServerOptions): void {
       if (plan === undefined) throw new Error(`there is no drill ${name}; list_drills names them`);
       const dataDir = makeTemporaryDirectory('highwater-drill-');
       const { state, steps, verdict } = await runDrillOnFreshCluster({ plan, seed, dataDir, brokerScript });
-      return answer({
+      return toolResult({
         state,
         summary: verdict?.summary ?? null,
         expectations: verdict?.expectations ?? [],
@@ -310,7 +310,7 @@ function addDrills(server: McpServer, { log }: McpServerOptions): void {
   );
 }
 
-function addChanges(server: McpServer, options: McpServerOptions): void {
+function addWriteTools(server: McpServer, options: McpServerOptions): void {
   boundTo(server).registerTool(
     'send_message',
     {
@@ -344,7 +344,7 @@ function addChanges(server: McpServer, options: McpServerOptions): void {
         acks: -1,
         count: 1,
       });
-      return answer({ ...written, subjects });
+      return toolResult({ ...written, subjects });
     },
   );
 }

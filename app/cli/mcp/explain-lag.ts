@@ -1,6 +1,6 @@
 // Explains why a consumer group lags, by comparing two snapshots of the group. Pure.
 
-import { lagWarnings, positionOf } from '../../../main/contract/lag-views.ts';
+import { listLagWarnings, groupReadOffset } from '../../../main/contract/lag-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 
 export type LagReport = {
@@ -38,7 +38,7 @@ export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: 
       logEndOffset: each.logEndOffset,
       member: each.memberId,
       writtenPerSecond: rate(each.logEndOffset, earlier?.logEndOffset),
-      committedPerSecond: rate(positionOf(each), earlier === undefined ? null : positionOf(earlier)),
+      committedPerSecond: rate(groupReadOffset(each), earlier === undefined ? null : groupReadOffset(earlier)),
     };
   });
   const { groupId: group, state, totalLag } = now;
@@ -48,8 +48,8 @@ export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: 
 function causesOf(group: GroupView, partitions: LagReport['partitions']): readonly string[] {
   const { state, members, totalLag } = group;
   if (totalLag === null) {
-    const hasOffsets = group.partitions.some((each) => positionOf(each) !== null);
-    return hasOffsets ? lagWarnings(group) : ['Nothing is committed yet, so the lag is not known.'];
+    const hasOffsets = group.partitions.some((each) => groupReadOffset(each) !== null);
+    return hasOffsets ? listLagWarnings(group) : ['Nothing is committed yet, so the lag is not known.'];
   }
   if (totalLag === 0) return ['The group has read everything.'];
   if (members.length === 0) {

@@ -5,21 +5,30 @@ import {
   type DecodedView,
   messagesLimitMax,
   type MessageView,
-  type Position,
+  type PartitionOffset,
 } from '../../../main/contract/endpoints/messages.ts';
 import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
-import { addObstacles, gapSentences, noObstacles, throttleSentence } from '../../../main/contract/read-obstacles.ts';
-import { addUndecoded, type UndecodedCount, undecodedTotal } from '../../../main/contract/undecoded.ts';
+import {
+  addReadWarnings,
+  describeReadGaps,
+  noReadWarnings,
+  describeThrottling,
+} from '../../../main/contract/read-obstacles.ts';
+import {
+  mergeUndecodedCounts,
+  type UndecodedCountByReason,
+  sumUndecodedCounts,
+} from '../../../main/contract/undecoded.ts';
 import { displayHeaderName } from '../../../main/core/header-name.ts';
 import { formatIsoTime } from '../../../main/core/iso-time.ts';
-import { decode } from '../../../main/serde/decoders/decoders.ts';
+import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
 import { parseTime } from '../records/log-position.ts';
 import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
 
 export type FoundRecords = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
-  readonly undecoded: readonly UndecodedCount[];
+  readonly undecoded: readonly UndecodedCountByReason[];
   /** The number of records on which the expression threw an error, and the first such error. */
   readonly failed: { readonly count: number; readonly reason: string } | undefined;
   /** Messages that describe the partitions and offset ranges that could not be read. */
@@ -60,13 +69,13 @@ export async function findRecords(
   const partitions = query.partition === undefined ? null : [query.partition];
   const begin = await request('messages.positions', { topic, partitions, isolation, from });
   requireInRange({ topic, partitions, from }, begin);
-  let positions: readonly Position[] = begin.positions;
+  let positions: readonly PartitionOffset[] = begin.positions;
   const messages: MessageView[] = [];
   let scanned = 0;
   let failed: FoundRecords['failed'];
-  let undecoded: readonly UndecodedCount[] = [];
+  let undecoded: readonly UndecodedCountByReason[] = [];
   const unread = begin.unanswered.map((partition) => `Partition ${partition}: its leader does not respond.`);
-  let obstacles = noObstacles;
+  let obstacles = noReadWarnings;
   const endMs = nowMs() + searchMsMax;
   for (;;) {
     const found = await request('messages.read', {
@@ -89,16 +98,16 @@ export async function findRecords(
     if (found.failedReason !== undefined) {
       failed = { count: (failed?.count ?? 0) + found.failed, reason: failed?.reason ?? found.failedReason };
     }
-    undecoded = addUndecoded(undecoded, found.undecoded);
+    undecoded = mergeUndecodedCounts(undecoded, found.undecoded);
     for (const { partition, message } of found.problems) unread.push(`Partition ${partition}: ${message}.`);
-    obstacles = addObstacles(obstacles, found);
+    obstacles = addReadWarnings(obstacles, found);
     positions = found.positions;
     const isEnough = isSearch && messages.length >= count;
     if (found.atEnd || isEnough || found.problems.length > 0 || nowMs() >= endMs) {
       const atEnd = found.atEnd && begin.unanswered.length === 0;
       const wanted = isSearch ? messages.slice(0, count) : messages.slice(-count);
-      unread.push(...gapSentences(obstacles));
-      return { messages: wanted, scanned, undecoded, failed, unread, throttled: throttleSentence(obstacles), atEnd };
+      unread.push(...describeReadGaps(obstacles));
+      return { messages: wanted, scanned, undecoded, failed, unread, throttled: describeThrottling(obstacles), atEnd };
     }
   }
 }
@@ -125,7 +134,7 @@ export async function readMessages(request: Bridge['request'], query: RecordQuer
     records: messages.map(recordOf),
     scanned,
     matched: messages.length,
-    undecoded: { count: undecodedTotal(undecoded), reasons: undecoded },
+    undecoded: { count: sumUndecodedCounts(undecoded), reasons: undecoded },
     atEnd,
     ...(failed === undefined ? {} : { failed }),
     ...(unread.length === 0 ? {} : { unread }),
@@ -157,5 +166,5 @@ function caveatsOf(part: 'key' | 'value', decoded: DecodedView | null): Readonly
 
 function headerText(base64: string): string {
   const bytes = Buffer.from(base64, 'base64');
-  return decode(bytes, 'auto', bytes.length >= valueBytesMax).text;
+  return decodeAs(bytes, 'auto', bytes.length >= valueBytesMax).text;
 }

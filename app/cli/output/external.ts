@@ -2,7 +2,7 @@
 
 import { externalBootstrapServers, type Topology } from '../../../main/cluster/supervisor/topology.ts';
 
-export function externalListenerLines(topology: Topology): string[] {
+export function formatExternalListenerLines(topology: Topology): string[] {
   const bootstrap = externalBootstrapServers(topology);
   if (bootstrap === null) return [];
   const isOpen = topology.secured?.users === undefined && topology.secured?.tls?.clientAuth !== 'required';

@@ -10,7 +10,7 @@ import { resolveWorkspacesDir } from '../options.ts';
 const installedSchemaPath = 'node_modules/highwater/docs/highwater.schema.json';
 
 /** Names the project after its directory. The name differs from those of the user's clusters, whose data it would share. */
-export function projectHeaderFor(out: string): ProjectHeader {
+export function buildProjectHeader(out: string): ProjectHeader {
   const directory = dirname(resolve(out));
   const { disk } = nodeRuntime();
   const root = resolveWorkspacesDir();

@@ -4,7 +4,7 @@ import type { ProjectReport } from '../../../main/host/project/project-report.ts
 
 const changesShownMax = 12;
 
-export function projectLines(report: ProjectReport | null): string[] {
+export function formatProjectReportLines(report: ProjectReport | null): string[] {
   if (report === null) return [];
   const { changes } = report;
   const more = changes.length - changesShownMax;

@@ -6,7 +6,7 @@ const dayMs = 86_400_000;
 const soonDays = 30;
 
 /** Warns that anonymous clients of an open plaintext port have full access. */
-export function plaintextWarningLines(secured: SecuredListenerView | null): string[] {
+export function formatPlaintextWarningLines(secured: SecuredListenerView | null): string[] {
   return secured?.isOnlyWay === true
     ? ['  plaintext  closed: only Highwater itself reaches that port']
     : [
@@ -15,14 +15,14 @@ export function plaintextWarningLines(secured: SecuredListenerView | null): stri
       ];
 }
 
-export function securedListenerLines(secured: SecuredListenerView | null): string[] {
+export function formatSecuredListenerLines(secured: SecuredListenerView | null): string[] {
   if (secured === null) return [];
   const { bootstrap, protocol, isBetweenNodes, users, tls } = secured;
-  const who = users.length === 0 ? '' : ` (${users.join(', ')})`;
-  const asked = tls === null || tls.clientAuth === 'none' ? '' : `, client certificates ${tls.clientAuth}`;
+  const userList = users.length === 0 ? '' : ` (${users.join(', ')})`;
+  const clientAuthNote = tls === null || tls.clientAuth === 'none' ? '' : `, client certificates ${tls.clientAuth}`;
   return [
     `  secured    ${bootstrap}`,
-    `             ${protocol}${who}${asked}`,
+    `             ${protocol}${userList}${clientAuthNote}`,
     ...(isBetweenNodes === true ? ['             also used between brokers and controllers'] : []),
     ...(tls === null || tls.files === null ? [] : [`             clients trust ${tls.files.authority}`]),
     ...expiryLines(tls?.certificateEndsMs ?? null),

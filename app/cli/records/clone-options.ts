@@ -4,7 +4,7 @@ import { generateMaskSecret } from '../../../main/cluster/copy/mask-secret.ts';
 import { defaultCloneMegabytesPerSecond } from '../../../main/contract/clone-views.ts';
 import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
 import { maskRulesProblem, maskSecretLengthMin, type MaskRules } from '../../../main/serde/masking/mask-rules.ts';
-import { fromEnvironment, rejectCombination, repeatedOptionValues, stringOption } from '../options.ts';
+import { readEnvironmentVariable, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { readTextFile } from '../target/connect-target.ts';
 import { UsageError } from '../usage.ts';
@@ -63,7 +63,7 @@ function parseRate(parsed: ParsedArguments): number | null {
 }
 
 function parseMaskRules(parsed: ParsedArguments): MaskRules | null {
-  rejectCombination(parsed, 'mask', 'mask-all', 'mask-all-except');
+  rejectCombinedOptions(parsed, 'mask', 'mask-all', 'mask-all-except');
   const [only, except] = [repeatedOptionValues(parsed, 'mask'), repeatedOptionValues(parsed, 'mask-all-except')];
   if (only.length + except.length === 0 && !('mask-all' in parsed.values)) return null;
   const rules: MaskRules = only.length > 0 ? { mode: 'only', paths: only } : { mode: 'allExcept', paths: except };
@@ -75,7 +75,7 @@ function parseMaskRules(parsed: ParsedArguments): MaskRules | null {
 /** The secret comes from a file or the environment, because other accounts can read the command line. */
 function readSecret(parsed: ParsedArguments): string | null {
   const file = stringOption(parsed, 'secret-file');
-  const secret = file === undefined ? fromEnvironment('HIGHWATER_MASK_SECRET') : readTextFile(file).trim();
+  const secret = file === undefined ? readEnvironmentVariable('HIGHWATER_MASK_SECRET') : readTextFile(file).trim();
   if (secret === undefined || secret.length >= maskSecretLengthMin) return secret ?? null;
   throw new UsageError(`the masking secret needs at least ${maskSecretLengthMin} characters`);
 }

@@ -12,14 +12,14 @@ import { formatPercent } from '../../../main/rehearsal/timeline/format.ts';
 import { analyzeSample, type FileAnalysis, type ImportChoices } from '../../../main/serde/import/analyze-sample.ts';
 import { fileEncodings, type TextChunk } from '../../../main/serde/import/decode-file.ts';
 import { scanFile } from '../../../main/serde/import/import-job.ts';
-import { readRows, splitRows, type RowsRead } from '../../../main/serde/import/read-file.ts';
+import { readRows, splitRows, type RowBatch } from '../../../main/serde/import/read-file.ts';
 import { rowCharactersMax } from '../../../main/serde/import/rows.ts';
 import type { CommandConsole } from '../console.ts';
 import { UsageError } from '../usage.ts';
 
 export type InputRows = {
   readonly plan: FileAnalysis;
-  readonly chunks: AsyncIterable<RowsRead>;
+  readonly chunks: AsyncIterable<RowBatch>;
   /** Null for a stream. */
   readonly sizeBytes: number | null;
 };

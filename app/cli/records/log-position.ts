@@ -13,7 +13,11 @@ export type LogPosition =
 
 const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-export function positionOption(parsed: ParsedArguments, name: string, nowMs = Date.now()): LogPosition | undefined {
+export function parsePositionOption(
+  parsed: ParsedArguments,
+  name: string,
+  nowMs = Date.now(),
+): LogPosition | undefined {
   const text = stringOption(parsed, name);
   if (text === undefined) return undefined;
   if (text === 'earliest') return { kind: 'oldest' };

@@ -4,17 +4,17 @@
 import { setImmediate as nextIteration, setTimeout as pause } from 'node:timers/promises';
 import { ClusterError, isAuthorizationError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge, OutputOf } from '../../../main/contract/contract.ts';
-import type { LineFormat, Position } from '../../../main/contract/endpoints/messages.ts';
+import type { LineFormat, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { offsetsByPartition, type ReadRange, type ReadScope } from '../../../main/cluster/messages/read-range.ts';
 
-export type LinesQuery = ReadScope & {
+export type RecordLinesQuery = ReadScope & {
   readonly expression: string;
   readonly format: LineFormat;
   readonly count: number | null;
   /** Ignores the end of the range, and waits for new records and new partitions. */
   readonly follows: boolean;
 };
-export type Lines = OutputOf<'messages.lines'>;
+export type RecordLinesResponse = OutputOf<'messages.lines'>;
 
 const followWaitMs = 1000;
 const newPartitionsEveryMs = 5000;
@@ -23,13 +23,17 @@ const stallTimeoutMs = 15_000;
 const stallRetryMs = 200;
 
 /** Yields each response. Throws ClusterError if a partition cannot be read to the end of the range. */
-export async function* readLines(client: Bridge, query: LinesQuery, range: ReadRange): AsyncGenerator<Lines> {
+export async function* readRecordLines(
+  client: Bridge,
+  query: RecordLinesQuery,
+  range: ReadRange,
+): AsyncGenerator<RecordLinesResponse> {
   const { topic, isolation, expression, format, follows } = query;
   const ends = offsetsByPartition(follows ? [] : range.until);
-  const isOpen = ({ partition, offset }: Position): boolean => offset < (ends.get(partition) ?? Infinity);
+  const isOpen = ({ partition, offset }: PartitionOffset): boolean => offset < (ends.get(partition) ?? Infinity);
   let positions = range.positions.filter(isOpen);
   let countMax = query.count;
-  const request = (): Promise<Lines> | null => {
+  const request = (): Promise<RecordLinesResponse> | null => {
     if (positions.length === 0 || countMax === 0) return null;
     const until = Array.from(ends, ([partition, offset]) => ({ partition, offset }));
     const waitMs = follows ? followWaitMs : 0;
@@ -41,7 +45,7 @@ export async function* readLines(client: Bridge, query: LinesQuery, range: ReadR
   };
   let [movedMs, checkedMs] = [performance.now(), performance.now()];
   for (let next = request(); next !== null;) {
-    const read: Lines = await next;
+    const read: RecordLinesResponse = await next;
     const before = offsetsByPartition(positions);
     const hasMoved = read.positions.some(({ partition, offset }) => before.get(partition) !== offset);
     if (hasMoved) movedMs = performance.now();
@@ -72,8 +76,8 @@ export async function* readLines(client: Bridge, query: LinesQuery, range: ReadR
 async function newPartitions(
   client: Bridge,
   { topic, partitions, isolation }: ReadScope,
-  known: readonly Position[],
-): Promise<readonly Position[]> {
+  known: readonly PartitionOffset[],
+): Promise<readonly PartitionOffset[]> {
   try {
     const from = { kind: 'oldest' } as const;
     const { positions } = await client.request('messages.positions', { topic, partitions, isolation, from });
@@ -85,7 +89,7 @@ async function newPartitions(
   }
 }
 
-function notRead(topic: string, { problems }: Lines, open: readonly Position[]): ClusterError {
+function notRead(topic: string, { problems }: RecordLinesResponse, open: readonly PartitionOffset[]): ClusterError {
   const reasons = new Map(problems.map(({ partition, message }) => [partition, message]));
   const failed = open.find(({ partition }) => reasons.has(partition)) ?? open[0];
   const reason = reasons.get(failed?.partition ?? -1) ?? 'its leader returns no further records';

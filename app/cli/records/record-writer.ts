@@ -2,7 +2,7 @@
 // records. Records that arrive meanwhile form the next request, so slow input is sent at once and fast input in bulk.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
-import { unknownOutcomeCodes, type Position } from '../../../main/contract/endpoints/messages.ts';
+import { unknownOutcomeCodes, type PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { RecordPacker, type PackedRecord } from '../../../main/serde/records/packed-records.ts';
 
@@ -13,7 +13,7 @@ export type WriteResult = {
   /** Records that may or may not have been written. */
   unconfirmed: number;
   /** The position of the first record, if it was written. */
-  first: Position | null;
+  first: PartitionOffset | null;
   /** The first problems. `line` is null for a record that was given on the command line. */
   readonly problems: { readonly line: number | null; readonly message: string }[];
   /** The error that ended the writing early. The rest of the input was not sent. */

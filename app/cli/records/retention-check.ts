@@ -6,7 +6,11 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatPeriod } from '../../../main/rehearsal/timeline/format.ts';
 
 /** Returns the warning for the oldest timestamp that was sent, or null if the topic keeps such a record. */
-export async function retentionWarning(client: Bridge, topic: string, oldestTimestamp: number): Promise<string | null> {
+export async function checkTimestampRetention(
+  client: Bridge,
+  topic: string,
+  oldestTimestamp: number,
+): Promise<string | null> {
   try {
     const { configs } = await client.request('topic.configs', { topic });
     const retentionMs = exceededRetentionMs(configs, oldestTimestamp, Date.now());

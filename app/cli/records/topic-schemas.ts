@@ -15,7 +15,7 @@ import type { DecodedJson } from '../../../main/serde/import/import-records.ts';
 import { isJson } from '../../../main/serde/json/exact-json.ts';
 import type { PackedRecord } from '../../../main/serde/records/packed-records.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
-import { createMessageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText } from '../../../main/serde/schemas/message-writer.ts';
 
 type SchemaEncoder = (text: string) => Uint8Array;
 
@@ -30,7 +30,7 @@ export async function loadSchemaEncoder(
   return (text) => {
     // Text that does not look like JSON, such as the key order-1, is encoded as a JSON string.
     const json = isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text);
-    return addConfluentFraming(schema.id, writer.places, writeJson(writer, json));
+    return addConfluentFraming(schema.id, writer.messageIndexes, encodeJsonText(writer, json));
   };
 }
 

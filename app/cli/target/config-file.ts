@@ -13,8 +13,8 @@ import { readClientConfig, type ClientConfig } from '../../../main/serde/client-
 import { ClientConfigError } from '../../../main/serde/client-config/config-entry.ts';
 import type { ConfiguredCertificates, StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
 import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
-import { fromEnvironment } from '../options.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
+import { readEnvironmentVariable } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import { plaintextConnection } from './login-options.ts';
 
@@ -59,7 +59,7 @@ export function readConfigFile(file: string, bootstrap: string | undefined, prof
       registry: registry === null ? undefined : registrySettings(registry, registryCertificates),
     },
     secrets: {
-      password: config.password ?? fromEnvironment('HIGHWATER_PASSWORD') ?? null,
+      password: config.password ?? readEnvironmentVariable('HIGHWATER_PASSWORD') ?? null,
       privateKey,
       sessionToken: config.sessionToken,
       registryPassword: registry?.password ?? null,
@@ -76,7 +76,7 @@ export function readConfigFile(file: string, bootstrap: string | undefined, prof
 
 function parseConfigFile(file: string, profile: string | undefined): ClientConfig | null {
   try {
-    return readClientConfig(textOfFile(readBytes(file)), profile);
+    return readClientConfig(decodeTextFile(readBytes(file)), profile);
   } catch (error) {
     if (!(error instanceof ClientConfigError)) throw error;
     const choices = error.profiles.map(({ name, bootstrap }) => `\n  --profile ${name}  ${bootstrap ?? ''}`.trimEnd());
@@ -101,11 +101,11 @@ function registrySettings(config: RegistryConfig, certificates: Certificates | n
 /** An MSK configuration rarely contains keys. Like AWS's library, take them from the environment or a profile. */
 function awsLoginSource({ mechanism, user, awsProfile }: ClientConfig): LoginSource | undefined {
   if (mechanism !== 'AWS_MSK_IAM' || user !== null) return undefined;
-  if (awsProfile === null && fromEnvironment('AWS_ACCESS_KEY_ID') !== undefined) {
+  if (awsProfile === null && readEnvironmentVariable('AWS_ACCESS_KEY_ID') !== undefined) {
     return { from: 'environment', variable: '' };
   }
-  const path = fromEnvironment('AWS_SHARED_CREDENTIALS_FILE') ?? join(homedir(), '.aws', 'credentials');
-  return { from: 'file', path, profile: awsProfile ?? fromEnvironment('AWS_PROFILE') ?? '' };
+  const path = readEnvironmentVariable('AWS_SHARED_CREDENTIALS_FILE') ?? join(homedir(), '.aws', 'credentials');
+  return { from: 'file', path, profile: awsProfile ?? readEnvironmentVariable('AWS_PROFILE') ?? '' };
 }
 
 function loadCertificates(config: ConfiguredCertificates, file: string): Certificates {
@@ -114,11 +114,11 @@ function loadCertificates(config: ConfiguredCertificates, file: string): Certifi
     readBytes(existsSync(path) ? path : resolve(dirname(file), expandHome(path)));
   const open = (store: StoreFile | null) =>
     store && openStoreFile(read(store.path), store.keyPath === null ? null : read(store.keyPath), store);
-  const own = open(config.keyStore);
+  const keyStore = open(config.keyStore);
   return {
     authority: open(config.trustStore)?.trusted ?? config.authority,
-    certificate: own?.chain ?? config.certificate,
-    privateKey: own?.privateKey ?? config.privateKey,
+    certificate: keyStore?.chain ?? config.certificate,
+    privateKey: keyStore?.privateKey ?? config.privateKey,
   };
 }
 

@@ -10,7 +10,7 @@ import type { ConnectAccess } from '../../../main/contract/connect-views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
@@ -81,7 +81,7 @@ function accessFromOptions(parsed: ParsedArguments, address: string): ConnectAcc
 /** Throws UsageError if the file cannot be read. */
 export function readTextFile(path: string): string {
   try {
-    return textOfFile(readFileSync(path));
+    return decodeTextFile(readFileSync(path));
   } catch (error) {
     throw new UsageError(errorMessage(error));
   }

@@ -5,7 +5,7 @@ import { certificatesToPem, privateKeyToPem } from '../../../main/cluster/extern
 import { passwordMechanisms, securityProtocols, usesSasl, usesTls } from '../../../main/contract/connection-views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import type { SavedConnection } from '../../../main/host/workspaces/connection-secrets.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import type { PasswordCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
@@ -31,8 +31,8 @@ export function plaintextConnection(bootstrap: string): SavedConnection {
 export function parseLoginOptions(parsed: ParsedArguments, bootstrap: string, keyOption: string): SavedConnection {
   const user = stringOption(parsed, 'user');
   const files = ['ca', 'cert', keyOption].filter((name) => stringOption(parsed, name) !== undefined);
-  const meant = `${user === undefined ? '' : 'SASL_'}${files.length > 0 ? 'SSL' : 'PLAINTEXT'}`;
-  const given = stringOption(parsed, 'protocol') ?? meant;
+  const inferredProtocol = `${user === undefined ? '' : 'SASL_'}${files.length > 0 ? 'SSL' : 'PLAINTEXT'}`;
+  const given = stringOption(parsed, 'protocol') ?? inferredProtocol;
   const protocol = securityProtocols.find((each) => each === given);
   if (protocol === undefined) throw new UsageError(`--protocol must be one of ${securityProtocols.join(', ')}`);
   if (!usesTls(protocol) && files.length > 0)
@@ -64,7 +64,7 @@ function credentialsOf(parsed: ParsedArguments, user: string): PasswordCredentia
   const mechanism = passwordMechanisms.find((each) => each === given);
   if (mechanism === undefined) throw new UsageError(`--mechanism must be one of ${passwordMechanisms.join(', ')}`);
   const password =
-    fromFile(parsed, 'password-file', textOfFile)?.replace(/\r?\n$/, '') ?? process.env['HIGHWATER_PASSWORD'];
+    fromFile(parsed, 'password-file', decodeTextFile)?.replace(/\r?\n$/, '') ?? process.env['HIGHWATER_PASSWORD'];
   if (password === undefined) throw new UsageError('--user needs --password-file FILE, or $HIGHWATER_PASSWORD');
   return { mechanism, user, password };
 }

@@ -10,7 +10,7 @@ import type { ConnectionSecrets } from '../../../main/contract/connection-views.
 import { WorkspaceStore, type StoredWorkspace } from '../../../main/host/workspaces/workspace-store.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { fromEnvironment, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
+import { readEnvironmentVariable, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
 import { didYouMean } from '../usage.ts';
 
 export type SavedCluster = StoredWorkspace & { readSecrets(): ConnectionSecrets };
@@ -21,7 +21,10 @@ export type SavedClusters = {
 
 /** Lists the saved clusters of `highwater app` and of the desktop app, and the cluster in $HIGHWATER_DATA. */
 export function listSavedClusters(): SavedClusters {
-  const roots = [resolveWorkspacesDir(), ...(fromEnvironment('HIGHWATER_HOME') === undefined ? desktopRoots() : [])];
+  const roots = [
+    resolveWorkspacesDir(),
+    ...(readEnvironmentVariable('HIGHWATER_HOME') === undefined ? desktopRoots() : []),
+  ];
   const home = resolveDataDir({ values: {}, positionals: [] }, join(resolveWorkspacesDir(), 'default'));
   const isHomeElsewhere = !roots.includes(dirname(home)) && existsSync(join(home, 'highwater'));
   const found = roots.map((root, index) => readStore(root, index === 0 && isHomeElsewhere ? home : null));
@@ -51,7 +54,7 @@ export function findSavedCluster(name: string): SavedCluster {
 }
 
 /** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
-export function savedClusterIn(directory: string): SavedCluster | null {
+export function readSavedCluster(directory: string): SavedCluster | null {
   if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
   // The store adopts a directory outside its root, whatever the directory is named.
   const store = openStore(join(directory, 'highwater'), directory);
@@ -60,7 +63,7 @@ export function savedClusterIn(directory: string): SavedCluster | null {
 }
 
 /** Describes a saved cluster without its login. `state` is null for a connection, because listing does not connect. */
-export function clusterSummary({ name, id, path, settings, runBy }: SavedCluster) {
+export function summarizeSavedCluster({ name, id, path, settings, runBy }: SavedCluster) {
   const common = { name, id, kind: settings.kind, dataDir: path };
   if (settings.kind === 'external') {
     const { bootstrap, environment, readOnly } = settings;
@@ -85,9 +88,9 @@ function openStore(root: string, home: string | null): WorkspaceStore {
 function desktopRoots(): readonly string[] {
   const parents =
     process.platform === 'win32'
-      ? [fromEnvironment('APPDATA'), fromEnvironment('LOCALAPPDATA')]
+      ? [readEnvironmentVariable('APPDATA'), readEnvironmentVariable('LOCALAPPDATA')]
       : process.platform === 'darwin'
         ? [join(homedir(), 'Library', 'Application Support')]
-        : [fromEnvironment('XDG_CONFIG_HOME') ?? join(homedir(), '.config')];
+        : [readEnvironmentVariable('XDG_CONFIG_HOME') ?? join(homedir(), '.config')];
   return parents.flatMap((parent) => (parent === undefined ? [] : [join(parent, 'Highwater', 'clusters')]));
 }

@@ -10,7 +10,7 @@ import { run as topic } from '../commands/topic.ts';
 import { runCaptured } from '../console.test-kit.ts';
 import { parseArguments } from '../parse-options.ts';
 import { plaintextConnection } from './login-options.ts';
-import { connectionOf, selectLocalDataDir, selectTarget } from './select-target.ts';
+import { resolveTargetConnection, selectLocalDataDir, selectTarget } from './select-target.ts';
 
 let home: string;
 
@@ -108,7 +108,7 @@ test('reads the address, login and registry from a client configuration', () => 
 
 test('--registry does not receive the saved registry’s password', async () => {
   save('shop', 'shop', { registry: { url: 'https://registry.test', login: 'bearer', user: '', readOnly: true } });
-  expect(await connectionOf(select('--cluster', 'shop', '--registry', 'https://other.test'))).toMatchObject({
+  expect(await resolveTargetConnection(select('--cluster', 'shop', '--registry', 'https://other.test'))).toMatchObject({
     settings: { registry: { url: 'https://other.test', login: 'none', readOnly: true } },
     secrets: { registryPassword: '' },
   });

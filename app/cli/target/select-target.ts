@@ -7,16 +7,16 @@ import type { SavedConnection } from '../../../main/host/workspaces/connection-s
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { PrivateSockets } from '../../../main/runtime/node/private-sockets.ts';
 import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
-import { fromEnvironment, resolveDataDir, stringOption } from '../options.ts';
+import { readEnvironmentVariable, resolveDataDir, stringOption } from '../options.ts';
 import type { ParsedArguments } from '../parse-options.ts';
 import { fetchRunningClusterView } from '../running.ts';
 import { loginOptions } from '../shared-options.ts';
 import { UsageError } from '../usage.ts';
 import { readConfigFile } from './config-file.ts';
 import { parseLoginOptions, plaintextConnection } from './login-options.ts';
-import { findSavedCluster, savedClusterIn, type SavedCluster } from './saved-clusters.ts';
+import { findSavedCluster, readSavedCluster, type SavedCluster } from './saved-clusters.ts';
 
-export type Target = {
+export type ClusterTarget = {
   /** The cluster's saved name, address or directory, for previews and results. */
   readonly name: string;
   /** The options that select the cluster again, for advice. */
@@ -40,19 +40,19 @@ export type Target = {
 const selectors = ['cluster', 'data', 'bootstrap', 'config-file'] as const;
 
 /** Whether the command line or $HIGHWATER_CLUSTER selects a cluster. */
-export function namesCluster(parsed: ParsedArguments): boolean {
-  return selectors.some((name) => name in parsed.values) || fromEnvironment('HIGHWATER_CLUSTER') !== undefined;
+export function hasClusterSelection(parsed: ParsedArguments): boolean {
+  return selectors.some((name) => name in parsed.values) || readEnvironmentVariable('HIGHWATER_CLUSTER') !== undefined;
 }
 
 /**
  * Reads `targetOptions` and `--registry`. `keyOption` names the option for the client certificate's private key, for a
  * command in which `--key` means something else. Throws UsageError or ClusterError.
  */
-export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): Target {
+export function selectTarget(parsed: ParsedArguments, keyOption = 'key'): ClusterTarget {
   return { ...selectCluster(parsed, keyOption), registryUrl: stringOption(parsed, 'registry') };
 }
 
-function selectCluster(parsed: ParsedArguments, keyOption: string): Target {
+function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarget {
   const [cluster, data, bootstrap, file] = selectors.map((name) => stringOption(parsed, name));
   const given = selectors.filter((name) => name in parsed.values);
   // --bootstrap overrides the address in --config-file, and takes precedence over --data.
@@ -77,29 +77,29 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): Target {
     return { kind: 'external', name: bootstrap, selector: `--bootstrap ${bootstrap}`, connection };
   }
   if (login !== undefined) throw new UsageError(`--${login} needs --bootstrap HOST:PORT`);
-  const name = cluster ?? (data === undefined ? fromEnvironment('HIGHWATER_CLUSTER') : undefined);
-  if (name !== undefined) return savedTarget(name);
+  const name = cluster ?? (data === undefined ? readEnvironmentVariable('HIGHWATER_CLUSTER') : undefined);
+  if (name !== undefined) return selectSavedTarget(name);
   const dataDir = resolveDataDir(parsed);
   const selector = `--data ${dataDir}`;
-  const saved = savedClusterIn(dataDir);
+  const saved = readSavedCluster(dataDir);
   return saved === null ? { kind: 'local', name: dataDir, selector, dataDir } : targetOf(saved, selector);
 }
 
 /** Returns the data directory for a command that controls brokers. It selects the same cluster as `status` does. */
 export function selectLocalDataDir(parsed: ParsedArguments): string {
-  const name = 'data' in parsed.values ? undefined : fromEnvironment('HIGHWATER_CLUSTER');
+  const name = 'data' in parsed.values ? undefined : readEnvironmentVariable('HIGHWATER_CLUSTER');
   if (name === undefined) return resolveDataDir(parsed);
-  const target = savedTarget(name);
+  const target = selectSavedTarget(name);
   if (target.kind === 'local') return target.dataDir;
   throw new UsageError(`$HIGHWATER_CLUSTER names the external cluster ${target.name}; select a local one with --data`);
 }
 
 /** Selects a cluster or connection that is saved in the app. Throws ClusterError. */
-export function savedTarget(name: string): Target {
+export function selectSavedTarget(name: string): ClusterTarget {
   return targetOf(findSavedCluster(name), `--cluster ${/^[\w.-]+$/.test(name) ? name : JSON.stringify(name)}`);
 }
 
-function targetOf(saved: SavedCluster, selector: string): Target {
+function targetOf(saved: SavedCluster, selector: string): ClusterTarget {
   const { name, settings, path } = saved;
   if (settings.kind === 'local') return { kind: 'local', name, selector, dataDir: path };
   const connection = { settings, secrets: saved.readSecrets() };
@@ -113,7 +113,7 @@ export type TargetConnection = SavedConnection & {
 };
 
 /** Returns the settings with which a client connects to the target. Throws ClusterError if it is a stopped cluster. */
-export async function connectionOf(target: Target): Promise<TargetConnection> {
+export async function resolveTargetConnection(target: ClusterTarget): Promise<TargetConnection> {
   const connection = target.kind === 'local' ? await localConnection(target.dataDir) : target.connection;
   if (target.registryUrl === undefined) return connection;
   // The saved registry's secrets are not sent to another address, but its read-only setting still applies.

@@ -1,8 +1,8 @@
 // Reads and masks one portion of a copy. Unmasked records exist only in this process's memory.
 
 import type { InputOf, OutputOf } from '../../contract/contract.ts';
-import type { CopiedPortion } from '../../contract/endpoints/copy.ts';
-import type { Position } from '../../contract/endpoints/messages.ts';
+import type { CopyReadResponse } from '../../contract/endpoints/copy.ts';
+import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
 import { maskRulesProblem, type Masking, type MaskRules } from '../../serde/masking/mask-rules.ts';
@@ -15,7 +15,7 @@ import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { keyedHashOf } from './mask-secret.ts';
 
 export type SourceRecord = { readonly partition: number; readonly record: StoredRecord };
-type Skipped = CopiedPortion['skipped'];
+type Skipped = CopyReadResponse['skipped'];
 
 export async function readRange(messages: Messages, input: InputOf<'copy.read'>): Promise<OutputOf<'copy.read'>> {
   const read = await messages.search.committedRecords(input).catch(refuseFilter);
@@ -25,7 +25,7 @@ export async function readRange(messages: Messages, input: InputOf<'copy.read'>)
   return { ...portion, positions, atEnd, problems, gaps, scanned, scannedBytes, unfiltered: read.unfiltered };
 }
 
-export async function readSelected(messages: Messages, input: InputOf<'copy.readSelected'>): Promise<CopiedPortion> {
+export async function readSelected(messages: Messages, input: InputOf<'copy.readSelected'>): Promise<CopyReadResponse> {
   const { records, skipped } = await findRecords(messages, input.topic, input.places);
   const portion = await pack(messages, input.topic, records, input.masking);
   return { ...portion, skipped: [...skipped, ...portion.skipped] };
@@ -34,7 +34,7 @@ export async function readSelected(messages: Messages, input: InputOf<'copy.read
 export async function findRecords(
   messages: Messages,
   topic: string,
-  places: readonly Position[],
+  places: readonly PartitionOffset[],
 ): Promise<{ readonly records: readonly SourceRecord[]; readonly skipped: Skipped }> {
   const lookup = messages.reader.lookup(topic, places);
   const records: SourceRecord[] = [];
@@ -52,7 +52,7 @@ async function pack(
   topic: string,
   records: readonly SourceRecord[],
   masking: Masking | null,
-): Promise<CopiedPortion> {
+): Promise<CopyReadResponse> {
   const masker = masking && createMasker(topic, masking.rules, keyedHashOf(masking.secret));
   const decoder = await messages.search.decoderFor(topic, masker === null ? [] : records.map(({ record }) => record));
   const packer = new RecordPacker();

@@ -2,7 +2,7 @@
 
 import type { Bridge, OutputOf } from '../../contract/contract.ts';
 import { copyReadRecordsMax } from '../../contract/endpoints/copy.ts';
-import type { Position } from '../../contract/endpoints/messages.ts';
+import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { pause } from '../../runtime/pause.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { rangeOfLast } from '../messages/last-records.ts';
@@ -44,7 +44,7 @@ export class SourceReader {
     if (count === null || count >= offsets) return { positions: start.positions, until };
     if (count === 0) return { positions: until, until };
     const last = await rangeOfLast(client, { ...scope, expression, count }, () => undefined);
-    const later = ({ partition, offset }: Position): Position => ({
+    const later = ({ partition, offset }: PartitionOffset): PartitionOffset => ({
       partition,
       offset: Math.max(offset, starts.get(partition) ?? 0),
     });
@@ -55,7 +55,7 @@ export class SourceReader {
   async *read(topic: string, range: ReadRange): AsyncGenerator<Portion> {
     const { slice, masking, bytesPerSecond, clock } = this.#options;
     const ends = offsetsByPartition(range.until);
-    const isOpen = ({ partition, offset }: Position): boolean => offset < (ends.get(partition) ?? 0);
+    const isOpen = ({ partition, offset }: PartitionOffset): boolean => offset < (ends.get(partition) ?? 0);
     const portionBytes = Math.min(portionBytesMax, (bytesPerSecond ?? Infinity) / portionsPerSecond);
     const fixed = { topic, until: [...range.until], expression: slice.expression, masking };
     let positions = range.positions.filter(isOpen);

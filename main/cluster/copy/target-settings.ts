@@ -1,6 +1,6 @@
 // Decides which settings of a target topic would reject, alter or delete the records that are about to be copied. Pure.
 
-import { readConfigs } from '../../contract/retention-configs.ts';
+import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 
 type Config = { readonly name: string; readonly value: string | null };
 
@@ -27,7 +27,7 @@ const marginMs = 60_000;
 export function neededSettings(configs: readonly Config[], facts: WriteFacts, nowMs: number): SettingChanges {
   const valueOf = (wanted: string): string | null => configs.find(({ name }) => name === wanted)?.value ?? null;
   const isBelow = (name: string, needed: number): boolean => Number(valueOf(name) ?? Infinity) < needed;
-  const { deletes, retentionMs, retentionBytes } = readConfigs(configs);
+  const { deletes, retentionMs, retentionBytes } = parseRetentionConfigs(configs);
   const changes: SettingChanges = { temporary: {}, permanent: {} };
   const { temporary, permanent } = changes;
   if (valueOf('message.timestamp.type') === 'LogAppendTime') temporary['message.timestamp.type'] = 'CreateTime';

@@ -1,7 +1,7 @@
 // Writes the portions of one topic to the target, and keeps the topic's checkpoint state in step with them.
 
 import type { ConfigView } from '../../contract/endpoints/topics.ts';
-import { readConfigs } from '../../contract/retention-configs.ts';
+import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
 import { SchemaTranslator } from '../../contract/schema-translator.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -79,7 +79,7 @@ export class TopicWriter {
   /** Returns the records with the target's schema ids, and the skipped ones, in offset order. */
   async #entriesOf({ records, offsets, skipped }: Portion): Promise<readonly Entry[]> {
     const entries: Entry[] = skipped.map(({ partition, offset, reason }) => ({ partition, offset, record: reason }));
-    const { compacts } = readConfigs(await this.#currentConfigs());
+    const { compacts } = parseRetentionConfigs(await this.#currentConfigs());
     for (const [index, read] of unpackRecords(Buffer.from(records, 'base64')).entries()) {
       const isRejected = compacts && read.key === null;
       const record = isRejected ? 'a compacted topic needs a key' : await this.#translator.translate(read);

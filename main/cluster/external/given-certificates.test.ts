@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { textOfFile } from '../../serde/file-text.ts';
+import { decodeTextFile } from '../../serde/file-text.ts';
 import { createAuthority } from '../security/certificates.ts';
 import { certificatesToPem, privateKeyToPem } from './given-certificates.ts';
 
@@ -14,7 +14,7 @@ test.each(['ca.der', 'ca-indented.pem', 'ca-oneline.pem', 'ca-escaped.pem'])(
     const pem = certificatesToPem(fixture(name), name);
     expect(subject(pem)).toBe('CN=Highwater authority');
     // The result is the same for pasted text, and for the Base64 form used in Kubernetes secrets.
-    if (!name.endsWith('.der')) expect(certificatesToPem(textOfFile(fixture(name)), 'it')).toBe(pem);
+    if (!name.endsWith('.der')) expect(certificatesToPem(decodeTextFile(fixture(name)), 'it')).toBe(pem);
     expect(certificatesToPem(Buffer.from(pem).toString('base64'), 'it')).toBe(pem);
   },
 );

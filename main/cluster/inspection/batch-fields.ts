@@ -1,15 +1,15 @@
 // Explains each field of a record batch and a record, for the annotated hex view. Pure.
 
 import { int64At } from '../../core/big-endian.ts';
-import type { FieldView } from '../../contract/endpoints/segments.ts';
+import type { BinaryFieldView } from '../../contract/endpoints/segments.ts';
 import { attributeBits, type RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 
 const textShownMax = 120;
 
 /** Returns the header fields of a format 2 batch. For older formats, only the offset and length are decoded. */
-export function describeBatchFields(batch: RecordBatch): readonly FieldView[] {
+export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldView[] {
   const { buffer, position } = batch;
-  const field = (name: string, from: number, to: number, value: string | number, meaning: string): FieldView => ({
+  const field = (name: string, from: number, to: number, value: string | number, meaning: string): BinaryFieldView => ({
     name,
     from,
     to,
@@ -91,8 +91,8 @@ export function describeRecordFields(
   start: number,
   baseOffset: number,
   baseTimestamp: number,
-): readonly FieldView[] {
-  const fields: FieldView[] = [];
+): readonly BinaryFieldView[] {
+  const fields: BinaryFieldView[] = [];
   let at = start;
   const add = (name: string, from: number, value: string | number, meaning: string): void => {
     fields.push({ name, from, to: at, value: String(value), meaning });

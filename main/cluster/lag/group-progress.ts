@@ -1,6 +1,6 @@
 // Derives one group's status from successive observations of its offsets. Pure: the caller passes the time.
 
-import { isLagMissing, positionOf } from '../../contract/lag-views.ts';
+import { isLagMissing, groupReadOffset } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 
@@ -117,7 +117,7 @@ export class GroupProgress {
     const next = new Map<string, PartitionProgress>();
     let shortestWaitMs = Infinity;
     for (const partition of partitions) {
-      const position = positionOf(partition);
+      const position = groupReadOffset(partition);
       if (position === null) continue;
       const before = this.#partitions.get(keyOf(partition));
       const waitedSinceMs = before?.waitingSinceMs ?? nowMs;
@@ -147,7 +147,7 @@ export class GroupProgress {
     const next = new Map<string, UncommittedProgress>();
     for (const partition of assigned) {
       const { logEndOffset } = partition;
-      if (positionOf(partition) !== null || logEndOffset === null) continue;
+      if (groupReadOffset(partition) !== null || logEndOffset === null) continue;
       const before = this.#uncommitted.get(keyOf(partition));
       const firstEndOffset = before?.firstEndOffset ?? logEndOffset;
       const waitingSinceMs = logEndOffset > firstEndOffset ? (before?.waitingSinceMs ?? nowMs) : null;
@@ -170,7 +170,7 @@ export class GroupProgress {
     if (key !== this.#pointsKey) this.#points = [];
     this.#pointsKey = key;
     if (!isPoint) return;
-    const position = known.reduce((sum, partition) => sum + (positionOf(partition) ?? 0), 0);
+    const position = known.reduce((sum, partition) => sum + (groupReadOffset(partition) ?? 0), 0);
     const lag = this.#lagging.reduce((sum, { partition }) => sum + (partition.lag ?? 0), 0);
     this.#points.push({ atMs: nowMs, position, lag });
     while (nowMs - (this.#points[1]?.atMs ?? nowMs) >= trendMs) this.#points.shift();

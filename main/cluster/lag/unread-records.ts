@@ -1,7 +1,7 @@
 // Finds the oldest unread record of a partition by fetching at the group's position. An estimate from offsets and rates
 // would be wrong for compacted and transactional topics, and for topics that are written in bursts.
 
-import { positionOf } from '../../contract/lag-views.ts';
+import { groupReadOffset } from '../../contract/lag-views.ts';
 import type { GroupPartitionView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -109,7 +109,7 @@ export class UnreadRecords {
 
   #searchFor(view: GroupPartitionView): Search {
     const { topic, partition } = view;
-    const offset = Math.max(positionOf(view) ?? 0, view.logStartOffset ?? 0);
+    const offset = Math.max(groupReadOffset(view) ?? 0, view.logStartOffset ?? 0);
     return { key: `${this.#client.topic(topic)?.topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
   }
 

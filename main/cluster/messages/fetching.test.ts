@@ -4,13 +4,13 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import type { MessageOutputs, MessageView, Position } from '../../contract/endpoints/messages.ts';
+import type { MessageOutputs, MessageView, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
 import { pause } from '../../runtime/pause.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { addObstacles, noObstacles } from '../../contract/read-obstacles.ts';
+import { addReadWarnings, noReadWarnings } from '../../contract/read-obstacles.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
@@ -71,10 +71,10 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
   world.network.onData = (_from, to, bytes) => void (received.bytes += to === clientNode ? bytes.length : 0);
   const settle = <T>(result: T | Promise<T>): Promise<T> => world.settle(Promise.resolve(result), 60_000);
   const start = Array.from({ length: partitions }, (_, partition) => ({ partition, offset: 0 }));
-  const read = (positions: readonly Position[] = start, more: Partial<InputOf<'messages.read'>> = {}) =>
+  const read = (positions: readonly PartitionOffset[] = start, more: Partial<InputOf<'messages.read'>> = {}) =>
     settle(handlers['messages.read']({ ...page, positions: [...positions], ...more }));
   /** Reads until `count` messages have arrived or the topic ends. Fails on a response without progress. */
-  const readMany = async (count: number, from: readonly Position[] = start) => {
+  const readMany = async (count: number, from: readonly PartitionOffset[] = start) => {
     const responses: MessageOutputs['messages.read'][] = [];
     const messages: MessageView[] = [];
     for (let positions = from; messages.length < count && responses.at(-1)?.atEnd !== true;) {
@@ -157,7 +157,7 @@ test('a search on a slow link shrinks its fetches until they arrive in time', as
     await pause(clock, tookMs.at(-1) ?? 0);
     return send();
   };
-  let positions: readonly Position[] = [{ partition: 0, offset: 0 }];
+  let positions: readonly PartitionOffset[] = [{ partition: 0, offset: 0 }];
   for (let atEnd = false; !atEnd;) ({ positions, atEnd } = await read(positions, { text: 'absent' }));
   expect(tookMs.at(-1)).toBeLessThan(2500);
 });
@@ -278,10 +278,10 @@ test('a scan for the latest values reports throttles and deleted ranges', async 
   await deleteBefore(100);
   await limitRate(20_000);
   const input = { ...page, heldKeyIds: [], keysMax: 1000 };
-  let obstacles = noObstacles;
+  let obstacles = noReadWarnings;
   for (let offset = 0; offset < 600;) {
     const step = await settle(handlers['messages.latest']({ ...input, positions: [{ partition: 0, offset }] }));
-    obstacles = addObstacles(obstacles, step);
+    obstacles = addReadWarnings(obstacles, step);
     offset = step.positions[0]?.offset ?? Infinity;
   }
   expect(obstacles.gaps).toEqual([{ partition: 0, fromOffset: 0, toOffset: 100, cause: 'deleted' }]);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { parseExact } from '../../serde/json/exact-json.ts';
+import { parseJsonWithExactNumbers } from '../../serde/json/exact-json.ts';
 import { DecimalValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
 import { compileFilter, FilterError, type FilterScope } from './filter-expression.ts';
 
-const exact = parseExact('{"big":1669859068457630241,"price":1.10}') as object;
+const exact = parseJsonWithExactNumbers('{"big":1669859068457630241,"price":1.10}') as object;
 const scope: FilterScope = {
   key: 'eu-17',
   value: {

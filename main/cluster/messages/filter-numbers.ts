@@ -1,9 +1,9 @@
 // Exact arithmetic for filter expressions. Operands are calculated as fractions of big integers, so that 19.99 * 100 is
 // 1999 and 64-bit ids keep their last digits. Pure.
 
-import { compareNumbers } from '../../serde/json/exact-number.ts';
+import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
-import { parseDecimal, decimalText } from '../../serde/schemas/decimals.ts';
+import { parseDecimal, formatDecimal } from '../../serde/schemas/decimals.ts';
 
 export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%';
 /** A plain number represents the decimal that it prints as, such as 0.1. */
@@ -81,12 +81,12 @@ function numericOf(fraction: Fraction): Numeric {
   const [numerator, denominator] = [fraction.numerator / divisor, fraction.denominator / divisor];
   if (abs(numerator) >= magnitudeMax || denominator >= magnitudeMax) throw tooManyDigits();
   const textAt = (scale: number): string =>
-    decimalText({ unscaled: (numerator * 10n ** BigInt(scale)) / denominator, scale });
+    formatDecimal({ unscaled: (numerator * 10n ** BigInt(scale)) / denominator, scale });
   const scale = decimalPlaces(denominator);
   if (scale !== null) {
     const text = textAt(scale);
     const double = Number(text);
-    return compareNumbers(String(double), text) === 0 ? double : new JsonNumber(text);
+    return compareDecimalStrings(String(double), text) === 0 ? double : new JsonNumber(text);
   }
   // The nearest double equals a quotient that a producer calculated, but it is too coarse for large terms.
   const [top, bottom] = [Number(numerator), Number(denominator)];

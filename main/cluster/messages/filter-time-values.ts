@@ -1,10 +1,10 @@
 // Compares the times and durations in filter expressions. A comparison that has no meaning throws, so that the record
 // is counted as failed instead of being silently left out. Pure.
 
-import { compareNumbers } from '../../serde/json/exact-number.ts';
+import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDuration } from '../../serde/schemas/date-times.ts';
-import { decimalText } from '../../serde/schemas/decimals.ts';
+import { formatDecimal } from '../../serde/schemas/decimals.ts';
 import { DurationValue, TimeValue } from '../../serde/schemas/typed-values.ts';
 import {
   compareWithLiteral,
@@ -102,7 +102,7 @@ export function millisecondsOf(value: TimeValue | DurationValue): JsonNumber {
 }
 
 export function asMilliseconds(nanoseconds: bigint): JsonNumber {
-  return new JsonNumber(decimalText({ unscaled: nanoseconds, scale: 6 }));
+  return new JsonNumber(formatDecimal({ unscaled: nanoseconds, scale: 6 }));
 }
 
 export function notATime(text: string, kind: TimePoint['kind']): string {
@@ -116,5 +116,7 @@ export const quoted = (text: string): string => `"${text.slice(0, quotedLengthMa
 const negated = (sign: number | null): number | null => (sign === null ? null : -sign);
 
 function isNumeric(value: unknown): boolean {
-  return value instanceof EpochMilliseconds || (typeof value === 'string' && compareNumbers(value, '0') !== null);
+  return (
+    value instanceof EpochMilliseconds || (typeof value === 'string' && compareDecimalStrings(value, '0') !== null)
+  );
 }

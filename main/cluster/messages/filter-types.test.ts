@@ -1,7 +1,7 @@
 // Checks that arithmetic and comparisons on typed values give a correct result or an error, never a silent miss.
 
 import { expect, test } from 'vitest';
-import { parseExact } from '../../serde/json/exact-json.ts';
+import { parseJsonWithExactNumbers } from '../../serde/json/exact-json.ts';
 import { DecimalValue, DurationValue, TimeValue } from '../../serde/schemas/typed-values.ts';
 import { compileFilter, compileValue } from './filter-expression.ts';
 
@@ -13,7 +13,7 @@ const value = {
   due: new TimeValue('2024-01-11'),
   opens: new TimeValue('09:00:00.000'),
   iso: '2024-01-01T01:00:00+01:00',
-  json: parseExact('{"price":19.99,"id":9007199254740993,"huge":1e999999999}'),
+  json: parseJsonWithExactNumbers('{"price":19.99,"id":9007199254740993,"huge":1e999999999}'),
   d: new DurationValue('100s'),
 };
 const scope = { key: null, value, headers: {}, offset: 0, partition: 0, timestamp: 1_704_067_320_000, size: 0 };

@@ -1,7 +1,7 @@
 // Comparison operators and functions of filter expressions. Numbers and decimals are compared exactly, times as points
 // in time, and strings by character. Pure.
 
-import { compareNumbers } from '../../serde/json/exact-number.ts';
+import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDuration } from '../../serde/schemas/date-times.ts';
 import { DecimalValue, DurationValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
@@ -68,7 +68,7 @@ function compare(a: string, b: string): number {
 /** Returns a number with the sign of `a - b`, or null if either value is not numeric. */
 function difference(a: unknown, b: unknown): number | null {
   if (typeof a === 'number' && typeof b === 'number') return a === b ? 0 : Number.isNaN(a - b) ? null : a - b;
-  return compareNumbers(digitsOf(a), digitsOf(b));
+  return compareDecimalStrings(digitsOf(a), digitsOf(b));
 }
 
 function digitsOf(value: unknown): string {

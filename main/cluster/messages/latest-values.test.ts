@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageView } from '../../contract/endpoints/messages.ts';
-import { LatestScan } from '../../contract/latest-scan.ts';
+import { LatestPerKeyScan } from '../../contract/latest-scan.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
@@ -38,15 +38,17 @@ async function setUp(...partitions: (readonly Entry[])[]) {
   const handlers = new Messages(client, runtime).handlers();
 
   const start = () =>
-    new LatestScan(partitions.map(({ length }, partition) => ({ partition, logStartOffset: 0, endOffset: length })));
-  async function step(scan: LatestScan, options: Options): Promise<void> {
+    new LatestPerKeyScan(
+      partitions.map(({ length }, partition) => ({ partition, logStartOffset: 0, endOffset: length })),
+    );
+  async function step(scan: LatestPerKeyScan, options: Options): Promise<void> {
     const defaults = { topic, text: '', expression: '', previewBytes: 100, scanMax: 1000, keysMax: 5000 };
     const input = { ...defaults, ...options, positions: scan.unfinished, heldKeyIds: scan.heldKeyIds };
     const response = await cluster.world.settle(Promise.resolve(handlers['messages.latest'](input)), 60_000);
     expect(scan.apply(response)).toBe(true);
     expect(scan.heldKeyIds.length).toBeLessThanOrEqual(input.keysMax);
   }
-  async function finish(options: Options, scan = start()): Promise<LatestScan> {
+  async function finish(options: Options, scan = start()): Promise<LatestPerKeyScan> {
     while (scan.unfinished.length > 0) await step(scan, options);
     return scan;
   }

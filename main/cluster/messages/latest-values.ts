@@ -10,7 +10,7 @@ import type { InputOf } from '../../contract/contract.ts';
 import {
   type MessageOutputs,
   messagesLimitMax,
-  type Position,
+  type PartitionOffset,
   type ReadGap,
 } from '../../contract/endpoints/messages.ts';
 import { encodeBase64 } from '../../core/bytes.ts';
@@ -19,7 +19,7 @@ import type { MessageReader } from './message-reader.ts';
 import type { MessageSearch } from './message-search.ts';
 
 type Input = InputOf<'messages.latest'>;
-type LastRecord = Position & { readonly isTombstone: boolean };
+type LastRecord = PartitionOffset & { readonly isTombstone: boolean };
 
 /** Longer keys are identified by their hash. */
 const verbatimKeyBytesMax = 32;
@@ -91,7 +91,7 @@ export async function readLatestValues(
  */
 async function findLastRecords({ topic, positions, scanMax }: Input, reader: MessageReader) {
   const lastRecords = new Map<string, LastRecord>();
-  const scanned: (Position & { readonly hasKey: boolean })[] = [];
+  const scanned: (PartitionOffset & { readonly hasKey: boolean })[] = [];
   const stretch = await reader.read(
     { ...fixedInput, topic, positions, until: [], limit: 1, scanMax, previewBytes: 0 },
     {

@@ -6,7 +6,7 @@ import {
   readResponseBytesMax,
   type MessageOutputs,
   type PartitionBounds,
-  type Position,
+  type PartitionOffset,
   type RawMessageView,
   type ReadGap,
 } from '../../contract/endpoints/messages.ts';
@@ -26,8 +26,8 @@ import type { PartitionBatches } from './verdicts.ts';
 
 export type ReadInput = {
   readonly topic: string;
-  readonly positions: readonly Position[];
-  readonly until: readonly Position[];
+  readonly positions: readonly PartitionOffset[];
+  readonly until: readonly PartitionOffset[];
   readonly isolation: 'read_uncommitted' | 'read_committed';
   readonly limit: number;
   readonly scanMax: number;
@@ -188,7 +188,7 @@ export class MessageReader {
   }
 
   /** Creates a lookup for the records at the given partitions and offsets. */
-  lookup(topic: string, places: readonly Position[]): RecordLookup {
+  lookup(topic: string, places: readonly PartitionOffset[]): RecordLookup {
     return new RecordLookup(this.#client, this.#clock, topic, places);
   }
 

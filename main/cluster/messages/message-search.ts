@@ -9,7 +9,7 @@ import {
   type RawMessageView,
   wholeRecordBytes,
 } from '../../contract/endpoints/messages.ts';
-import { addUndecoded, type UndecodedCount } from '../../contract/undecoded.ts';
+import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../contract/undecoded.ts';
 import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -100,7 +100,7 @@ export class MessageSearch {
       failed: search.failed,
       failedReason: search.failedReason,
       failedLookups: formatted.failedLookups + search.failedLookups,
-      undecoded: addUndecoded(search.undecoded, formatted.undecoded),
+      undecoded: mergeUndecodedCounts(search.undecoded, formatted.undecoded),
     };
   }
 
@@ -147,7 +147,7 @@ class Search implements RecordSelector {
   failedReason: string | undefined;
   /** The number of records that did not match because the expression threw or because they were not decoded. */
   unfiltered = 0;
-  undecoded: readonly UndecodedCount[] = [];
+  undecoded: readonly UndecodedCountByReason[] = [];
   readonly #query: Query;
   readonly #matcher: RecordMatcher;
   readonly #cache: SchemaCache;
@@ -240,7 +240,7 @@ class Search implements RecordSelector {
   }
 
   #countUndecoded(reason: string | null): void {
-    if (reason !== null) this.undecoded = addUndecoded(this.undecoded, [{ reason, count: 1 }]);
+    if (reason !== null) this.undecoded = mergeUndecodedCounts(this.undecoded, [{ reason, count: 1 }]);
   }
 }
 

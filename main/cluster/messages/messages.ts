@@ -1,6 +1,6 @@
 // Handlers of the `messages.*` endpoints: finding start positions, reading, producing, importing and copying.
 
-import type { MessageOutputs, PartitionBounds, Position } from '../../contract/endpoints/messages.ts';
+import type { MessageOutputs, PartitionBounds, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -105,8 +105,8 @@ export class Messages {
     from: InputOf<'messages.positions'>['from'],
     bounds: readonly PartitionBounds[],
     isolationLevel: number,
-  ): Promise<readonly Position[]> {
-    const at = (offsetOf: (bound: PartitionBounds) => number): readonly Position[] =>
+  ): Promise<readonly PartitionOffset[]> {
+    const at = (offsetOf: (bound: PartitionBounds) => number): readonly PartitionOffset[] =>
       bounds.map((bound) => ({ partition: bound.partition, offset: offsetOf(bound) }));
     switch (from.kind) {
       case 'oldest':

@@ -1,14 +1,14 @@
 // Finds where the newest records of a topic begin, across all partitions. It searches by timestamp, because the tail of
 // a busy partition is more recent than that of a quiet one. The search takes a few ListOffsets requests.
 
-import type { PartitionBounds, Position } from '../../contract/endpoints/messages.ts';
+import type { PartitionBounds, PartitionOffset } from '../../contract/endpoints/messages.ts';
 
 /**
  * Returns each partition's first offset with a timestamp at or after `wallMs`. A partition with none is absent or −1.
  */
 type OffsetsAt = (wallMs: number) => Promise<ReadonlyMap<number, number>>;
 
-type Moment = { readonly wallMs: number; readonly positions: readonly Position[] };
+type Moment = { readonly wallMs: number; readonly positions: readonly PartitionOffset[] };
 
 const firstSpanMs = 1000;
 const spanGrowth = 16;
@@ -24,9 +24,9 @@ export async function newestPositions(
   bounds: readonly PartitionBounds[],
   nowMs: number,
   offsetsAt: OffsetsAt,
-): Promise<readonly Position[]> {
+): Promise<readonly PartitionOffset[]> {
   const odd = new Set<number>();
-  const sizeOf = (positions: readonly Position[]): number =>
+  const sizeOf = (positions: readonly PartitionOffset[]): number =>
     bounds.reduce((sum, { partition, endOffset }, index) => {
       return odd.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
@@ -36,7 +36,7 @@ export async function newestPositions(
     offset: Math.max(logStartOffset, endOffset - count),
   }));
   if (bounds.length === 1 || sizeOf(lowest) <= count) return lowest;
-  const positionsAt = async (wallMs: number): Promise<readonly Position[]> => {
+  const positionsAt = async (wallMs: number): Promise<readonly PartitionOffset[]> => {
     const found = await offsetsAt(wallMs);
     return bounds.map(({ partition, endOffset }, index) => {
       const offset = found.get(partition) ?? -1;

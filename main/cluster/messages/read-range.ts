@@ -4,11 +4,11 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { ClusterError } from '../cluster-error.ts';
 import type { Bridge, InputOf, OutputOf } from '../../contract/contract.ts';
-import type { Position } from '../../contract/endpoints/messages.ts';
+import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 
 export type ReadScope = Omit<InputOf<'messages.positions'>, 'from'>;
 /** `until` is exclusive. */
-export type ReadRange = { readonly positions: readonly Position[]; readonly until: readonly Position[] };
+export type ReadRange = { readonly positions: readonly PartitionOffset[]; readonly until: readonly PartitionOffset[] };
 
 export type Requester = Pick<Bridge, 'request'>;
 
@@ -19,10 +19,10 @@ type Located = OutputOf<'messages.positions'>;
 const locateAttempts = 10;
 const locateRetryMs = 300;
 
-export const offsetsByPartition = (positions: readonly Position[]): Map<number, number> =>
+export const offsetsByPartition = (positions: readonly PartitionOffset[]): Map<number, number> =>
   new Map(positions.map(({ partition, offset }) => [partition, offset]));
 
-export const endsOf = ({ bounds }: Located): readonly Position[] =>
+export const endsOf = ({ bounds }: Located): readonly PartitionOffset[] =>
   bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 
 /** Returns the offsets of a position in every partition of the scope. Throws ClusterError if one is unavailable. */

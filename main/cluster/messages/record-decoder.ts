@@ -5,8 +5,8 @@ import type { DecodedView, DecoderChoices, MessageView } from '../../contract/en
 import { encodeHex, decodeIfReadableText } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
-import type { Decoded } from '../../serde/decoders/decoders.ts';
-import { decodeFramed, type SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
+import type { DecodeResult } from '../../serde/decoders/decoders.ts';
+import { decodeSchemaFramed, type SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
 import {
   findSchemaHeader,
   type RecordPart,
@@ -14,7 +14,7 @@ import {
   schemaReferenceOf,
 } from '../../serde/decoders/schema-reference.ts';
 import { type Decoder, resolveDecoderChoice, isPlainDecoder } from '../../serde/decoders/schema-decoders.ts';
-import { jsonWithDefaults } from '../../serde/schemas/value-json.ts';
+import { printWithProtoDefaults } from '../../serde/schemas/value-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
 
@@ -89,7 +89,7 @@ export class RecordDecoder {
   }
 
   /** Decodes for a search. Returns null if the key or value is null. */
-  decode(part: RecordPart, record: StoredRecord): Decoded | null {
+  decode(part: RecordPart, record: StoredRecord): DecodeResult | null {
     const bytes = record[part];
     if (bytes === null) return null;
     const internal = this.#internal(part, record);
@@ -136,7 +136,7 @@ export class RecordDecoder {
       text: cut(decoded.text),
       labeledText: decoded.typed === undefined ? null : cut(decoded.typed()),
       textWithDefaults:
-        withDefaults && cut(decoded.text) === decoded.text ? jsonWithDefaults(decoded.value) : undefined,
+        withDefaults && cut(decoded.text) === decoded.text ? printWithProtoDefaults(decoded.value) : undefined,
       kind: decoded.kind,
       format: decoded.format ?? decoded.kind,
       isVerbatim: isBare && isVerbatim(decoded),
@@ -157,19 +157,22 @@ export class RecordDecoder {
     return `${name}: ${id === 'auto' ? problem.replace(/: at byte \d.*/s, '') : `not readable as ${label}`}`;
   }
 
-  #decodeBytes(part: RecordPart, record: StoredRecord, bytes: Buffer): Decoded {
+  #decodeBytes(part: RecordPart, record: StoredRecord, bytes: Buffer): DecodeResult {
     const reference = this.#reference(part, record);
     const lookup = reference === null ? null : this.lookup(part, reference);
     try {
       if (lookup === null) return this.#decoders[part].decode(bytes);
-      return decodeFramed({ topic: this.#topic, part, bytes, header: findSchemaHeader(part, record.headers) }, lookup);
+      return decodeSchemaFramed(
+        { topic: this.#topic, part, bytes, header: findSchemaHeader(part, record.headers) },
+        lookup,
+      );
     } catch (error) {
       // Fall back to hex if a decoder throws, so that one record cannot make the rest of the topic unreadable.
       return { text: encodeHex(bytes), kind: 'hex', problem: errorMessage(error) };
     }
   }
 
-  #internal(part: RecordPart, record: StoredRecord): Decoded | null {
+  #internal(part: RecordPart, record: StoredRecord): DecodeResult | null {
     const text = decodeInternalRecord(this.#topic, record)?.[part] ?? null;
     return text === null ? null : { text, kind: 'json', format: 'binary', problem: null, note: 'by Kafka’s schema' };
   }
@@ -200,6 +203,6 @@ export class RecordDecoder {
  * Whether the decoded text is just the raw bytes as text, hex or Base64. A decoder that interprets the bytes also
  * returns a typed value, a note or a guess.
  */
-function isVerbatim({ value, note, guess }: Decoded): boolean {
+function isVerbatim({ value, note, guess }: DecodeResult): boolean {
   return value === undefined && (note ?? null) === null && guess === undefined;
 }

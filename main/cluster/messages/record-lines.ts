@@ -2,11 +2,11 @@
 // a string and a view for each record would cost several times as much as fetching it.
 
 import { isUtf8 } from 'node:buffer';
-import { decodedParts } from '../../contract/decoded-parts.ts';
+import { decodedKeyAndValueText } from '../../contract/decoded-parts.ts';
 import type { LineFormat } from '../../contract/endpoints/messages.ts';
 import { wholeRecordBytes } from '../../contract/endpoints/messages.ts';
-import { addUndecoded, type UndecodedCount } from '../../contract/undecoded.ts';
-import { encodeJson } from '../../serde/records/record-text.ts';
+import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../contract/undecoded.ts';
+import { formatRecordAsJson } from '../../serde/records/record-text.ts';
 import type { CollectedRecord } from './message-reader.ts';
 import type { RecordDecoder } from './record-decoder.ts';
 
@@ -14,7 +14,7 @@ export type FormattedLines = {
   readonly lines: string;
   readonly tombstones: number;
   readonly failedLookups: number;
-  readonly undecoded: readonly UndecodedCount[];
+  readonly undecoded: readonly UndecodedCountByReason[];
 };
 
 const lineFeed = 0x0a;
@@ -28,7 +28,7 @@ export function formatLines(
   format: LineFormat,
   decoder: RecordDecoder,
 ): FormattedLines {
-  let undecoded: readonly UndecodedCount[] = [];
+  let undecoded: readonly UndecodedCountByReason[] = [];
   let [tombstones, failedLookups] = [0, 0];
   const lines = records.map(({ partition, timestampType, record: stored }): Buffer => {
     const { offset, exactTimestamp: timestamp, key, value, headers } = stored;
@@ -39,12 +39,12 @@ export function formatLines(
     const decoded = isPlain ? null : decoder.view(stored, wholeRecordBytes, false);
     const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
     if (typeof failure === 'string') {
-      undecoded = addUndecoded(undecoded, [{ reason: failure, count: 1 }]);
+      undecoded = mergeUndecodedCounts(undecoded, [{ reason: failure, count: 1 }]);
       if (decoded?.hasFailedLookup === true) failedLookups += 1;
     }
     if (format === 'values') return decoded?.value ? Buffer.from(decoded.value.text) : (value ?? nothing);
     const record = { partition, offset, timestamp, timestampType, key, value, headers };
-    return Buffer.from(encodeJson(record, decoded === null ? {} : decodedParts({ decoded })));
+    return Buffer.from(formatRecordAsJson(record, decoded === null ? {} : decodedKeyAndValueText({ decoded })));
   });
   return { lines: joinLines(lines), tombstones, failedLookups, undecoded };
 }

@@ -1,6 +1,6 @@
 // Looks up records by partition and offset. Records that are close together are fetched together.
 
-import type { Position } from '../../contract/endpoints/messages.ts';
+import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -44,7 +44,7 @@ export class RecordLookup {
   readonly #held = new Map<string, FoundRecord>();
   #heldBytes = 0;
 
-  constructor(client: ClusterClient, clock: Clock, topic: string, places: readonly Position[]) {
+  constructor(client: ClusterClient, clock: Clock, topic: string, places: readonly PartitionOffset[]) {
     this.#client = client;
     this.#clock = clock;
     this.#topic = topic;
@@ -58,7 +58,7 @@ export class RecordLookup {
    * Returns the record, or null if it does not exist. Throws ClusterError if the
    * partition cannot be read.
    */
-  async find({ partition, offset }: Position): Promise<FoundRecord | null> {
+  async find({ partition, offset }: PartitionOffset): Promise<FoundRecord | null> {
     const key = `${partition} ${offset}`;
     this.#offsets.get(partition)?.delete(offset);
     if (!this.#held.has(key)) {

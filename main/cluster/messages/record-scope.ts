@@ -1,9 +1,9 @@
 // Exposes a record to text search and filter expressions. Keys and values are decoded on first use and cached. Pure.
 
-import { decode, type Decoded } from '../../serde/decoders/decoders.ts';
+import { decodeAs, type DecodeResult } from '../../serde/decoders/decoders.ts';
 import type { RecordPart } from '../../serde/decoders/schema-reference.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
-import { parseExact, unescapeUnicode } from '../../serde/json/exact-json.ts';
+import { parseJsonWithExactNumbers, unescapeUnicode } from '../../serde/json/exact-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { FilterScope } from './filter-expression.ts';
 import { RecordDecoder } from './record-decoder.ts';
@@ -64,24 +64,24 @@ export class SearchableRecord implements FilterScope {
     );
   }
 
-  #read(part: RecordPart): Decoded | null {
+  #read(part: RecordPart): DecodeResult | null {
     const decoded = this.#decoder.decode(part, this.#record);
     this.failure ??= decoded && this.#decoder.failureOf(part, decoded);
     return decoded;
   }
 }
 
-function valueOf(decoded: Decoded | null): unknown {
+function valueOf(decoded: DecodeResult | null): unknown {
   if (decoded === null) return null;
   if (decoded.value !== undefined) return decoded.value;
   // Hex that happens to consist of digits is not a number.
   return decoded.kind === 'hex' ? decoded.text : parsed(decoded.text);
 }
 
-const textOf = (bytes: Uint8Array | null): string | null => bytes && decode(bytes, 'auto').text;
+const textOf = (bytes: Uint8Array | null): string | null => bytes && decodeAs(bytes, 'auto').text;
 
 /** Searches the decoded text both with and without the type names that the message list displays. */
-function shows(read: Decoded | null, wanted: string): boolean {
+function shows(read: DecodeResult | null, wanted: string): boolean {
   return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));
 }
 
@@ -97,7 +97,7 @@ function parsed(text: string | null): unknown {
   if (text?.startsWith('\ufeff') === true) return parsed(text.slice(1));
   if (text === null || !/^\s*[[{"\d-]|^\s*(?:true|false|null)\s*$/.test(text)) return text;
   try {
-    return parseExact(text);
+    return parseJsonWithExactNumbers(text);
   } catch {
     // The text only looked like JSON.
     return text;

@@ -1,7 +1,7 @@
 // The framing of the control port: one JSON value per line. The client sends a Hello and the server a
 // ControlHandshakeResponse. Every later line is a message of the contract.
 
-import type { Refusal } from '../../contract/contract.ts';
+import type { ErrorResponse } from '../../contract/contract.ts';
 import type { Connection } from '../../runtime/runtime.ts';
 
 /**
@@ -12,7 +12,7 @@ export const controlProtocolVersion = 2;
 
 export type ControlHandshakeRequest = { readonly token: string; readonly protocol: number };
 export type ControlHandshakeResponse = { readonly protocol?: number } & (
-  { readonly ok: true } | ({ readonly ok: false } & Refusal)
+  { readonly ok: true } | ({ readonly ok: false } & ErrorResponse)
 );
 
 export function writeJsonLine(connection: Connection, value: unknown): void {

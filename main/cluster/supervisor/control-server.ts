@@ -2,7 +2,7 @@
 // present the token from running.json, which only the owner of the data directory can read.
 
 import { timingSafeEqual } from 'node:crypto';
-import { clientMessageBytesMax, type Refusal } from '../../contract/contract.ts';
+import { clientMessageBytesMax, type ErrorResponse } from '../../contract/contract.ts';
 import { openSession, singleClusterAppApi, type EngineApi, type HostSession } from '../../contract/host.ts';
 import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
 import {
@@ -61,7 +61,7 @@ export async function startControlServer(
   };
 }
 
-function checkHello(hello: Partial<ControlHandshakeRequest> | null, token: string): Refusal | null {
+function checkHello(hello: Partial<ControlHandshakeRequest> | null, token: string): ErrorResponse | null {
   if (!isToken(hello?.token, token)) return { code: 'REFUSED', message: 'wrong control token', advice: null };
   if (hello?.protocol === controlProtocolVersion) return null;
   const message = 'this cluster was started by a different version of Highwater';

@@ -1,7 +1,7 @@
 // Estimates the data loss of an unclean election before it is run. For each leaderless partition it finds the would-be
 // leader, that replica's log end offset, and the last observed high watermark.
 
-import type { ElectionLoss } from '../../contract/endpoints/topics.ts';
+import type { UncleanElectionPrediction } from '../../contract/endpoints/topics.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
@@ -21,7 +21,7 @@ export async function estimateUncleanElectionLosses(
   client: ClusterClient,
   topic: string,
   lastEndOf: LastHighWatermarkLookup,
-): Promise<readonly ElectionLoss[]> {
+): Promise<readonly UncleanElectionPrediction[]> {
   const { topics, brokers } = await client.sendToAny(metadataApi, {
     topics: [{ name: topic }],
     allowAutoTopicCreation: false,

@@ -3,7 +3,7 @@
 
 import type { ClusterView, GroupView } from '../../contract/views.ts';
 import { samplesMax, type BrokerSample, type ClusterSample, type GroupSample } from '../../contract/sample-views.ts';
-import { positionOf } from '../../contract/lag-views.ts';
+import { groupReadOffset } from '../../contract/lag-views.ts';
 import { StepwiseCounterRate } from './step-rate.ts';
 
 const groupsMax = 500;
@@ -104,7 +104,7 @@ class GroupPace {
   add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupSample, PaceFigure> {
     let [committed, ends, counted] = [0, 0, 0];
     for (const each of partitions) {
-      const position = positionOf(each);
+      const position = groupReadOffset(each);
       if (position === null || each.logEndOffset === null) continue;
       counted += 1;
       committed += position;

@@ -2,7 +2,7 @@
 // Brokers report at different moments, so the offsets of in-sync followers are aligned with the leader's report. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
-import { capInSyncFollowers } from '../../contract/partition-metrics.ts';
+import { capInSyncFollowerOffsets } from '../../contract/partition-metrics.ts';
 import type { PartitionView, ReplicaView } from '../../contract/views.ts';
 import type { ObservedReplica } from './cluster-report.ts';
 import type { CounterRates } from './counter-rates.ts';
@@ -23,7 +23,7 @@ type Brokers = ReadonlyMap<number, KnownBroker>;
 export function buildPartitionView({ key, topic, report, rate }: KnownPartition, brokers: Brokers): PartitionView {
   const leader = brokers.get(report.leader);
   const leaderReplica = leader?.replica(key, topic.topicId);
-  return capInSyncFollowers({
+  return capInSyncFollowerOffsets({
     topic: topic.topic,
     partition: report.partition,
     leader: report.leader,

@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import { maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
 import type { FieldSuggestion } from '../../serde/masking/personal-fields.ts';
-import { copiedRecordsMax, type MessageOutputs, type Position } from './messages.ts';
+import { copiedRecordsMax, type MessageOutputs, type PartitionOffset } from './messages.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -40,13 +40,13 @@ export const copyInputs = {
   'copy.previewMask': v.object({ topic, places: v.nullable(places), rules: v.nullable(maskRulesSchema) }),
 } as const;
 
-export type CopiedPortion = {
+export type CopyReadResponse = {
   /** Base64 of the format in main/serde/records/packed-records.ts. Each partition's records are in offset order. */
   readonly records: string;
   /** The source offset of each record. */
   readonly offsets: readonly number[];
   /** The records that could not be read or masked. A reason never contains record data. */
-  readonly skipped: readonly (Position & { readonly reason: string })[];
+  readonly skipped: readonly (PartitionOffset & { readonly reason: string })[];
   /** The mask paths that matched a field. */
   readonly matchedPaths: readonly string[];
 };
@@ -62,7 +62,7 @@ export type MaskPreview = {
   /** The number of records in the sample. `records` has only a few of them. */
   readonly sampled: number;
   /** `after` is the reason if the record would be skipped. */
-  readonly records: readonly (Position & {
+  readonly records: readonly (PartitionOffset & {
     readonly before: PreviewedRecord;
     readonly after: PreviewedRecord | string;
   })[];
@@ -75,11 +75,11 @@ export type MaskPreview = {
 };
 
 export type CopyOutputs = {
-  'copy.read': CopiedPortion &
+  'copy.read': CopyReadResponse &
     Pick<MessageOutputs['messages.read'], 'positions' | 'atEnd' | 'problems' | 'gaps' | 'scanned' | 'scannedBytes'> & {
       /** The number of records that were left out because the filter could not be evaluated for them. */
       readonly unfiltered: number;
     };
-  'copy.readSelected': CopiedPortion;
+  'copy.readSelected': CopyReadResponse;
   'copy.previewMask': MaskPreview;
 };

@@ -8,7 +8,7 @@ import type { MessageTree } from '../request-views.ts';
 const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 const peer = v.union([brokerId, v.picklist(['brokers', 'clients', 'everyone'])]);
 
-const place = {
+const targetFields = {
   link: { brokerId, peer, direction: v.picklist(['both', 'in', 'out']) },
   message: { brokerId, peer },
   requests: { brokerId },
@@ -28,7 +28,7 @@ export const faultSchema = v.variant(
       const isOptional = on === 'requests' && amount.otherwise !== undefined;
       return [name, isOptional ? v.optional(valueSchema(amount)) : valueSchema(amount)];
     });
-    return v.object({ kind: v.literal(kind), ...place[on], ...Object.fromEntries(given) });
+    return v.object({ kind: v.literal(kind), ...targetFields[on], ...Object.fromEntries(given) });
   }),
 ) as unknown as v.GenericSchema<Fault>;
 

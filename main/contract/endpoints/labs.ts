@@ -3,8 +3,9 @@
 import * as v from 'valibot';
 import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../lab-views.ts';
 
-const whole = (least: number, most: number) => v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
-const keyCount = whole(0, 50_000);
+const integerBetween = (least: number, most: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
+const keyCount = integerBetween(0, 50_000);
 const key = v.pipe(v.string(), v.maxLength(200));
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 
@@ -32,11 +33,11 @@ const stream = v.variant('kind', [
 ]);
 
 const layout = v.object({
-  partitions: whole(1, 100),
-  members: whole(1, 12),
+  partitions: integerBetween(1, 100),
+  members: integerBetween(1, 12),
   keying: v.variant('kind', [
     v.object({ kind: v.literal('plain') }),
-    v.object({ kind: v.literal('composite'), suffixes: whole(1, 100) }),
+    v.object({ kind: v.literal('composite'), suffixes: integerBetween(1, 100) }),
     v.object({ kind: v.literal('none') }),
   ]),
 }) satisfies v.GenericSchema<KeyLabLayout>;
@@ -44,13 +45,13 @@ const layout = v.object({
 const setup = v.object({
   stream,
   layout,
-  perSecond: whole(1, 2000),
-  recordBytes: whole(30, 10_000),
+  perSecond: integerBetween(1, 2000),
+  recordBytes: integerBetween(30, 10_000),
   workMs: v.pipe(v.number(), v.minValue(0), v.maxValue(1000)),
   brokers: v.optional(
     v.object({
-      ids: v.pipe(v.array(whole(0, 2 ** 31 - 1)), v.minLength(1), v.maxLength(3), v.readonly()),
-      bytesPerSecond: whole(100_000, 100_000_000),
+      ids: v.pipe(v.array(integerBetween(0, 2 ** 31 - 1)), v.minLength(1), v.maxLength(3), v.readonly()),
+      bytesPerSecond: integerBetween(100_000, 100_000_000),
     }),
   ),
 }) satisfies v.GenericSchema<KeyLabSetup>;

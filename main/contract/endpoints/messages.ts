@@ -8,7 +8,7 @@ import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
-import type { UndecodedCount } from '../undecoded.ts';
+import type { UndecodedCountByReason } from '../undecoded.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const partition = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -161,7 +161,7 @@ export const messageInputs = {
     expression: v.string(),
     format: v.picklist(lineFormats),
   }),
-  /** One step of a scan for the latest value per key. `LatestScan` supplies the positions and applies the response. */
+  /** One step of a scan for the latest value per key. `LatestPerKeyScan` supplies the positions and applies the response. */
   'messages.latest': v.object({
     topic,
     positions,
@@ -249,7 +249,7 @@ export const messageInputs = {
   }),
 } as const;
 
-export type Position = { readonly partition: number; readonly offset: number };
+export type PartitionOffset = { readonly partition: number; readonly offset: number };
 
 export type PartitionBounds = {
   readonly partition: number;
@@ -369,7 +369,7 @@ export type IndexedResult = {
 
 export type MessageOutputs = {
   'messages.positions': {
-    readonly positions: readonly Position[];
+    readonly positions: readonly PartitionOffset[];
     readonly bounds: readonly PartitionBounds[];
     /** Partitions whose leader did not respond. They appear in neither `positions` nor `bounds`. */
     readonly unanswered: readonly number[];
@@ -377,7 +377,7 @@ export type MessageOutputs = {
   'messages.read': {
     /** Sorted by timestamp. */
     readonly messages: readonly MessageView[];
-    readonly positions: readonly Position[];
+    readonly positions: readonly PartitionOffset[];
     readonly bounds: readonly PartitionBounds[];
     readonly scanned: number;
     readonly scannedBytes: number;
@@ -389,7 +389,7 @@ export type MessageOutputs = {
      * The number of scanned records whose key or value was needed but could not be decoded, by reason. The filter sees
      * an undecoded key or value as hex.
      */
-    readonly undecoded: readonly UndecodedCount[];
+    readonly undecoded: readonly UndecodedCountByReason[];
     /** True if every partition was read to its end. */
     readonly atEnd: boolean;
     /** Partitions that could not be read now, with Kafka's reason. */

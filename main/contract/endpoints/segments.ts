@@ -3,28 +3,28 @@
 
 import * as v from 'valibot';
 
-const whole = v.pipe(v.number(), v.integer(), v.minValue(0));
-const replica = { topic: v.string(), partition: whole, brokerId: whole };
-const segment = { ...replica, baseOffset: whole };
+const nonNegativeInteger = v.pipe(v.number(), v.integer(), v.minValue(0));
+const replica = { topic: v.string(), partition: nonNegativeInteger, brokerId: nonNegativeInteger };
+const segment = { ...replica, baseOffset: nonNegativeInteger };
 
 export const segmentInputs = {
   /** Returns each replica's files, leader epochs and checkpoints, and the leader's active producers. */
-  'partition.replicas': v.object({ topic: v.string(), partition: whole }),
+  'partition.replicas': v.object({ topic: v.string(), partition: nonNegativeInteger }),
   'partition.segments': v.object(replica),
   /** Previews the result of compacting the closed segments. */
   'partition.compaction': v.object(replica),
   /** Lists batches starting at a file position, which must be the start of a batch. */
   'segment.batches': v.object({
     ...segment,
-    position: whole,
+    position: nonNegativeInteger,
     limit: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000)),
   }),
   'segment.indexes': v.object(segment),
   /** Looks up an offset as a broker does: finds the index entry, then scans batches from there. */
-  'segment.find': v.object({ ...replica, offset: whole }),
-  'segment.batch': v.object({ ...segment, position: whole }),
+  'segment.find': v.object({ ...replica, offset: nonNegativeInteger }),
+  'segment.batch': v.object({ ...segment, position: nonNegativeInteger }),
   /** Explains the bytes of one record. `index` is its zero-based index in the batch. */
-  'segment.record': v.object({ ...segment, position: whole, index: whole }),
+  'segment.record': v.object({ ...segment, position: nonNegativeInteger, index: nonNegativeInteger }),
 } as const;
 
 export type LogFile = { readonly name: string; readonly bytes: number; readonly modifiedMs: number };
@@ -99,7 +99,7 @@ export type IndexEntryView = { readonly offset: number; readonly position: numbe
 export type TimeIndexEntryView = { readonly timestamp: number; readonly offset: number };
 
 /** One field of a binary format: its byte range, value and meaning. */
-export type FieldView = {
+export type BinaryFieldView = {
   readonly name: string;
   readonly from: number;
   readonly to: number;
@@ -194,7 +194,7 @@ export type SegmentOutputs = {
     readonly batch: BatchView;
     /** Base64 of at most `batchBytesShownMax` bytes of the batch. */
     readonly bytes: string;
-    readonly fields: readonly FieldView[];
+    readonly fields: readonly BinaryFieldView[];
     /** Base64 of the decompressed records, or null if the batch is not compressed. */
     readonly records: string | null;
     readonly uncompressedBytes: number;
@@ -202,7 +202,7 @@ export type SegmentOutputs = {
     readonly listedAll: boolean;
     readonly problem: string | null;
   };
-  'segment.record': { readonly fields: readonly FieldView[] };
+  'segment.record': { readonly fields: readonly BinaryFieldView[] };
 };
 
 export const indexEntriesShownMax = 2000;

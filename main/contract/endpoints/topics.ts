@@ -58,7 +58,7 @@ export type ConfigView = {
 };
 
 /** The predicted result of an unclean election for a leaderless partition. */
-export type ElectionLoss = {
+export type UncleanElectionPrediction = {
   readonly partition: number;
   /** The broker that would become leader, or null if no replica is alive. */
   readonly brokerId: number | null;
@@ -82,7 +82,7 @@ export type TopicOutputs = {
   'topic.alterConfigs': null;
   'topic.addPartitions': null;
   'topic.electLeaders': { readonly results: readonly PartitionResult[] };
-  'topic.electionLosses': { readonly losses: readonly ElectionLoss[] };
+  'topic.electionLosses': { readonly losses: readonly UncleanElectionPrediction[] };
   'topic.offsetsAt': {
     /** The offset is −1 if every record is older. */
     readonly offsets: readonly { readonly partition: number; readonly offset: number; readonly timestamp: number }[];

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 
-const whole = v.pipe(v.number(), v.integer(), v.minValue(0));
+const nonNegativeInteger = v.pipe(v.number(), v.integer(), v.minValue(0));
 const transactionalId = v.pipe(v.string(), v.minLength(1));
 
 export const transactionInputs = {
@@ -12,12 +12,12 @@ export const transactionInputs = {
   /** Bumps the producer epoch, which aborts any open transaction and fences the current producer. */
   'transactions.fence': v.object({ transactionalId }),
   /** Finds transactions that are open in a partition but unknown to their coordinator (KIP-664). */
-  'transactions.hanging': v.object({ openForMs: whole }),
+  'transactions.hanging': v.object({ openForMs: nonNegativeInteger }),
   'transactions.abortHanging': v.object({
     topic: v.string(),
-    partition: whole,
-    producerId: whole,
-    producerEpoch: whole,
+    partition: nonNegativeInteger,
+    producerId: nonNegativeInteger,
+    producerEpoch: nonNegativeInteger,
     coordinatorEpoch: v.pipe(v.number(), v.integer()),
   }),
 } as const;

@@ -11,16 +11,16 @@ import { rackCharactersMax, workspaceBrokersMax, type WorkspaceList } from '../w
 const id = v.pipe(v.string(), v.regex(/^[\w.-]{1,64}$/, 'is no workspace id'));
 const name = v.pipe(v.string(), v.trim(), v.minLength(1, 'a workspace needs a name'), v.maxLength(60));
 export { id as workspaceIdSchema, name as workspaceNameSchema };
-const whole = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const integerBetween = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const configs = v.record(v.string(), v.string());
 const rack = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(rackCharactersMax));
 
 const localSchema = v.object({
   kind: v.literal('local'),
-  brokers: whole(1, workspaceBrokersMax),
+  brokers: integerBetween(1, workspaceBrokersMax),
   racks: v.pipe(v.array(v.nullable(rack)), v.maxLength(workspaceBrokersMax)),
   profile: v.picklist(['laptop', 'kafka']),
-  port: v.nullable(whole(1, 65535)),
+  port: v.nullable(integerBetween(1, 65535)),
   configs,
   advertise: v.optional(
     v.pipe(v.string(), v.maxLength(253), v.check(isHostName, 'needs a host name or an address, without a port')),
@@ -83,7 +83,7 @@ const externalSchema = v.object({
   readOnly: v.boolean(),
 });
 
-export const settingsSchema = v.variant('kind', [localSchema, externalSchema]);
+export const workspaceSettingsSchema = v.variant('kind', [localSchema, externalSchema]);
 
 export const secretsSchema = v.object({
   // The length limit is large enough for an OAuth token with many claims.
@@ -104,9 +104,9 @@ export const connectAccessSchema = v.object({ settings: connectSettings, secrets
 
 export const workspaceInputs = {
   'workspaces.list': v.object({}),
-  'workspaces.create': v.object({ name, settings: settingsSchema, secrets: changedSecrets }),
+  'workspaces.create': v.object({ name, settings: workspaceSettingsSchema, secrets: changedSecrets }),
   /** Changes a stopped workspace's name and settings. The broker count cannot change once the cluster has data. */
-  'workspaces.update': v.object({ id, name, settings: settingsSchema, secrets: changedSecrets, withoutTls }),
+  'workspaces.update': v.object({ id, name, settings: workspaceSettingsSchema, secrets: changedSecrets, withoutTls }),
   /** Sets or removes the Kafka Connect settings, even while the cluster runs. Omitted secrets keep their values. */
   'workspaces.setConnect': v.object({ id, settings: v.nullable(connectSettings), secrets: v.partial(connectSecrets) }),
   /** Tests unsaved Kafka Connect settings. */
@@ -149,7 +149,7 @@ export const workspaceInputs = {
     keyPassword: v.nullable(v.pipe(v.string(), v.maxLength(4096))),
   }),
   /** Responds as soon as the test has more than `seen` steps or has finished. */
-  'workspaces.testProgress': v.object({ testId: v.string(), seen: whole(0, 10_000) }),
+  'workspaces.testProgress': v.object({ testId: v.string(), seen: integerBetween(0, 10_000) }),
 } as const;
 
 export type WorkspaceOutputs = {

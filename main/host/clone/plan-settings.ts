@@ -2,7 +2,7 @@
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs, brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
-import type { ClusterShape, Settings, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ConfigValues, ShapeTopic } from '../../contract/cluster-shape.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { checkBrokerConfigs } from '../check-broker-configs.ts';
 import type { CloneNotes } from './clone-notes.ts';
@@ -35,7 +35,7 @@ function inheritedSettings({ explicitSettings, effectiveSettings }: ShapeTopic):
 }
 
 export type PlannedDefaults = {
-  readonly brokerSettings: Settings;
+  readonly brokerSettings: ConfigValues;
   /** The values that topics inherit in the clone, by the name of the topic setting. */
   readonly topicDefaults: ReadonlyMap<string, string>;
 };
@@ -80,7 +80,11 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
 }
 
 /** Returns the settings to create a topic with: its explicit ones, and inherited ones that the clone would not give. */
-export function planTopicSettings(topic: ShapeTopic, { topicDefaults }: PlannedDefaults, notes: CloneNotes): Settings {
+export function planTopicSettings(
+  topic: ShapeTopic,
+  { topicDefaults }: PlannedDefaults,
+  notes: CloneNotes,
+): ConfigValues {
   const configs: Record<string, string> = {};
   const inherited = inheritedSettings(topic).filter(([name, value]) => {
     const definition = topicConfigs.get(name);

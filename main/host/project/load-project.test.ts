@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOfFile } from '../../serde/file-text.ts';
+import { decodeTextFile } from '../../serde/file-text.ts';
 import { loadProject } from './load-project.ts';
 import { openSeed } from './seed-records.ts';
 import { present } from '../../core/assert.ts';
@@ -38,7 +38,7 @@ test.each([
   ['UTF-16', Buffer.from(`\ufeff${project}`, 'utf16le')],
   ['Windows-1252', Buffer.from(project, 'latin1')],
 ])('reads a project saved as %s, and turns on the registry and the authorizer that it needs', (_, bytes) => {
-  expect(load(textOfFile(bytes))).toMatchObject({
+  expect(load(decodeTextFile(bytes))).toMatchObject({
     cluster: {
       brokers: 2,
       racks: ['a', '2'],

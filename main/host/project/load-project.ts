@@ -8,7 +8,7 @@ import { findClosestName } from '../../core/closest-name.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { isInternalOrSchemasTopic } from '../../core/internal-topics.ts';
 import { stringifyConfigValues } from '../../rehearsal/drills/planning/planning.ts';
-import { textOfFile } from '../../serde/file-text.ts';
+import { decodeTextFile } from '../../serde/file-text.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 import { createMessageWriter } from '../../serde/schemas/message-writer.ts';
 import { detectSchemaLanguage, schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
@@ -160,7 +160,7 @@ export function loadSchema(
     loading.problem(path, `${file} is too large: ${schemaFileLimitMessage}`);
     return null;
   }
-  const text = textOfFile(bytes);
+  const text = decodeTextFile(bytes);
   const kind = schemaKinds[detectSchemaLanguage(file, text)];
   try {
     createMessageWriter({ kind, text }).writing(message);

@@ -3,7 +3,7 @@
 import type { AclView } from '../../contract/endpoints/access.ts';
 import type { SchemaKind } from '../../contract/endpoints/schemas.ts';
 import type { FirstTopic } from '../../cluster/topics/first-topic.ts';
-import type { FileChoices } from '../../serde/import/read-file.ts';
+import type { FileImportChoices } from '../../serde/import/read-file.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
 import type { ProjectFileCluster, ProjectFileTopic } from './project-file.ts';
 
@@ -18,7 +18,7 @@ export type ProjectSchema = {
 export type FileSeed = {
   readonly kind: 'file';
   readonly path: string;
-  readonly choices: FileChoices;
+  readonly choices: FileImportChoices;
   read(): Uint8Array;
 };
 

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import { textOfFile } from '../../serde/file-text.ts';
+import { decodeTextFile } from '../../serde/file-text.ts';
 import { loadProject, loadSchema } from './load-project.ts';
 import type { Project, ProjectSchema } from './project.ts';
 
@@ -35,7 +35,7 @@ export function resolvePath(directory: string | null, path: string): string {
 /** Throws ClusterError. */
 export function readTextFile(disk: Disk, path: string): string {
   try {
-    return textOfFile(readExistingFile(disk, resolve(path)));
+    return decodeTextFile(readExistingFile(disk, resolve(path)));
   } catch (error) {
     throw new ClusterError('FILE_NOT_READ', `${path} can't be read: ${errorMessage(error)}`, null, error);
   }

@@ -7,7 +7,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createMessageGenerator, type KeyOrValuePlan } from '../../serde/generator/message-generator.ts';
 import { templateExample } from '../../serde/generator/text-template.ts';
 import { scanFile } from '../../serde/import/import-job.ts';
-import { toRecord } from '../../serde/import/import-records.ts';
+import { rowToRecord } from '../../serde/import/import-records.ts';
 import { readRows, type ImportSource, type InspectedFile } from '../../serde/import/read-file.ts';
 import { UnreadableFile } from '../../serde/import/unreadable-file.ts';
 import { isObject, JsonNumber, JsonProblem, parseJson, type Json } from '../../serde/json/json-tree.ts';
@@ -105,7 +105,7 @@ async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: 
   let hasKeyColumn = false;
   for await (const { rows } of readRows(source, view)) {
     for (const row of rows) {
-      const { problem, line, ...record } = toRecord(row, view);
+      const { problem, line, ...record } = rowToRecord(row, view);
       const origin = `line ${line} of ${source.fileName}`;
       if (problem !== null) throw new UnreadableFile(`${origin}: ${problem}`);
       hasKeyColumn ||= keyColumn !== null && row.cells.has(keyColumn);
@@ -126,7 +126,7 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
   return (bytes: Uint8Array | null, origin: string): Uint8Array | null => {
     if (bytes === null || schema === null || writer === null) return bytes;
     try {
-      return addConfluentFraming(schema.id, writer.places, writeText(writer, decodeUtf8(bytes), fieldNames));
+      return addConfluentFraming(schema.id, writer.messageIndexes, writeText(writer, decodeUtf8(bytes), fieldNames));
     } catch (error) {
       if (!(error instanceof ValueProblem)) throw error;
       throw new UnreadableFile(`${origin} does not fit the schema ${schema.subject}: ${error.message}`);

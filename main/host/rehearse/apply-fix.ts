@@ -1,6 +1,6 @@
 // Applies the actions of suggested fixes to a copy of a cluster's shape. Pure.
 
-import type { ClusterShape, Settings, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Finding, FixAction } from '../../contract/findings.ts';
 
 /** Whether the fix changes placement or topic settings, which are the parts of a cluster that a clone has. */
@@ -14,7 +14,7 @@ export function isFixApplicable({ fix }: Finding): boolean {
  */
 export function applyFixActions(shape: ClusterShape, actions: readonly FixAction[]): ClusterShape {
   const replicasByName = new Map<string, readonly number[]>();
-  const settingsByTopic = new Map<string, Settings>();
+  const settingsByTopic = new Map<string, ConfigValues>();
   for (const action of actions) {
     if (action.kind === 'set-topic-settings') {
       settingsByTopic.set(action.topic, { ...settingsByTopic.get(action.topic), ...action.settings });
@@ -32,7 +32,7 @@ export function applyFixActions(shape: ClusterShape, actions: readonly FixAction
   return { ...shape, topics };
 }
 
-function withSettings(topic: ShapeTopic, settings: Settings | undefined): ShapeTopic {
+function withSettings(topic: ShapeTopic, settings: ConfigValues | undefined): ShapeTopic {
   if (settings === undefined) return topic;
   const { 'min.insync.replicas': minimum, 'unclean.leader.election.enable': unclean } = settings;
   return {

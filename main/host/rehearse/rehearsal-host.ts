@@ -6,7 +6,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import type { RehearsalOutputs } from '../../contract/endpoints/rehearsals.ts';
 import type { CheckReport } from '../../contract/findings.ts';
-import { refusalOf, type EndpointHandlers } from '../../contract/host.ts';
+import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
 import type { RehearsalProgress, RehearsalView } from '../../contract/rehearsal-views.ts';
 import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -90,7 +90,7 @@ export class RehearsalHost {
       });
       view = appliesFix ? { ...view, fixed: record } : { ...view, original: record };
     } catch (error) {
-      view = { ...view, problem: refusalOf(error) };
+      view = { ...view, problem: toErrorResponse(error) };
     }
     this.#running = null;
     publish({ drill: null, isOver: true });

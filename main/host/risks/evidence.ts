@@ -2,7 +2,7 @@
 
 import type { ClusterShape, ShapeGap, ShapeGroup, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
-import { readConfigs, type RetentionConfigs } from '../../contract/retention-configs.ts';
+import { parseRetentionConfigs, type RetentionConfigs } from '../../contract/retention-configs.ts';
 import type { ClusterSnapshot } from '../../cluster/shape/read-shape.ts';
 import { partitionName } from '../../core/ids.ts';
 
@@ -96,7 +96,9 @@ export function retentionOf({ effectiveSettings }: ShapeTopic): RetentionConfigs
   if (effectiveSettings?.['cleanup.policy'] === undefined) return null;
   const retention =
     retentions.get(effectiveSettings) ??
-    readConfigs(Object.entries(effectiveSettings).map(([name, value]) => ({ name, value: value.replaceAll(' ', '') })));
+    parseRetentionConfigs(
+      Object.entries(effectiveSettings).map(([name, value]) => ({ name, value: value.replaceAll(' ', '') })),
+    );
   retentions.set(effectiveSettings, retention);
   return retention;
 }

@@ -1,6 +1,6 @@
 // Helpers that all checks use to build their findings and the commands of their fixes.
 
-import type { ClusterShape, Settings, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
+import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Affected, CheckId, Finding, Fix, FixAction } from '../../contract/findings.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -92,7 +92,7 @@ export function kafkaCommand(tool: string, ...args: readonly (string | number)[]
 
 export type ConfigOrMoveAction = Exclude<FixAction, { kind: 'abort-transaction' }>;
 
-export const setTopicSettings = (topic: string, settings: Settings): ConfigOrMoveAction => ({
+export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigOrMoveAction => ({
   kind: 'set-topic-settings',
   topic,
   settings,

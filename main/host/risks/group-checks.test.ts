@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import type { Settings, ShapeGroup, ShapePartition } from '../../contract/cluster-shape.ts';
+import type { ConfigValues, ShapeGroup, ShapePartition } from '../../contract/cluster-shape.ts';
 import { earlierSample, findingIds, findingOf } from './evidence.test-kit.ts';
 
 const dayMs = 86_400_000;
 const empty = { memberCount: 0, state: 'Empty', subscribedTopics: [], assignment: [] };
 
-type Options = { group?: Partial<ShapeGroup>; log?: Partial<ShapePartition>; settings?: Settings };
+type Options = { group?: Partial<ShapeGroup>; log?: Partial<ShapePartition>; settings?: ConfigValues };
 
 /** Builds a cluster with a group that has these offsets in `orders`, whose partitions end at offset 100. */
 function committedAt(committed: readonly number[], { group, log, settings }: Options = {}) {

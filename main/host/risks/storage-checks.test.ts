@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { brokerShape, clusterShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import type { Settings, ShapeLogDir } from '../../contract/cluster-shape.ts';
+import type { ConfigValues, ShapeLogDir } from '../../contract/cluster-shape.ts';
 import { findingIds, findingOf, reportOf } from './evidence.test-kit.ts';
 
-const withTopic = (name: string, settings: Settings = {}) =>
+const withTopic = (name: string, settings: ConfigValues = {}) =>
   clusterShape({ topics: [topicShape(name, undefined, settings)] });
 
 describe('disks', () => {
@@ -33,7 +33,7 @@ describe('disks', () => {
   test('growth is a finding unless retention limits it first', () => {
     const sized = (sizeBytes: number) =>
       new Map([[1, [{ dir, replicas: [{ topic: 'orders', partition: 0, sizeBytes }] }]]]);
-    const growing = (settings: Settings) => {
+    const growing = (settings: ConfigValues) => {
       const shape = withTopic('orders', settings);
       const earlier = { shape: { ...shape, readWallMs: shape.readWallMs - 10_000 }, logDirs: sized(0) };
       return findingIds(shape, { earlier, logDirs: sized(20e6) });
@@ -43,7 +43,7 @@ describe('disks', () => {
     expect(growing({ 'retention.bytes': '1000000000' })).toEqual([]);
   });
 
-  test.each<[string, Settings, boolean]>([
+  test.each<[string, ConfigValues, boolean]>([
     ['events', { 'retention.ms': '-1' }, true],
     ['events', { 'cleanup.policy': '' }, true],
     ['events', { 'retention.ms': '-1', 'retention.bytes': '1000' }, false],
@@ -122,7 +122,7 @@ describe('timestamps', () => {
 
   test('the fix limits them only if the cluster has the setting', () => {
     const setting = 'message.timestamp.after.max.ms';
-    const actions = (settings: Settings) =>
+    const actions = (settings: ConfigValues) =>
       findingOf(withTopic('orders', settings), 'timestamps-defeat-retention:future', largest(2 * nowMs)).fix.actions;
     expect(actions({ [setting]: '9223372036854775807' })).toMatchObject([{ settings: { [setting]: '3600000' } }]);
     expect(actions({})).toEqual([]);

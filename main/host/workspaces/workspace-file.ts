@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import type { ConnectAccess } from '../../contract/connect-views.ts';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
-import { connectAccessSchema, secretsSchema, settingsSchema } from '../../contract/endpoints/workspaces.ts';
+import { connectAccessSchema, secretsSchema, workspaceSettingsSchema } from '../../contract/endpoints/workspaces.ts';
 import type { WorkspaceSettings } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 
@@ -22,7 +22,7 @@ export type WorkspaceFile = {
 const head = v.object({ format: v.literal(format), version: v.number() });
 const body = v.object({
   name: v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(60)),
-  settings: settingsSchema,
+  settings: workspaceSettingsSchema,
   secrets: v.optional(secretsSchema),
   connect: v.optional(connectAccessSchema),
 });

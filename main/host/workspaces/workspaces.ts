@@ -1,7 +1,7 @@
 // Implements the endpoints that list, change, start and stop workspaces, and routes other requests to a workspace's
 // cluster.
 
-import type { Channel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
+import type { PushChannel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
 import type { PreferenceScope } from '../../contract/endpoints/preferences.ts';
 import type { AppApi, AppHandlers, EngineApi } from '../../contract/host.ts';
@@ -170,7 +170,7 @@ export class Workspaces implements AppApi {
     throw new ClusterError('WORKSPACE_STOPPED', `${name} is not running`, 'start it on the Clusters screen');
   }
 
-  subscribe<Name extends Channel>(
+  subscribe<Name extends PushChannel>(
     channel: Name,
     workspace: string | null,
     receive: (payload: PushPayloads[Name]) => void,

@@ -1,7 +1,7 @@
 // Resolves a connection's schema registry settings to addresses, credentials and TLS options.
 
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
-import { registryUrls, type RegistrySettings } from '../../contract/registry-settings.ts';
+import { splitRegistryUrls, type RegistrySettings } from '../../contract/registry-settings.ts';
 import type { HttpTls } from '../../runtime/node/node-http.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -94,7 +94,7 @@ function authorizationOf(
 
 /** Parses a comma-separated list of registry URLs. Throws ClusterError if it is invalid. */
 export function parseRegistryUrls(text: string, service = schemaRegistry): readonly URL[] {
-  const urls = registryUrls(text).map((each) => addressOf(each, service));
+  const urls = splitRegistryUrls(text).map((each) => addressOf(each, service));
   if (urls.length > 0) return urls;
   throw new ClusterError(
     `BAD_${service.code}_ADDRESS`,

@@ -4,7 +4,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createValueGenerator } from '../../serde/generator/value-generator.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
 import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
-import { createMessageWriter, writeJson, type WriterSchema } from '../../serde/schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText, type WriterSchema } from '../../serde/schemas/message-writer.ts';
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
 import { startHttpServer } from './http/http-server.ts';
@@ -51,7 +51,7 @@ function latest(subject: string) {
   return {
     schema,
     fields: () => listSchemaFields(parsed),
-    write: (json: string) => encodeHex(writeJson(createMessageWriter(schema).writing(null), json)),
+    write: (json: string) => encodeHex(encodeJsonText(createMessageWriter(schema).writing(null), json)),
     example: () => printJson(createValueGenerator(schema, null)(seededRandom(subject))),
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { textOfFile } from '../../serde/file-text.ts';
+import { decodeTextFile } from '../../serde/file-text.ts';
 import { DrillFileError, parseDrillFile } from './drill-file.ts';
 import { planDrill } from './plan-drill.ts';
 
@@ -46,7 +46,7 @@ test('accepts CR line endings and Markdown fences, and reports tabs and no-break
 });
 
 test('reads UTF-16, and reports the line of a string that needs quotes', () => {
-  expect(plan(textOfFile(Buffer.from(`\ufeff${drill}`, 'utf16le'))).title).toBe('The leader dies: Zürich');
+  expect(plan(decodeTextFile(Buffer.from(`\ufeff${drill}`, 'utf16le'))).title).toBe('The leader dies: Zürich');
   expect(() => plan(drill.replace('teaches: What', 'teaches: Cost: what'))).toThrow(
     'line 3: a string that contains ": " must be in quotes',
   );

@@ -3,7 +3,7 @@
 
 import type { DrillSummary } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { textOfFile } from '../../serde/file-text.ts';
+import { decodeTextFile } from '../../serde/file-text.ts';
 import { findClosestName } from '../../core/closest-name.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { DrillPlan } from './drill-plan.ts';
@@ -78,7 +78,7 @@ export class DrillLibrary {
         `${where} is ${bytes.length} bytes long, a drill has at most ${fileBytesMax}`,
       );
     }
-    return planDrill(textOfFile(bytes), where);
+    return planDrill(decodeTextFile(bytes), where);
   }
 }
 

@@ -1,6 +1,6 @@
 // The executable form of a drill, produced by plan-drill.ts: durations are in milliseconds and each step is one action.
 
-import type { CauseKind } from '../../contract/incident-views.ts';
+import type { IncidentCauseKind } from '../../contract/incident-views.ts';
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
@@ -121,7 +121,7 @@ export type IncidentSignal = {
 
 /** An incident's cause, its visible signs and the steps that fix it. */
 export type IncidentPlan = {
-  readonly cause: CauseKind;
+  readonly cause: IncidentCauseKind;
   /** The location of the cause: broker roles, or names of topics or clients. */
   readonly at: readonly (BrokerRole | string)[];
   readonly why: string;

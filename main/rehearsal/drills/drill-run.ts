@@ -3,7 +3,7 @@
 // replay.
 
 import { errorMessage } from '../../core/error-message.ts';
-import type { DrillProgress, DrillRunRecord, DrillVerdict, RunState } from '../../contract/drill-views.ts';
+import type { DrillProgress, DrillRunRecord, DrillVerdict, DrillRunState } from '../../contract/drill-views.ts';
 import { incidentCauses } from '../../contract/incident-views.ts';
 import type { ClusterDelta, ClusterView } from '../../contract/views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -323,7 +323,7 @@ export class DrillRun {
     }
   }
 
-  #enterState(state: RunState, narration?: string): void {
+  #enterState(state: DrillRunState, narration?: string): void {
     this.#progress.enter(state, narration);
     this.#publishProgress();
   }

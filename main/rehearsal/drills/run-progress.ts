@@ -1,13 +1,13 @@
 // The progress of a run: its steps, samples and current narration. Subscribers receive only the changes.
 
-import type { DrillProgress, DrillSample, DrillStepRecord, RunState } from '../../contract/drill-views.ts';
+import type { DrillProgress, DrillSample, DrillStepRecord, DrillRunState } from '../../contract/drill-views.ts';
 import type { NarratedSentence } from '../timeline/run-narrator.ts';
 
 /** A narrated sentence stays on screen for this long before a less important sentence may replace it. */
 const readingMs = 1500;
 
 export class RunProgress {
-  state: RunState = 'preparing';
+  state: DrillRunState = 'preparing';
   readonly #steps: DrillStepRecord[] = [];
   readonly #samples: DrillSample[] = [];
   #narration = '';
@@ -32,7 +32,7 @@ export class RunProgress {
     return this.state === 'passed' || this.state === 'failed' || this.state === 'aborted';
   }
 
-  enter(state: RunState, narration = this.#narration): void {
+  enter(state: DrillRunState, narration = this.#narration): void {
     this.state = state;
     this.#narration = narration;
   }

@@ -6,7 +6,7 @@ import {
   incidentCauses,
   formatCauseOrRepair,
   incidentRepairs as repairChoices,
-  type CauseKind,
+  type IncidentCauseKind,
   type Diagnosis,
   type OnCallView,
   type IncidentTargetKind,
@@ -70,7 +70,7 @@ export class OnCallSession {
   }
 
   /** Adds a diagnosis. The most recent diagnosis is the user's answer. */
-  diagnose(cause: CauseKind, place: string): void {
+  diagnose(cause: IncidentCauseKind, place: string): void {
     this.#requirePlace(incidentCauses[cause].at, place);
     this.notice();
     if (this.#diagnoses.length >= entriesMax) return;

@@ -54,7 +54,7 @@ export function createRecordEncoder(
  */
 function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolean): (text: string) => Uint8Array {
   if (schema === null) return (text) => Buffer.from(text);
-  const { write, places } = createMessageWriter(schema).writing(schema.message);
+  const { write, messageIndexes } = createMessageWriter(schema).writing(schema.message);
   const generated = createValueGenerator(schema, schema.message)(seededRandom('input'));
   const form = buildFormForSchema(schema, schema.message);
   const fields = form.kind === 'record' ? form.fields() : [];
@@ -75,7 +75,7 @@ function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolea
     let problem: ValueProblem | null = null;
     for (const reading of readingsOf(text)) {
       try {
-        return addConfluentFraming(schema.id, places, write(reading));
+        return addConfluentFraming(schema.id, messageIndexes, write(reading));
       } catch (error) {
         if (!(error instanceof ValueProblem)) throw error;
         problem ??= error;

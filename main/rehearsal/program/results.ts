@@ -8,7 +8,7 @@ import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { RecordDecoder } from '../../cluster/messages/record-decoder.ts';
 import { SearchableRecord } from '../../cluster/messages/record-scope.ts';
 import { SchemaCache, type SchemaSource } from '../../cluster/messages/schema-cache.ts';
-import type { RawMessageView, Position } from '../../contract/endpoints/messages.ts';
+import type { RawMessageView, PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -72,7 +72,7 @@ export class ProgramResults {
   readonly #reader: MessageReader;
   readonly #schemas: SchemaCache;
   readonly #idOf: (scope: FilterScope) => unknown;
-  readonly #positions = new Map<string, readonly Position[]>();
+  readonly #positions = new Map<string, readonly PartitionOffset[]>();
   #foreignInTopics = 0;
   #foreignInCheck = 0;
   #hasCheckResults = false;

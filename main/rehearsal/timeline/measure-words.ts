@@ -1,6 +1,6 @@
 // Labels and formats a verdict's metrics for screens, reports and the command line.
 
-import type { ShortTimeout } from '../../contract/drill-views.ts';
+import type { ShortenedTimeout } from '../../contract/drill-views.ts';
 import { formatCount, formatPeriod, formatList, plural } from './format.ts';
 
 const labels: Readonly<Record<string, string>> = {
@@ -126,7 +126,7 @@ const timeoutEffects: Readonly<Record<string, string>> = {
 };
 
 /** Explains how long the same events take with Kafka's default timeouts. Returns null if none was shortened. */
-export function shortenedTimeoutsText(timeouts: readonly ShortTimeout[] = []): string | null {
+export function shortenedTimeoutsText(timeouts: readonly ShortenedTimeout[] = []): string | null {
   if (timeouts.length === 0) return null;
   // Group the settings by their effect, because each group protocol has its own setting for the same timeout.
   const settings = new Map<string, readonly string[]>();

@@ -1,7 +1,7 @@
 // Defines a run's charts for the page and the HTML report: their lines, their scale and their shaded outages.
 
 import type { ClientOutage, DrillChartKind, DrillSample, DrillVerdict } from '../../contract/drill-views.ts';
-import type { CauseKind } from '../../contract/incident-views.ts';
+import type { IncidentCauseKind } from '../../contract/incident-views.ts';
 import { blockedFromMs, findClientGaps, type GapInput, gapLabel, sampledNames } from './client-gaps.ts';
 import { formatCount } from './format.ts';
 import { computeLinkLoads } from './link-load.ts';
@@ -144,7 +144,7 @@ function offsetLines(topic: string, samples: readonly DrillSample[]): readonly R
   ];
 }
 
-const incidentCharts: Readonly<Partial<Record<CauseKind, DrillChartKind>>> = {
+const incidentCharts: Readonly<Partial<Record<IncidentCauseKind, DrillChartKind>>> = {
   'slow-network': 'latency',
   'slow-disk': 'latency',
   'hot-key': 'lag',

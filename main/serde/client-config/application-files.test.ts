@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { textOfFile } from '../file-text.ts';
+import { decodeTextFile } from '../file-text.ts';
 import { readClientConfig } from './client-config.ts';
 import { ClientConfigError } from './config-entry.ts';
 
@@ -59,7 +59,7 @@ describe.each(Object.entries(savedForms))('saved as %s', (_, save) => {
     ['msk-role.properties', { mechanism: 'AWS_MSK_IAM', unsupported: [expect.stringMatching(/^awsRoleArn: /)] }],
     ['urlencode.properties', { user: 'app', password: 'a+b/c=', unsupported: [], unused: [] }],
   ])('reads %s', (name, expected) => {
-    expect(readClientConfig(textOfFile(save(fixture(name))))).toMatchObject(expected);
+    expect(readClientConfig(decodeTextFile(save(fixture(name))))).toMatchObject(expected);
   });
 });
 

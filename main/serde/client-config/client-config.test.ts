@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { readClientConfig } from './client-config.ts';
-import { readSettings } from './read-settings.ts';
+import { selectConnectionSettings } from './read-settings.ts';
 
 test('reads Confluent Cloud’s client.properties, including the schema registry', () => {
   const text = `# Required connection configs for Kafka producer, consumer, and admin
@@ -233,7 +233,7 @@ test('continues a line after one backslash, but not after two or in a comment', 
     'sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\',
     '    username="bob" password="b";',
   ].join('\r\n');
-  const value = (name: string) => readSettings(text)?.settings.get(name)?.value;
+  const value = (name: string) => selectConnectionSettings(text)?.settings.get(name)?.value;
   expect(value('sasl.username')).toBe('ann');
   expect(value('ssl.truststore.password')).toBe('ends so\\');
   expect(value('sasl.mechanism')).toBe('PLAIN');

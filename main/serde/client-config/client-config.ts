@@ -6,7 +6,7 @@ import { readLoginModule, type LoginModule } from './login-module.ts';
 import { isPlaceholder } from './placeholders.ts';
 import { readCertificates, type ConfiguredCertificates } from './read-certificates.ts';
 import { readRegistryConfig, type RegistryConfig } from './read-registry.ts';
-import { readSettings, type SelectedSettings } from './read-settings.ts';
+import { selectConnectionSettings, type SelectedSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
   /** The bootstrap servers. This field and the following ones are null when the configuration does not set them. */
@@ -80,7 +80,7 @@ const modules: Readonly<Record<string, ClientConfig['mechanism']>> = {
 export function readClientConfig(text: string, profile?: string): ClientConfig | null {
   const azure = readEventHubs(text);
   if (azure !== null) return azure;
-  const selected = readSettings(text, profile);
+  const selected = selectConnectionSettings(text, profile);
   return selected === null ? null : new ConfigReader(selected).read();
 }
 

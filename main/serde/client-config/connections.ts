@@ -4,15 +4,15 @@
 
 import type { ConfigEntry } from './config-entry.ts';
 import { createPlaceholderResolver, type ResolvedValue } from './placeholders.ts';
-import { isNeutralWord, recognizeSetting, wordsOf, type RecognizedSetting } from './setting-names.ts';
+import { isGenericPathWord, recognizeSetting, splitIntoWords, type RecognizedSetting } from './setting-names.ts';
 
-export type Setting = RecognizedSetting & ResolvedValue & { readonly entry: ConfigEntry };
+export type ResolvedSetting = RecognizedSetting & ResolvedValue & { readonly entry: ConfigEntry };
 
 export type ConfiguredConnection = {
   /** The words that distinguish it from the other connections of its profile. */
   readonly scope: readonly string[];
   /** Keyed by the name in Kafka's documentation. */
-  readonly settings: ReadonlyMap<string, Setting>;
+  readonly settings: ReadonlyMap<string, ResolvedSetting>;
 };
 
 /** A file that has settings per client role is read in this order, after the common settings. */
@@ -20,7 +20,7 @@ const roles = ['admin', 'consumer', 'producer', 'streams'];
 
 export function findConnections(entries: readonly ConfigEntry[]): readonly ConfiguredConnection[] {
   const resolve = createPlaceholderResolver(entries);
-  const recognized = entries.flatMap((entry): Setting[] => {
+  const recognized = entries.flatMap((entry): ResolvedSetting[] => {
     const found = recognizeSetting(entry.path, entry.value);
     return found === null ? [] : [{ ...found, ...resolve(entry), entry }];
   });
@@ -28,54 +28,58 @@ export function findConnections(entries: readonly ConfigEntry[]): readonly Confi
   const settings = [...new Map(recognized.map((each) => [`${each.scope.join('.')} ${each.name}`, each])).values()];
   const anchors = anchorsOf(settings);
   const connections = anchors.map((anchor): ConfiguredConnection => {
-    const own = settings.filter((each) => each.name !== anchor.name && ownersOf(each, anchors).includes(anchor));
-    const rank = (each: Setting): number =>
-      commonLength(each.scope, anchor.scope) * 10 - roles.findIndex((role) => each.scope.includes(role));
-    const byRank = [anchor, ...own.toSorted((one, other) => rank(one) - rank(other))];
+    const ownedSettings = settings.filter(
+      (each) => each.name !== anchor.name && ownersOf(each, anchors).includes(anchor),
+    );
+    const rank = (each: ResolvedSetting): number =>
+      commonPrefixLength(each.scope, anchor.scope) * 10 - roles.findIndex((role) => each.scope.includes(role));
+    const byRank = [anchor, ...ownedSettings.toSorted((one, other) => rank(one) - rank(other))];
     return { scope: anchor.scope, settings: new Map(byRank.map((each) => [each.name, each])) };
   });
   return withoutDuplicates([...connections, ...advertisedListeners(entries, resolve)]);
 }
 
 /** Returns the settings that each start a connection: the addresses, or else whatever identifies a login. */
-function anchorsOf(settings: readonly Setting[]): readonly Setting[] {
-  const named = (name: string): readonly Setting[] =>
+function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
+  const named = (name: string): readonly ResolvedSetting[] =>
     settings.filter((each) => each.name === name && each.value !== '');
   const addresses = named('bootstrap.servers');
   if (addresses.length > 0) return addresses;
   const others = settings.filter(({ name }) => !name.startsWith('aws.'));
   const first =
-    others.find(({ scope }) => scope.every(isNeutralWord)) ??
+    others.find(({ scope }) => scope.every(isGenericPathWord)) ??
     others.find(({ name, scope }) => !name.startsWith('ssl.') || scope.includes('kafka'));
   return first === undefined ? named('aws.access.key.id') : [first];
 }
 
-function ownersOf({ scope }: Setting, anchors: readonly Setting[]): readonly Setting[] {
-  const shared = Math.max(...anchors.map((anchor) => commonLength(scope, anchor.scope)));
+function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
+  const shared = Math.max(...anchors.map((anchor) => commonPrefixLength(scope, anchor.scope)));
   const rest = scope.slice(shared);
   // Another container's variables never apply, even if its name is as neutral as "kafka" or "producer".
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
-  if (isOtherContainer || !rest.every(isNeutralWord)) return [];
-  const closest = anchors.filter((anchor) => commonLength(scope, anchor.scope) === shared);
+  if (isOtherContainer || !rest.every(isGenericPathWord)) return [];
+  const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
   // `kafka.sasl.password` belongs to `kafka.brokers` and not to `kafka.test.brokers`, unless only the latter kind exists.
-  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isNeutralWord));
+  const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericPathWord));
   return direct.length > 0 ? direct : closest;
 }
 
-export function commonLength(one: readonly string[], other: readonly string[]): number {
+export function commonPrefixLength(one: readonly string[], other: readonly string[]): number {
   const index = one.findIndex((word, at) => word !== other[at]);
   return index < 0 ? one.length : index;
 }
 
 /** Whether `other` has every setting of `one`, with the same value. */
-export function isContainedIn(one: ConfiguredConnection, other: ConfiguredConnection): boolean {
+export function isSubsetOfConnection(one: ConfiguredConnection, other: ConfiguredConnection): boolean {
   return [...one.settings].every(([name, { value }]) => other.settings.get(name)?.value === value);
 }
 
 function withoutDuplicates(connections: readonly ConfiguredConnection[]): readonly ConfiguredConnection[] {
   return connections.filter(
     (one, index) =>
-      !connections.some((other, at) => isContainedIn(one, other) && (at < index || !isContainedIn(other, one))),
+      !connections.some(
+        (other, at) => isSubsetOfConnection(one, other) && (at < index || !isSubsetOfConnection(other, one)),
+      ),
   );
 }
 
@@ -88,9 +92,9 @@ function advertisedListeners(
   resolve: (entry: ConfigEntry) => ResolvedValue,
 ): readonly ConfiguredConnection[] {
   const ending = (suffix: string): readonly ConfigEntry[] =>
-    entries.filter(({ path }) => wordsOf(path).join('.').endsWith(suffix));
+    entries.filter(({ path }) => splitIntoWords(path).join('.').endsWith(suffix));
   const protocols = ending('listener.security.protocol.map').flatMap((entry) => resolve(entry).value.split(','));
-  const listeners = new Map<string, Map<string, Setting>>();
+  const listeners = new Map<string, Map<string, ResolvedSetting>>();
   const advertised = ending('advertised.listeners').map((entry) => ({ entry, resolved: resolve(entry) }));
   // Images of Kafka before 3.0 advertise a host name and a port instead.
   for (const entry of ending('advertised.host.name')) {
@@ -106,7 +110,7 @@ function advertisedListeners(
   for (const { entry, resolved } of advertised) {
     for (const [, listener = '', address = ''] of resolved.value.matchAll(/(\w+):\/\/([^,\s]+:\d+)/g)) {
       if (listener === 'CONTROLLER') continue;
-      const settings = listeners.get(listener) ?? new Map<string, Setting>();
+      const settings = listeners.get(listener) ?? new Map<string, ResolvedSetting>();
       const set = (name: string, value: string): void =>
         void settings.set(name, { ...resolved, entry, scope: [], name, value });
       const earlier = settings.get('bootstrap.servers')?.value;
@@ -119,5 +123,5 @@ function advertisedListeners(
       listeners.set(listener, settings);
     }
   }
-  return [...listeners].map(([listener, settings]) => ({ scope: ['listener', ...wordsOf(listener)], settings }));
+  return [...listeners].map(([listener, settings]) => ({ scope: ['listener', ...splitIntoWords(listener)], settings }));
 }

@@ -2,7 +2,7 @@
 
 import { LineCounter, parseAllDocuments } from 'yaml';
 import { ClientConfigError, type ConfigDocument, type ConfigEntry } from './config-entry.ts';
-import { parseLines } from './parse-lines.ts';
+import { parseLineBasedConfig } from './parse-lines.ts';
 
 /** Bounds the recursion, because a YAML alias can refer to a mapping that contains it. */
 const depthMax = 32;
@@ -11,21 +11,21 @@ const embeddedFile = /(?<!\bsasl\.jaas)\.(?:properties|ya?ml|json|conf|config|en
 const assignment = /^([\w.-]+)=([\s\S]*)$/;
 
 /** Throws ClientConfigError for malformed YAML or JSON. */
-export function parseDocuments(given: string): readonly ConfigDocument[] {
+export function parseConfigDocuments(given: string): readonly ConfigDocument[] {
   const text = normalizeText(given);
   const content = text.replaceAll(/^[ \t]*(?:#|!|\/\/).*$/gm, '').trim();
   if (/^(?:\[\s*)?\{\s*(?:"|\/\*)/.test(content)) return parseJson(text);
   const isYaml =
     /^(?:---|(?:- +)?["']?[\w.%/[\]-]+["']?[ \t]*:(?:\s|$))/.test(content) && !/^[\w.-]+ *=/m.test(content);
-  if (!isYaml) return parseLines(text);
+  if (!isYaml) return parseLineBasedConfig(text);
   const isNested = /:[ \t]*(?:#.*)?\n\s*[ \t-]\S/.test(content);
   // Flat `name: value` lines may also be a properties file with continuation lines, or part of a dictionary.
-  if (!isNested && /\\$|["'],$/m.test(content)) return parseLines(text);
+  if (!isNested && /\\$|["'],$/m.test(content)) return parseLineBasedConfig(text);
   try {
     return parseYaml(text).flatMap(flattenDocument);
   } catch (error) {
     if (isNested || !(error instanceof ClientConfigError)) throw error;
-    return parseLines(text);
+    return parseLineBasedConfig(text);
   }
 }
 
@@ -49,7 +49,7 @@ function parseJson(text: string): readonly ConfigDocument[] {
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     // A flat dictionary from a Python or Go program looks like JSON, but may contain expressions.
-    if (!/"\s*:\s*\{/.test(text)) return parseLines(text);
+    if (!/"\s*:\s*\{/.test(text)) return parseLineBasedConfig(text);
     throw new ClientConfigError('it is not valid JSON');
   }
   return flattenDocument(value);
@@ -96,7 +96,7 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
       for (const [key, inner] of listItems(value)) visit(inner, key === '' ? path : join(path, key), depth + 1);
     } else if (typeof value === 'string' && embeddedFile.test(path) && isFileContent(value)) {
       const scope = path.replace(embeddedFile, '');
-      embedded.push(...parseDocuments(value).map((each) => each.map((entry) => withinScope(scope, entry))));
+      embedded.push(...parseConfigDocuments(value).map((each) => each.map((entry) => withinScope(scope, entry))));
     } else {
       entries.push({ path, value: scalarText(value) });
     }

@@ -3,7 +3,7 @@
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 import { recognizeSetting } from './setting-names.ts';
-import { isExpression, normalizeSourceCode } from './source-code.ts';
+import { isCodeExpression, normalizeSourceCode } from './source-code.ts';
 
 const comment = /^\s*(?:#|!|;|\/\/)/;
 const setting =
@@ -14,7 +14,7 @@ const javaSetting = /^\s*(?:sasl\.jaas\.config|ssl\.truststore\.\w+)\s*[=:]/m;
 /** Replaces a value that only running the program or script would give. It is reported like any other placeholder. */
 const computedValue = '<computed>';
 
-export function parseLines(text: string): readonly ConfigDocument[] {
+export function parseLineBasedConfig(text: string): readonly ConfigDocument[] {
   // librdkafka's files look like Java properties, but have neither escapes nor continuation lines.
   const isLibrdkafka = librdkafkaSetting.test(text) && !javaSetting.test(text);
   return text.split(/^[#!]---[ \t]*$/m).map((part) => parsePart(part, isLibrdkafka));
@@ -35,7 +35,7 @@ function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
       if (name !== undefined) {
         const isVariable = shell !== undefined || /^[A-Z][A-Z\d_]*$/.test(name);
         const path = [...scope, name].join('.');
-        if (isExpression(line, value)) entries.push({ path, value: computedValue });
+        if (isCodeExpression(line, value)) entries.push({ path, value: computedValue });
         else if (isVariable) entries.push({ path, ...variableValue(value) });
         else entries.push({ path, value: propertyValue(value, isLibrdkafka) });
       }
@@ -51,8 +51,8 @@ function parsePart(text: string, isLibrdkafka: boolean): ConfigDocument {
  */
 function onePerLine(text: string): string {
   const split = (line: string): string =>
-    line.replaceAll(/[{(,]\s*(?=["'](?<name>[\w.-]+)["']\s*(?:=>|[:=]))/g, (border: string, name: string) =>
-      name.includes('.') || recognizeSetting(name, '') !== null ? `${border}\n` : border,
+    line.replaceAll(/[{(,]\s*(?=["'](?<name>[\w.-]+)["']\s*(?:=>|[:=]))/g, (opening: string, name: string) =>
+      name.includes('.') || recognizeSetting(name, '') !== null ? `${opening}\n` : opening,
     );
   return text.replaceAll(/^.+$/gm, (line) => (comment.test(line) ? line : split(line)));
 }
@@ -64,15 +64,16 @@ function onePerLine(text: string): string {
 function logicalLines(text: string, isLibrdkafka: boolean): readonly string[] {
   const physical = /^[ \t]*(?:export +)?[A-Z][A-Z\d_]*=(?:"(?:\\[\s\S]|[^"\\])*"|'[^']*').*$|^.*$/gm;
   const lines: string[] = [];
-  let begun: string | null = null;
+  let unfinishedLine: string | null = null;
   for (const [line] of text.matchAll(physical)) {
-    const whole: string = begun === null ? line : begun + line.trimStart();
+    const joinedLine: string = unfinishedLine === null ? line : unfinishedLine + line.trimStart();
     const backslashes = /\\*$/.exec(line)?.[0].length ?? 0;
-    const continues: boolean = !isLibrdkafka && backslashes % 2 === 1 && (begun !== null || !comment.test(line));
-    begun = continues ? whole.slice(0, -1) : null;
-    if (begun === null) lines.push(whole);
+    const continues: boolean =
+      !isLibrdkafka && backslashes % 2 === 1 && (unfinishedLine !== null || !comment.test(line));
+    unfinishedLine = continues ? joinedLine.slice(0, -1) : null;
+    if (unfinishedLine === null) lines.push(joinedLine);
   }
-  return begun === null ? lines : [...lines, begun];
+  return unfinishedLine === null ? lines : [...lines, unfinishedLine];
 }
 
 /** Follows the shell and dotenv: single quotes are literal, double quotes have few escapes, and ` #` starts a comment. */

@@ -1,7 +1,7 @@
 // Normalizes certificates and keys to plain PEM. Accepts DER files and PEM that was indented, joined into one line,
 // escaped for JSON or Base64-encoded for a Kubernetes secret. Does not validate certificates. Pure.
 
-import { textOfFile } from '../file-text.ts';
+import { decodeTextFile } from '../file-text.ts';
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
 const lineLetters = 64;
@@ -9,7 +9,7 @@ const lineLetters = 64;
 /** Returns null if the file contains neither PEM nor DER. */
 export function fileToPem(bytes: Uint8Array): string | null {
   const label = derLabel(bytes);
-  return label === null ? normalizePemText(textOfFile(bytes)) : pemBlock(label, base64Of(bytes));
+  return label === null ? normalizePemText(decodeTextFile(bytes)) : pemBlock(label, base64Of(bytes));
 }
 
 /** Returns null if the text contains no certificate or key. */

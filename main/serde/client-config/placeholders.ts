@@ -2,7 +2,7 @@
 // environment of this process is never consulted. Pure.
 
 import type { ConfigEntry } from './config-entry.ts';
-import { wordsOf } from './setting-names.ts';
+import { splitIntoWords } from './setting-names.ts';
 
 /** Bounds the work for one value, because references can multiply. */
 const substitutionsMax = 100;
@@ -31,7 +31,7 @@ export type ResolvedValue = {
 };
 
 export function createPlaceholderResolver(entries: readonly ConfigEntry[]): (entry: ConfigEntry) => ResolvedValue {
-  const keyOf = (path: string): string => wordsOf(path).join('');
+  const keyOf = (path: string): string => splitIntoWords(path).join('');
   const byKey = new Map(entries.map((entry) => [keyOf(entry.path), entry]));
   return (start) => {
     const defaults: string[] = [];

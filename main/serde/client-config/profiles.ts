@@ -19,8 +19,8 @@ export function entriesByProfile(documents: readonly ConfigDocument[]): Readonly
     [...names].map((name) => {
       const active = name.split(',');
       const holds = (term: string): boolean => active.includes(term.replace('!', '')) !== term.startsWith('!');
-      const own = all.filter(({ condition }) => condition?.some((terms) => terms.every(holds)));
-      return [name, [...common, ...own].map(({ entry }) => entry)];
+      const profileEntries = all.filter(({ condition }) => condition?.some((terms) => terms.every(holds)));
+      return [name, [...common, ...profileEntries].map(({ entry }) => entry)];
     }),
   );
 }
@@ -33,11 +33,11 @@ function profileNameOf(terms: readonly string[]): string {
 
 function conditionalEntries(document: ConfigDocument): readonly ConditionalEntry[] {
   const marker = document.find(({ path, value }) => springMarker.test(path) && value !== '');
-  const ofDocument = marker === undefined ? null : parseCondition(marker.value);
+  const documentCondition = marker === undefined ? null : parseCondition(marker.value);
   return markRepeated(document.filter((entry) => entry !== marker)).map((entry) => {
     // Quarkus writes `%prod.name`, and `_PROD_NAME` in a .env file.
     const [, profiles, path] = /^%([^.]+)\.(.+)$/.exec(entry.path) ?? /^_([A-Z]+)_(.+)$/.exec(entry.path) ?? [];
-    if (profiles === undefined || path === undefined) return { entry, condition: ofDocument };
+    if (profiles === undefined || path === undefined) return { entry, condition: documentCondition };
     const condition = parseCondition(entry.path.startsWith('_') ? profiles.toLowerCase() : profiles);
     return { entry: { ...entry, path }, condition };
   });

@@ -1,10 +1,10 @@
 // Selects one connection from a configuration file of any supported format, and returns its settings. Pure.
 
 import { ClientConfigError, type ConfigEntry, type ConfigProfile } from './config-entry.ts';
-import { commonLength, findConnections, isContainedIn, type ConfiguredConnection } from './connections.ts';
-import { parseDocuments } from './parse-documents.ts';
+import { commonPrefixLength, findConnections, isSubsetOfConnection, type ConfiguredConnection } from './connections.ts';
+import { parseConfigDocuments } from './parse-documents.ts';
 import { defaultProfile, entriesByProfile } from './profiles.ts';
-import { isNeutralWord } from './setting-names.ts';
+import { isGenericPathWord } from './setting-names.ts';
 
 export type SelectedSettings = Pick<ConfiguredConnection, 'settings'> & {
   /** Every entry of the selected profile, including those that have nothing to do with Kafka. */
@@ -20,10 +20,10 @@ type Choice = ConfiguredConnection & { readonly name: string; readonly entries: 
 const structuralWords: ReadonlySet<string> = new Set(['services', 'spec', 'template', 'containers']);
 
 /** Returns null if the text has no connection settings. Throws ClientConfigError. */
-export function readSettings(text: string, profile?: string): SelectedSettings | null {
+export function selectConnectionSettings(text: string, profile?: string): SelectedSettings | null {
   // This also keeps a file that holds only a password from being reported as malformed.
   if (!/kafka|bootstrap|broker|advertised|sasl|ssl|security|registry|aws_|^kind:/im.test(text)) return null;
-  const all = [...entriesByProfile(parseDocuments(text))].flatMap(([name, entries]) => choicesOf(name, entries));
+  const all = [...entriesByProfile(parseConfigDocuments(text))].flatMap(([name, entries]) => choicesOf(name, entries));
   const distinct = distinctChoices(all);
   if (distinct.length === 0) return null;
   const profiles = distinct.map((each) => ({ name: each.name, bootstrap: addressOf(each) }));
@@ -40,10 +40,10 @@ function choicesOf(profile: string, entries: readonly ConfigEntry[]): readonly C
   const connections = findConnections(entries);
   if (connections.length === 1) return connections.map((only) => ({ ...only, name: profile, entries }));
   const [first] = connections;
-  const shared = Math.min(...connections.map(({ scope }) => commonLength(scope, first?.scope ?? [])));
+  const shared = Math.min(...connections.map(({ scope }) => commonPrefixLength(scope, first?.scope ?? [])));
   const label = (words: readonly string[]): string => [...new Set(words)].join('-') || defaultProfile;
   const short = connections.map(({ scope }) =>
-    label(scope.slice(shared).filter((word) => !isNeutralWord(word) && !structuralWords.has(word))),
+    label(scope.slice(shared).filter((word) => !isGenericPathWord(word) && !structuralWords.has(word))),
   );
   const isShortUnique = new Set(short).size === short.length;
   return connections.map((connection, index) => {
@@ -62,7 +62,8 @@ function distinctChoices(choices: readonly Choice[]): readonly Choice[] {
     (one) =>
       one.entries === commonEntries ||
       !usable.some(
-        (other) => other.entries === commonEntries && isContainedIn(one, other) && isContainedIn(other, one),
+        (other) =>
+          other.entries === commonEntries && isSubsetOfConnection(one, other) && isSubsetOfConnection(other, one),
       ),
   );
 }

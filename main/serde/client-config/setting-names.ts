@@ -106,13 +106,13 @@ const specific = new Map([...kafkaNames.map((name) => [compact(name), name] as c
 const general = new Map(bySpelling(generalNames));
 
 /** Words that group a client's settings without naming another service, cluster or environment. */
-const neutralWords: ReadonlySet<string> = new Set(
+const genericPathWords: ReadonlySet<string> = new Set(
   `kafka spring cloud stream binder quarkus mp messaging connector smallrye camel component properties props additional
    config configuration conf settings options default common client clients admin consumer producer streams env
    environment key value converter schema registry`.split(/\s+/),
 );
 
-export const isNeutralWord = (word: string): boolean => neutralWords.has(word);
+export const isGenericPathWord = (word: string): boolean => genericPathWords.has(word);
 
 export type RecognizedSetting = {
   /** The setting's name in Kafka's or librdkafka's documentation. */
@@ -122,14 +122,14 @@ export type RecognizedSetting = {
 };
 
 /** Splits a path into lower-case words, at separators and at the capitals of camel case. */
-export function wordsOf(path: string): readonly string[] {
+export function splitIntoWords(path: string): readonly string[] {
   const words = path.replaceAll(/([a-z\d])([A-Z])/g, '$1.$2').toLowerCase();
   return words.split(/[^\p{L}\d]+/u).filter((word) => word !== '');
 }
 
 /** Returns null if the path does not end in the name of a connection setting. The longest name wins. */
 export function recognizeSetting(path: string, value: string): RecognizedSetting | null {
-  const words = wordsOf(path);
+  const words = splitIntoWords(path);
   const splits = words.map((_, index) => ({ scope: words.slice(0, index), spelling: words.slice(index).join('') }));
   for (const { scope, spelling } of splits) {
     const name = specific.get(spelling);

@@ -31,7 +31,7 @@ const nameOrCall = /^(?!(?:true|false)\b)[a-z_$][\w.$]*(?:[([].*[)\]])?[\s,;)}]*
  * Whether `value` is computed by the program, such as a variable or a call. Only a member of a dictionary or an argument
  * list is checked for those, because a properties file does not quote its text.
  */
-export function isExpression(line: string, value: string): boolean {
+export function isCodeExpression(line: string, value: string): boolean {
   const isMember = /^\s*["'][^"']+["']\s*(?::|=>)|^\s.*,\s*$/.test(line);
   return environmentLookup.test(value) || (isMember && (nameOrCall.test(value) || concatenation.test(value)));
 }

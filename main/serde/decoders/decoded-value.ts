@@ -1,10 +1,10 @@
-// Converts a value read from a binary format to the `Decoded` form that the message list and filters use. Pure.
+// Converts a value read from a binary format to the `DecodeResult` form that the message list and filters use. Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
 import { SchemaProblem } from '../schemas/byte-reader.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
-import { jsonOfValue } from '../schemas/value-json.ts';
-import type { Decoded } from './decoders.ts';
+import { printDecodedValue } from '../schemas/value-json.ts';
+import type { DecodeResult } from './decoders.ts';
 
 export type DecodedValue = {
   readonly value: unknown;
@@ -18,7 +18,7 @@ export function decodeOrFallBackToHex(
   bytes: Uint8Array,
   isCut: boolean | undefined,
   read: () => DecodedValue,
-): Decoded {
+): DecodeResult {
   try {
     return new LazyDecoded(read());
   } catch (error) {
@@ -33,7 +33,7 @@ export function decodeOrFallBackToHex(
  * `text` getter is an own property, so that a spread copies it. All instances share one getter function, because one
  * per object doubled the time of a search.
  */
-class LazyDecoded implements Decoded {
+class LazyDecoded implements DecodeResult {
   declare readonly text: string;
   readonly kind = 'json';
   readonly problem = null;
@@ -46,7 +46,7 @@ class LazyDecoded implements Decoded {
     this.format = format;
     this.note = note;
     this.value = value;
-    this.typed = typed && (() => jsonOfValue(typed()));
+    this.typed = typed && (() => printDecodedValue(typed()));
     Object.defineProperty(this, 'text', lazyText);
   }
 }
@@ -54,6 +54,6 @@ class LazyDecoded implements Decoded {
 const lazyText = {
   enumerable: true,
   get(this: LazyDecoded): string {
-    return jsonOfValue(this.value);
+    return printDecodedValue(this.value);
   },
 };

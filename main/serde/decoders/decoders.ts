@@ -5,7 +5,7 @@ import { encodeBase64, decodeBase64, encodeHex, decodeIfReadableText, decodeUtf8
 import { indentJson, isJson, unescapeUnicode } from '../json/exact-json.ts';
 
 /** Length of Confluent's framing: a zero byte and the 4-byte schema id. */
-export const framingBytes = 5;
+export const confluentFramingBytes = 5;
 
 export const decoderNames = [
   'auto',
@@ -36,7 +36,7 @@ export const decoderLabels: Readonly<Record<DecoderName, string>> = {
   base64: 'Base64',
 };
 
-export type Decoded = {
+export type DecodeResult = {
   readonly text: string;
   readonly kind: DecoderName;
   /** The format of the bytes, such as Avro, if `text` is a conversion to JSON. */
@@ -60,7 +60,7 @@ export type Decoded = {
 };
 
 /** `isCut` means that the bytes are a truncated prefix of the value. */
-export function decode(bytes: Uint8Array, decoder: DecoderName, isCut = false): Decoded {
+export function decodeAs(bytes: Uint8Array, decoder: DecoderName, isCut = false): DecodeResult {
   switch (decoder) {
     case 'auto':
       return automatic(bytes, isCut);
@@ -91,17 +91,17 @@ export function decode(bytes: Uint8Array, decoder: DecoderName, isCut = false): 
 }
 
 /** Tries text and JSON first, then an integer if there are 4 or 8 bytes, and falls back to hex. */
-function automatic(bytes: Uint8Array, isCut: boolean): Decoded {
+function automatic(bytes: Uint8Array, isCut: boolean): DecodeResult {
   const text = decodeIfReadableText(bytes, isCut);
   if (text !== null) return { text, kind: /^\s*[[{]/.test(text) && isJson(text) ? 'json' : 'text', problem: null };
   const framed = framedJson(bytes, isCut);
   if (framed !== null) return framed;
-  if (bytes.length === 4) return { ...decode(bytes, 'int32'), guess: 'read as an integer because it has 4 bytes' };
-  if (bytes.length === 8) return { ...decode(bytes, 'int64'), guess: 'read as a long because it has 8 bytes' };
-  return decode(bytes, 'hex');
+  if (bytes.length === 4) return { ...decodeAs(bytes, 'int32'), guess: 'read as an integer because it has 4 bytes' };
+  if (bytes.length === 8) return { ...decodeAs(bytes, 'int64'), guess: 'read as a long because it has 8 bytes' };
+  return decodeAs(bytes, 'hex');
 }
 
-function json(bytes: Uint8Array, isCut: boolean): Decoded {
+function json(bytes: Uint8Array, isCut: boolean): DecodeResult {
   const framed = framedJson(bytes, isCut);
   if (framed !== null) return framed;
   const text = decodeUtf8(bytes, isCut);
@@ -117,16 +117,16 @@ function json(bytes: Uint8Array, isCut: boolean): Decoded {
 
 /** Returns null if the bytes do not start with Confluent's framing. */
 export function schemaIdOf(bytes: Uint8Array): number | null {
-  if (bytes[0] !== 0 || bytes.length < framingBytes) return null;
+  if (bytes[0] !== 0 || bytes.length < confluentFramingBytes) return null;
   let id = 0;
-  for (let at = 1; at < framingBytes; at++) id = id * 256 + (bytes[at] ?? 0);
+  for (let at = 1; at < confluentFramingBytes; at++) id = id * 256 + (bytes[at] ?? 0);
   return id;
 }
 
 /** Decodes JSON that follows a zero byte and a schema id, as Confluent's JSON Schema serializers write it. */
-function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
-  if (bytes[0] !== 0 || bytes.length <= framingBytes) return null;
-  const text = decodeIfReadableText(bytes.subarray(framingBytes), isCut);
+function framedJson(bytes: Uint8Array, isCut: boolean): DecodeResult | null {
+  if (bytes[0] !== 0 || bytes.length <= confluentFramingBytes) return null;
+  const text = decodeIfReadableText(bytes.subarray(confluentFramingBytes), isCut);
   if (text === null || !/^\s*[[{"]/.test(text)) return null;
   const isWholeJson = isJson(text);
   if (!isWholeJson && !isCut) return null;
@@ -138,19 +138,19 @@ export function prettyPrintIfJson(text: string): string {
   return unescapeUnicode(indentJson(text));
 }
 
-function fixed(bytes: Uint8Array, length: number, kind: DecoderName, read: (view: DataView) => string): Decoded {
+function fixed(bytes: Uint8Array, length: number, kind: DecoderName, read: (view: DataView) => string): DecodeResult {
   if (bytes.length !== length) return failed(bytes, `needs ${length} bytes, has ${bytes.length}`);
   return { text: read(new DataView(bytes.buffer, bytes.byteOffset, bytes.length)), kind, problem: null };
 }
 
-function failed(bytes: Uint8Array, problem: string): Decoded {
+function failed(bytes: Uint8Array, problem: string): DecodeResult {
   return { text: encodeHex(bytes), kind: 'hex', problem };
 }
 
 export type EncoderName = 'text' | 'hex' | 'base64' | 'int32' | 'int64';
 
 /** Throws an error with the reason if the text is not valid for the encoder. */
-export function encode(text: string, encoder: EncoderName): Uint8Array {
+export function encodeAs(text: string, encoder: EncoderName): Uint8Array {
   switch (encoder) {
     case 'text':
       return new TextEncoder().encode(text);

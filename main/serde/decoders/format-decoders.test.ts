@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { encodeHex } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { createValueGenerator } from '../generator/value-generator.ts';
-import { createMessageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText, type WriterSchema } from '../schemas/message-writer.ts';
 import { DecimalValue, TimeValue } from '../schemas/typed-values.ts';
-import { decodeFramed, decodeWithSchema } from './registry-decoder.ts';
+import { decodeSchemaFramed, decodeWithSchema } from './registry-decoder.ts';
 import { findDecoder, type SavedSchema } from './schema-decoders.ts';
 
 const decoded = (hex: string, id = 'auto') => findDecoder(id, []).decode(Buffer.from(hex, 'hex'));
@@ -114,7 +114,10 @@ test.each([
 test('decodes a windowed key that has a registry schema', () => {
   const schema = { id: 1, kind: 'AVRO', text: '"string"', subject: 'counts-key', version: 1 } as const;
   const bytes = Buffer.from(`00000000010261${ten}`, 'hex');
-  const { text } = decodeFramed({ topic: 'counts', part: 'key', bytes, header: null }, { status: 'found', schema });
+  const { text } = decodeSchemaFramed(
+    { topic: 'counts', part: 'key', bytes, header: null },
+    { status: 'found', schema },
+  );
   expect(text).toBe(`{"key":"a",${windowStart}}`);
 });
 
@@ -124,7 +127,7 @@ const valuesOf = (value: unknown): readonly unknown[] => (value instanceof Map ?
 
 function expectWritable(schema: WriterSchema, json: string, hex: string): void {
   const writer = createMessageWriter(schema).writing(null);
-  expect(encodeHex(writeJson(writer, json))).toBe(hex);
+  expect(encodeHex(encodeJsonText(writer, json))).toBe(hex);
   expect(() => writer.write(createValueGenerator(schema, null)(seededRandom('connect')))).not.toThrow();
 }
 
@@ -142,7 +145,7 @@ test('decodes and encodes Debezium’s decimals and dates in Avro', () => {
   ];
   const schema = { kind: 'AVRO', text: JSON.stringify({ type: 'record', name: 'Value', fields }) } as const;
   const raw = '{"price":9.5,"qty":{"scale":1,"value":"0x7d"},"born":19948,"changed":1723542120000000}';
-  const hex = encodeHex(writeJson(createMessageWriter(schema).writing(null), raw));
+  const hex = encodeHex(encodeJsonText(createMessageWriter(schema).writing(null), raw));
   const { text, value } = withSchema('avro', schema.text, hex);
   expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
   expectWritable(schema, row, hex);

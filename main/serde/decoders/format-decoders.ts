@@ -4,9 +4,9 @@ import { encodeHex, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts
 import { JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
 import { SchemaProblem } from '../schemas/byte-reader.ts';
 import { decodeOrFallBackToHex } from './decoded-value.ts';
-import { decode, type Decoded } from './decoders.ts';
+import { decodeAs, type DecodeResult } from './decoders.ts';
 import { readCbor } from './formats/cbor.ts';
-import { readConnectJson, valueOfJson } from './formats/connect-json.ts';
+import { readConnectJson, jsonToDecodedValue } from './formats/connect-json.ts';
 import { hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
 import { isMessagePack, readMessagePack } from './formats/message-pack.ts';
 import {
@@ -18,7 +18,7 @@ import {
 } from './formats/windowed-keys.ts';
 
 function formatDecoder(id: string, label: string, read: (bytes: Uint8Array) => unknown) {
-  const decodeBytes = (bytes: Uint8Array, isCut?: boolean): Decoded =>
+  const decodeBytes = (bytes: Uint8Array, isCut?: boolean): DecodeResult =>
     decodeOrFallBackToHex(bytes, isCut, () => ({ value: read(bytes), format: label, note: null }));
   return { id, label, decode: decodeBytes };
 }
@@ -37,8 +37,8 @@ export const formatDecoders = [
  * Decodes like the basic `auto` decoder, and also detects the binary formats of this module, which need untruncated
  * bytes.
  */
-export function decodeAutomatically(bytes: Uint8Array, isCut = false): Decoded {
-  const plain = decode(bytes, 'auto', isCut);
+export function decodeAutomatically(bytes: Uint8Array, isCut = false): DecodeResult {
+  const plain = decodeAs(bytes, 'auto', isCut);
   if (isCut || plain.kind === 'text' || plain.kind === 'json') return plain;
   if (hasGlueFraming(bytes)) return decodeGlue(bytes);
   return guessStructure(bytes) ?? guessWindowedKey(bytes, plainKey) ?? plain;
@@ -48,10 +48,10 @@ export function decodeAutomatically(bytes: Uint8Array, isCut = false): Decoded {
  * Decodes a payload in AWS Glue's framing. Only JSON payloads are readable, because Highwater cannot fetch schemas from
  * Glue.
  */
-export function decodeGlue(bytes: Uint8Array): Decoded {
+export function decodeGlue(bytes: Uint8Array): DecodeResult {
   try {
     const { payload, note } = parseGlueFraming(bytes);
-    const json = decode(payload, 'json');
+    const json = decodeAs(payload, 'json');
     if (json.problem === null) return { ...json, note };
     return { text: encodeHex(bytes), kind: 'hex', problem: `it needs ${note}. Paste that schema to decode it` };
   } catch (error) {
@@ -64,7 +64,7 @@ export function decodeGlue(bytes: Uint8Array): Decoded {
  * Detects MessagePack or CBOR. Almost any byte is a valid value in both, so the bytes must form exactly one map with
  * readable keys, or one list of more than 4 bytes. A list of 8 bytes is more likely a long.
  */
-function guessStructure(bytes: Uint8Array): Decoded | null {
+function guessStructure(bytes: Uint8Array): DecodeResult | null {
   const [first = 0] = bytes;
   const mayBeCbor = (first > 0x80 && first < 0xc0) || first === 0xd9;
   const mayBeMessagePack = (first > 0x80 && first < 0xa0) || (first >= 0xdc && first < 0xe0);
@@ -86,7 +86,10 @@ function guessStructure(bytes: Uint8Array): Decoded | null {
  * Detects a Kafka Streams windowed key. `decodeKey` decodes the bytes before the window's timestamps, and returns null
  * if they are not a key.
  */
-export function guessWindowedKey(bytes: Uint8Array, decodeKey: (key: Uint8Array) => Decoded | null): Decoded | null {
+export function guessWindowedKey(
+  bytes: Uint8Array,
+  decodeKey: (key: Uint8Array) => DecodeResult | null,
+): DecodeResult | null {
   for (const kind of windowKinds) {
     const split = splitWindowedKey(bytes, kind);
     const key = split?.isPlausible === true ? decodeKey(split.key) : null;
@@ -101,20 +104,20 @@ export function guessWindowedKey(bytes: Uint8Array, decodeKey: (key: Uint8Array)
   return null;
 }
 
-function plainKey(bytes: Uint8Array): Decoded | null {
+function plainKey(bytes: Uint8Array): DecodeResult | null {
   const isKey = bytes.length === 4 || bytes.length === 8 || Boolean(decodeIfReadableText(bytes));
-  return isKey ? decode(bytes, 'auto') : null;
+  return isKey ? decodeAs(bytes, 'auto') : null;
 }
 
 function readWindowedKey(bytes: Uint8Array, kind: WindowKind): unknown {
   const split = splitWindowedKey(bytes, kind);
   if (split === null) throw new SchemaProblem('not a windowed key: it does not end with the times of a window');
-  return windowedValue(split, decode(split.key, 'auto'));
+  return windowedValue(split, decodeAs(split.key, 'auto'));
 }
 
-function windowedValue({ window }: WindowedKey, { value, kind, text }: Decoded): unknown {
+function windowedValue({ window }: WindowedKey, { value, kind, text }: DecodeResult): unknown {
   const isJson = kind === 'json' || kind === 'int32' || kind === 'int64';
-  const key = value ?? (isJson ? valueOfJson(parsed(text)) : text);
+  const key = value ?? (isJson ? jsonToDecodedValue(parsed(text)) : text);
   return new Map<string, unknown>([['key', key], ...window]);
 }
 

@@ -2,7 +2,7 @@
 // schema header identifies. Pure: the caller looks the schemas up.
 
 import { encodeHex } from '../../core/bytes.ts';
-import { decode, type Decoded, framingBytes } from './decoders.ts';
+import { decodeAs, type DecodeResult, confluentFramingBytes } from './decoders.ts';
 import { guessWindowedKey } from './format-decoders.ts';
 import { type Decoder, resolveDecoderChoice } from './schema-decoders.ts';
 import { type RecordPart, withHeaderFraming } from './schema-reference.ts';
@@ -39,11 +39,11 @@ const compiledMax = 200;
  * as an integer, marked as a guess, only if they are a key that no key schema accounts for, or if there is no registry
  * to consult.
  */
-export function decodeFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): Decoded {
+export function decodeSchemaFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): DecodeResult {
   const { part, bytes, header } = framed;
   const mayBeLong = bytes.length === longBytes && header === null;
   if (lookup.status !== 'found') {
-    const json = decode(bytes, 'auto');
+    const json = decodeAs(bytes, 'auto');
     // A message that was written with a JSON Schema is plain JSON, so it can be decoded without the schema.
     if (json.kind === 'json' && json.guess === undefined) return json;
     const isLong = mayBeLong && (lookup.status === 'no-registry' || (lookup.status === 'unknown' && part === 'key'));
@@ -59,21 +59,22 @@ export function decodeFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): De
     if (decoded.problem === null) return { ...decoded, guess: `${foreign}, and the 8 bytes may be a long instead` };
   }
   if (decoded.problem === null) return decoded;
-  const decodeKey = (key: Uint8Array): Decoded => decodeWithSchema(schema, withHeaderFraming(key, header));
+  const decodeKey = (key: Uint8Array): DecodeResult => decodeWithSchema(schema, withHeaderFraming(key, header));
   const windowed = part === 'key' ? guessWindowedKey(bytes, decodeKey) : null;
   return windowed ?? asHex(bytes, `schema ${schema.id} (${schema.subject}) can’t read it: ${decoded.problem}`);
 }
 
 /** Whether a key only resembles Confluent's framing, and is really an 8-byte integer. */
-export function isLongKey(framed: FramedKeyOrValue, lookup: SchemaLookup): boolean {
+export function isInt64Key(framed: FramedKeyOrValue, lookup: SchemaLookup): boolean {
   const { part, bytes, header } = framed;
   if (part !== 'key' || bytes.length !== longBytes || header !== null) return false;
-  return decodeFramed(framed, lookup).kind === 'int64';
+  return decodeSchemaFramed(framed, lookup).kind === 'int64';
 }
 
 /** `bytes` must include the framing. */
-export function decodeWithSchema(schema: RegisteredSchema & { readonly id: number }, bytes: Uint8Array): Decoded {
-  const decoded = schema.kind === 'JSON' ? decode(bytes.subarray(framingBytes), 'json') : compile(schema).decode(bytes);
+export function decodeWithSchema(schema: RegisteredSchema & { readonly id: number }, bytes: Uint8Array): DecodeResult {
+  const decoded =
+    schema.kind === 'JSON' ? decodeAs(bytes.subarray(confluentFramingBytes), 'json') : compile(schema).decode(bytes);
   // Use Object.assign, because a spread would read the lazy `text` and serialize the value, which a filter does not
   // need.
   return Object.assign(decoded, { note: `${schema.subject} version ${schema.version}, schema id ${schema.id}` });
@@ -85,11 +86,11 @@ function belongsTo({ subject }: RegisteredSchema, { topic, part }: FramedKeyOrVa
   return name === `${topic}-${part}` || (name.startsWith(`${topic}-`) && !/-(?:key|value)$/.test(name));
 }
 
-function guessLong(bytes: Uint8Array, reason: string): Decoded {
-  return { ...decode(bytes, 'int64'), guess: `read as a long because it has 8 bytes and ${reason}` };
+function guessLong(bytes: Uint8Array, reason: string): DecodeResult {
+  return { ...decodeAs(bytes, 'int64'), guess: `read as a long because it has 8 bytes and ${reason}` };
 }
 
-function asHex(bytes: Uint8Array, problem: string): Decoded {
+function asHex(bytes: Uint8Array, problem: string): DecodeResult {
   return { text: encodeHex(bytes), kind: 'hex', problem };
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeHex } from '../../core/bytes.ts';
-import { createMessageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText, type WriterSchema } from '../schemas/message-writer.ts';
 import { detectSchemaLanguage } from '../schemas/schema-files.ts';
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { checkSchema, findDecoder, type SavedSchema } from './schema-decoders.ts';
@@ -10,7 +10,7 @@ function decoded(kind: SavedSchema['kind'], text: string, hex: string) {
 }
 
 function written(schema: WriterSchema, json: string): string {
-  return encodeHex(writeJson(createMessageWriter(schema).writing(null), json));
+  return encodeHex(encodeJsonText(createMessageWriter(schema).writing(null), json));
 }
 
 test('accepts whitespace and comments around the dots of a Protobuf name', () => {

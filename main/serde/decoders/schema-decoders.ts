@@ -3,7 +3,14 @@
 // Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
-import { decode, type Decoded, decoderLabels, decoderNames, framingBytes, schemaIdOf } from './decoders.ts';
+import {
+  decodeAs,
+  type DecodeResult,
+  decoderLabels,
+  decoderNames,
+  confluentFramingBytes,
+  schemaIdOf,
+} from './decoders.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { createAvroReader, createBranchNamingAvroReader } from '../schemas/avro/avro-reader.ts';
 import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
@@ -32,7 +39,7 @@ export type Decoder = {
   readonly id: string;
   readonly label: string;
   /** `isCut` means that the bytes are a truncated prefix of the value. */
-  decode(bytes: Uint8Array, isCut?: boolean): Decoded;
+  decode(bytes: Uint8Array, isCut?: boolean): DecodeResult;
 };
 
 const schemaPrefix = 'schema:';
@@ -43,7 +50,7 @@ const builtIn: readonly Decoder[] = [
     id: name,
     label: decoderLabels[name],
     decode: (bytes: Uint8Array, isCut?: boolean) =>
-      name === 'auto' ? decodeAutomatically(bytes, isCut) : decode(bytes, name, isCut),
+      name === 'auto' ? decodeAutomatically(bytes, isCut) : decodeAs(bytes, name, isCut),
   })),
   {
     id: 'protobuf',
@@ -119,7 +126,7 @@ function decoderOfSchema(schema: SavedSchema): Decoder {
 
 function readerOf(schema: SavedSchema): Decoder['decode'] {
   if (schema.kind === 'json') {
-    return (bytes, isCut) => (hasGlueFraming(bytes) ? decodeGlue(bytes) : decode(bytes, 'json', isCut));
+    return (bytes, isCut) => (hasGlueFraming(bytes) ? decodeGlue(bytes) : decodeAs(bytes, 'json', isCut));
   }
   try {
     const read = schema.kind === 'avro' ? framedAvroReader(schema) : protobufReader(schema);
@@ -144,7 +151,7 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
   });
   return (bytes) => {
     const isGlue = hasGlueFraming(bytes);
-    if (!isGlue && (bytes[0] !== 0 || bytes.length < framingBytes)) return reading(bytes, 0, null);
+    if (!isGlue && (bytes[0] !== 0 || bytes.length < confluentFramingBytes)) return reading(bytes, 0, null);
     // An unframed value can happen to start with bytes that look like Confluent's framing. Try the framed form first,
     // since it is more common.
     try {
@@ -153,8 +160,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
         return reading(payload, 0, note);
       }
       const note = `schema id ${schemaIdOf(bytes)}`;
-      if (type.kind === 'bytes') return reading(addLengthPrefix(bytes.subarray(framingBytes)), 0, note);
-      return reading(bytes, framingBytes, note);
+      if (type.kind === 'bytes') return reading(addLengthPrefix(bytes.subarray(confluentFramingBytes)), 0, note);
+      return reading(bytes, confluentFramingBytes, note);
     } catch (framed) {
       // Do not retry without framing for a registry schema: the framing selected it, so the prefix cannot be part of
       // the value.
@@ -184,18 +191,18 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
   return (bytes) => {
     // No Protobuf message starts with the byte 3, which would be a field with the number 0.
     if (hasGlueFraming(bytes)) return readGlue(bytes);
-    const { from, places } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
-    const named = places === null ? null : types.nameAt(places);
+    const { from, messageIndexes } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
+    const named = messageIndexes === null ? null : types.nameAt(messageIndexes);
     // Unknown message indexes are an error only for a registry schema. A pasted schema may order its messages
     // differently from the writer's.
-    if (places !== null && named === null && schema.isMainFirst === true) {
-      throw new SchemaProblem(`${schema.name} has no message at index ${places.join('.')}`);
+    if (messageIndexes !== null && named === null && schema.isMainFirst === true) {
+      throw new SchemaProblem(`${schema.name} has no message at index ${messageIndexes.join('.')}`);
     }
     const message = types.find(schema.message ?? named);
     return {
       value: reader.read(bytes, from, message),
       format: 'Protobuf',
-      note: places === null ? null : `schema id ${schemaIdOf(bytes)}`,
+      note: messageIndexes === null ? null : `schema id ${schemaIdOf(bytes)}`,
     };
   };
 }
@@ -214,19 +221,19 @@ const lowestTag = 8;
  */
 export function parseProtobufFraming(
   bytes: Uint8Array,
-  nameAt: (places: readonly number[]) => string | null = () => null,
-): { from: number; places: readonly number[] | null } {
-  if (bytes[0] !== 0 || bytes.length < framingBytes) return { from: 0, places: null };
-  const withoutIndexes = { from: framingBytes, places: [0] };
-  const first = bytes[framingBytes];
+  nameAt: (messageIndexes: readonly number[]) => string | null = () => null,
+): { from: number; messageIndexes: readonly number[] | null } {
+  if (bytes[0] !== 0 || bytes.length < confluentFramingBytes) return { from: 0, messageIndexes: null };
+  const withoutIndexes = { from: confluentFramingBytes, messageIndexes: [0] };
+  const first = bytes[confluentFramingBytes];
   if (first === undefined) return withoutIndexes;
   try {
-    const reader = new ByteReader(bytes, framingBytes);
+    const reader = new ByteReader(bytes, confluentFramingBytes);
     const count = Number(reader.zigzag('the message index'));
     if (count < 0 || count > reader.left) reader.fail(`a message can’t be nested ${count} deep`);
-    const places = Array.from({ length: count }, () => Number(reader.zigzag('the message index')));
-    if (first >= lowestTag && nameAt(places) === null) return withoutIndexes;
-    return { from: reader.at, places: count === 0 ? [0] : places };
+    const messageIndexes = Array.from({ length: count }, () => Number(reader.zigzag('the message index')));
+    if (first >= lowestTag && nameAt(messageIndexes) === null) return withoutIndexes;
+    return { from: reader.at, messageIndexes: count === 0 ? [0] : messageIndexes };
   } catch (error) {
     if (error instanceof SchemaProblem && first >= lowestTag) return withoutIndexes;
     throw error;

@@ -1,7 +1,7 @@
 // Finds the registry schema that a key or value refers to, in its Confluent framing or in its schema header. Pure.
 
 import { encodeHex } from '../../core/bytes.ts';
-import { framingBytes, schemaIdOf } from './decoders.ts';
+import { confluentFramingBytes, schemaIdOf } from './decoders.ts';
 
 export type RecordPart = 'key' | 'value';
 
@@ -38,11 +38,12 @@ export function guidOf(header: Uint8Array): string | null {
 
 /** Prefixes the bytes with the framing that their schema header replaces. Without such a header, they are unchanged. */
 export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
-  const indexesAt = header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && framingBytes);
+  const indexesAt =
+    header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && confluentFramingBytes);
   if (header === null || !indexesAt) return bytes;
   // Leave the schema id in the prefix at zero, because the header has already selected the schema.
-  const framed = new Uint8Array(framingBytes + header.length - indexesAt + bytes.length);
-  framed.set(header.subarray(indexesAt), framingBytes);
+  const framed = new Uint8Array(confluentFramingBytes + header.length - indexesAt + bytes.length);
+  framed.set(header.subarray(indexesAt), confluentFramingBytes);
   framed.set(bytes, framed.length - bytes.length);
   return framed;
 }

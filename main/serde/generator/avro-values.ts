@@ -5,7 +5,7 @@ import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
 import { wrapInBranchNameIfNeeded } from '../schemas/avro/chosen-branch.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { hexText } from '../schemas/byte-reader.ts';
-import { isoOfNanoseconds } from '../schemas/date-times.ts';
+import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import type { FieldValueGenerator } from './field-values.ts';
 import type { SizeBudget } from './size-budget.ts';
@@ -22,46 +22,50 @@ export function generateAvroValue(
 ): Json {
   budget.spend(type, depth);
   const isDeep = budget.isDeep(depth);
-  const own = resolveType(type);
+  const resolved = resolveType(type);
   const inner = (item: AvroType, itemName: string): Json =>
     generateAvroValue(item, values, budget, itemName, depth + 1);
-  const logical: LogicalType | null = isVariableDecimal(own)
+  const logical: LogicalType | null = isVariableDecimal(resolved)
     ? { kind: 'decimal', precision: 0, scale: 2 }
-    : logicalTypeOf(own);
-  budget.spendBytes((own.kind === 'fixed' ? own.size : 0) + (logical?.kind === 'decimal' ? logical.scale : 0));
+    : logicalTypeOf(resolved);
+  budget.spendBytes(
+    (resolved.kind === 'fixed' ? resolved.size : 0) + (logical?.kind === 'decimal' ? logical.scale : 0),
+  );
   if (logical !== null) return logicalValue(logical, values, name);
-  switch (own.kind) {
+  switch (resolved.kind) {
     case 'record':
-      return new Map(own.fields.map((field) => [field.name, inner(field.type, field.name)]));
+      return new Map(resolved.fields.map((field) => [field.name, inner(field.type, field.name)]));
     case 'array':
       return Array.from({ length: isDeep ? 0 : 1 + values.random.below(3) }, () =>
-        inner(own.items, singularizeName(name)),
+        inner(resolved.items, singularizeName(name)),
       );
     case 'map': {
       const keys = isDeep ? [] : [values.text('word'), values.text('word')];
-      return new Map(keys.map((key) => [key, inner(own.items, name)]));
+      return new Map(keys.map((key) => [key, inner(resolved.items, name)]));
     }
     case 'union': {
-      const filled = own.branches.filter((branch) => resolveType(branch).kind !== 'null');
-      const hasNull = filled.length < own.branches.length;
+      const filled = resolved.branches.filter((branch) => resolveType(branch).kind !== 'null');
+      const hasNull = filled.length < resolved.branches.length;
       if (hasNull && (filled.length === 0 || isDeep || values.random.next() < nullShare)) return null;
       const branch = values.pick(budget.prefersLeaves(depth) ? shallowest(filled) : filled);
       const value = generateAvroValue(branch, values, budget, name, depth);
-      return filled.length === 1 ? value : wrapInBranchNameIfNeeded(own.branches, own.branches.indexOf(branch), value);
+      return filled.length === 1
+        ? value
+        : wrapInBranchNameIfNeeded(resolved.branches, resolved.branches.indexOf(branch), value);
     }
     case 'enum':
-      if (own.symbols.length === 0) throw new InvalidSchema(`enum ${own.name.name} has no symbols`);
-      return values.pick(own.symbols);
+      if (resolved.symbols.length === 0) throw new InvalidSchema(`enum ${resolved.name.name} has no symbols`);
+      return values.pick(resolved.symbols);
     case 'fixed':
-      return hexText(values.random.bytes(own.size));
+      return hexText(values.random.bytes(resolved.size));
     case 'null':
       return null;
     case 'boolean':
-      return values.truth(name);
+      return values.boolean(name);
     case 'int':
     case 'long':
       return new JsonNumber(
-        values.number(name, { isWhole: true, min: -integerLimits[own.kind], max: integerLimits[own.kind] }),
+        values.number(name, { isWhole: true, min: -integerLimits[resolved.kind], max: integerLimits[resolved.kind] }),
       );
     case 'float':
     case 'double':
@@ -80,15 +84,15 @@ export function generateAvroValue(
 function shallowest(branches: readonly AvroType[]): readonly AvroType[] {
   const plain = branches.filter((branch) => !needsRecord(branch));
   const flat = branches.filter((branch) => {
-    const own = resolveType(branch);
-    return own.kind === 'record' && !own.fields.some((field) => needsRecord(field.type));
+    const resolved = resolveType(branch);
+    return resolved.kind === 'record' && !resolved.fields.some((field) => needsRecord(field.type));
   });
   return [plain, flat].find((each) => each.length > 0) ?? branches;
 }
 
 function needsRecord(type: AvroType): boolean {
-  const own = resolveType(type);
-  return own.kind === 'record' || (own.kind === 'union' && own.branches.every(needsRecord));
+  const resolved = resolveType(type);
+  return resolved.kind === 'record' || (resolved.kind === 'union' && resolved.branches.every(needsRecord));
 }
 
 /** Derives an item name from a collection name, such as `itemId` from `itemIds`. */
@@ -105,8 +109,8 @@ function logicalValue(logical: LogicalType, values: FieldValueGenerator, name: s
     const [whole = '0', fraction = ''] = number.split('.');
     return scale === 0 ? whole : `${whole}.${fraction.slice(0, scale).padEnd(scale, '0')}`;
   }
-  const text = isoOfNanoseconds(
-    BigInt(values.moment(name)) * 1_000_000n,
+  const text = formatEpochNanoseconds(
+    BigInt(values.timestampMs(name)) * 1_000_000n,
     logical.kind !== 'timestamp' || logical.isLocal,
   );
   if (text === null || logical.kind === 'timestamp') return text;

@@ -1,20 +1,20 @@
 // Generates plausible values from field names: an address for `email`, a price for `amount`. The same random sequence
 // produces the same values, so that a run is reproducible. Pure.
 
-import { isoOfNanoseconds } from '../schemas/date-times.ts';
+import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import {
   companies,
   firstNames,
   lastNames,
-  places,
-  plainWords,
+  sampleLocations,
+  sampleWords,
   products,
-  sentences,
+  sampleSentences,
   streets,
-  type Place,
+  type SampleLocation,
 } from './people-and-places.ts';
 
-export type Random = {
+export type RandomSource = {
   next(): number;
   below(limit: number): number;
   bytes(count: number): Uint8Array;
@@ -30,16 +30,16 @@ const yearMs = 365 * 86_400_000;
 
 /** Generates the field values of one message. All its fields describe the same person and place. */
 export class FieldValueGenerator {
-  readonly random: Random;
+  readonly random: RandomSource;
   readonly #first: string;
   readonly #last: string;
-  readonly #place: Place;
+  readonly #place: SampleLocation;
 
-  constructor(random: Random) {
+  constructor(random: RandomSource) {
     this.random = random;
     this.#first = this.pick(firstNames);
     this.#last = this.pick(lastNames);
-    this.#place = this.pick(places);
+    this.#place = this.pick(sampleLocations);
   }
 
   pick<Item>(items: readonly Item[]): Item {
@@ -55,15 +55,15 @@ export class FieldValueGenerator {
     if (numbers.some(([pattern]) => pattern.test(words))) {
       return this.number(name, { isWhole: false, min: -Infinity, max: Infinity });
     }
-    return this.pick(plainWords);
+    return this.pick(sampleWords);
   }
 
   /** Returns the number as text, to preserve its digits. */
   number(name: string, { isWhole, min, max }: NumberLimits): string {
     const words = normalizeFieldName(name);
-    const moment = isWhole && momentNames.test(words) ? this.moment(name) : null;
-    if (moment !== null) {
-      const count = max < yearStartMs || /seconds?$/.test(words) ? Math.floor(moment / 1000) : moment;
+    const timestampMs = isWhole && timestampNames.test(words) ? this.timestampMs(name) : null;
+    if (timestampMs !== null) {
+      const count = max < yearStartMs || /seconds?$/.test(words) ? Math.floor(timestampMs / 1000) : timestampMs;
       if (count >= min && count <= max) return String(count);
     }
     const [low, high, digits] = this.#rangeOf(words);
@@ -77,13 +77,13 @@ export class FieldValueGenerator {
   }
 
   /** Returns a time in epoch milliseconds. */
-  moment(name: string): number {
+  timestampMs(name: string): number {
     const isBirthday = /birth/.test(normalizeFieldName(name));
     const startMs = yearStartMs - (isBirthday ? (20 + this.random.below(50)) * yearMs : 0);
     return startMs + Math.floor(this.random.next() * yearMs);
   }
 
-  truth(name: string): boolean {
+  boolean(name: string): boolean {
     const words = normalizeFieldName(name);
     const share = /delet|cancel|fail|error|test|block|fraud/.test(words)
       ? 0.05
@@ -119,10 +119,10 @@ export function normalizeFieldName(name: string): string {
     .toLowerCase();
 }
 
-type Facts = { readonly words: string; readonly first: string; readonly last: string; readonly place: Place };
+type Facts = { readonly words: string; readonly first: string; readonly last: string; readonly place: SampleLocation };
 type MakeText = (facts: Facts, values: FieldValueGenerator) => string;
 
-const momentNames =
+const timestampNames =
   /\b(?:at|on|date|timestamp|created|updated)(?: millis| ms| seconds?)?$|^time$|\b(?:event|create|update|start|end|order) time$/;
 const ascii = (text: string): string => text.toLowerCase().replaceAll(/[^a-z]/g, '');
 
@@ -135,8 +135,8 @@ const texts: readonly (readonly [names: RegExp, make: MakeText])[] = [
   [/\b(?:user ?name|login|handle|nick ?name)$/, ({ first, last }) => `${ascii(first)}.${ascii(last)}`],
   [/\b(?:phone|mobile|tel|telephone|fax)\b/, (_, it) => `+1 202 555 01${10 + it.random.below(90)}`],
   [/\bip(?: ?v4)?(?: address)?$/, (_, it) => `192.0.2.${1 + it.random.below(254)}`],
-  [/\b(?:url|uri|link|website|homepage|href)$/, (_, it) => `https://example.com/${it.pick(plainWords)}`],
-  [/\b(?:host|host ?name|domain|server)$/, (_, it) => `${it.pick(plainWords)}.example.com`],
+  [/\b(?:url|uri|link|website|homepage|href)$/, (_, it) => `https://example.com/${it.pick(sampleWords)}`],
+  [/\b(?:host|host ?name|domain|server)$/, (_, it) => `${it.pick(sampleWords)}.example.com`],
   [/\b(?:city|town)\b/, ({ place }) => place.city],
   [/\bcountry code$|\bcountry iso/, ({ place }) => place.countryCode],
   [/\bcountry\b/, ({ place }) => place.country],
@@ -160,9 +160,9 @@ const texts: readonly (readonly [names: RegExp, make: MakeText])[] = [
   ],
   [/\bsku$|\barticle(?: number)?$/, (_, it) => `SKU-${10_000 + it.random.below(89_999)}`],
   [/\b(?:product|item|article|title)(?: name)?$/, (_, it) => it.pick(products)],
-  [/\b(?:description|comment|notes?|text|message|body|reason|remark|summary)$/, (_, it) => it.pick(sentences)],
-  [/\b(?:date|birthday)$|\bday$/, ({ words }, it) => isoOf(it.moment(words)).slice(0, 10)],
-  [momentNames, ({ words }, it) => isoOf(it.moment(words))],
+  [/\b(?:description|comment|notes?|text|message|body|reason|remark|summary)$/, (_, it) => it.pick(sampleSentences)],
+  [/\b(?:date|birthday)$|\bday$/, ({ words }, it) => isoOf(it.timestampMs(words)).slice(0, 10)],
+  [timestampNames, ({ words }, it) => isoOf(it.timestampMs(words))],
   [
     /\bname$|\b(?:customer|user|person|author|owner|contact|sender|recipient|driver|employee)$/,
     ({ first, last }) => `${first} ${last}`,
@@ -195,5 +195,5 @@ const numbers: readonly (readonly [names: RegExp, range: Range])[] = [
 ];
 
 function isoOf(ms: number): string {
-  return isoOfNanoseconds(BigInt(ms) * 1_000_000n) ?? '';
+  return formatEpochNanoseconds(BigInt(ms) * 1_000_000n) ?? '';
 }

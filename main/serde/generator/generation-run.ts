@@ -23,8 +23,8 @@ type GenerationHooks = {
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
   /** Throws if the cluster rejects the batch. */
-  readonly ask: (portion: GenerationBatch) => Promise<void>;
-  readonly onRefused: (portion: GenerationBatch, error: unknown) => void;
+  readonly ask: (batch: GenerationBatch) => Promise<void>;
+  readonly onRefused: (batch: GenerationBatch, error: unknown) => void;
   readonly onPortion: (tookMs: number) => void;
 };
 
@@ -44,24 +44,28 @@ export async function runGeneration(
 ): Promise<void> {
   const startedMs = hooks.nowMs();
   let nextMs = startedMs;
-  let answeredMs = startedMs;
-  let asked = from;
+  let lastResponseMs = startedMs;
+  let requested = from;
   const byTime = forMs === null ? Infinity : Math.round((perSecond * forMs) / 1000);
   const end = Math.min(byTime, total ?? Infinity);
-  while (hooks.isRunning() && asked < end) {
+  while (hooks.isRunning() && requested < end) {
     const nowMs = hooks.nowMs();
     // End on time: a slow cluster receives fewer messages instead of a longer run.
     if (forMs !== null && nowMs - startedMs > forMs + batchIntervalMs) return;
-    const count = Math.min(batchSizeMax, Math.max(1, Math.round((perSecond * batchIntervalMs) / 1000)), end - asked);
+    const count = Math.min(
+      batchSizeMax,
+      Math.max(1, Math.round((perSecond * batchIntervalMs) / 1000)),
+      end - requested,
+    );
     nextMs = Math.max(nextMs, nowMs - catchUpMsMax) + (count / perSecond) * 1000;
-    const portion = { from: asked, count, atLeastMs: Math.max(0, Math.min(2 * batchIntervalMs, nextMs - nowMs)) };
-    asked += count;
+    const batch = { from: requested, count, atLeastMs: Math.max(0, Math.min(2 * batchIntervalMs, nextMs - nowMs)) };
+    requested += count;
     try {
-      await hooks.ask(portion);
-      answeredMs = hooks.nowMs();
+      await hooks.ask(batch);
+      lastResponseMs = hooks.nowMs();
     } catch (error) {
-      hooks.onRefused(portion, error);
-      if (hooks.nowMs() - answeredMs > refusedForMsMax) return;
+      hooks.onRefused(batch, error);
+      if (hooks.nowMs() - lastResponseMs > refusedForMsMax) return;
       await hooks.pause(batchIntervalMs);
     }
     hooks.onPortion(hooks.nowMs() - startedMs);

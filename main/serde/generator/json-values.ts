@@ -3,7 +3,7 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';
-import { isoOfNanoseconds } from '../schemas/date-times.ts';
+import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import { singularizeName } from './avro-values.ts';
 import type { FieldValueGenerator } from './field-values.ts';
 import { matchesPattern, generateMatchingText } from './pattern-text.ts';
@@ -35,27 +35,27 @@ export class JsonValueGenerator {
   #value(schema: Json, name: string, depth: number): Json {
     const values = this.#values;
     this.#budget.spend(schema, depth);
-    const whole = this.#resolved(schema, depth);
-    if (whole.has('const')) return whole.get('const') ?? null;
+    const merged = this.#resolved(schema, depth);
+    if (merged.has('const')) return merged.get('const') ?? null;
     for (const keyword of this.#usesExamples ? ['enum', 'examples'] : ['enum']) {
-      const choices = whole.get(keyword);
+      const choices = merged.get(keyword);
       if (isArray(choices) && choices.length > 0) return values.pick(choices);
     }
-    switch (typeFor(whole, values)) {
+    switch (typeFor(merged, values)) {
       case 'object':
-        return this.#object(whole, depth);
+        return this.#object(merged, depth);
       case 'array':
-        return this.#array(whole, name, depth);
+        return this.#array(merged, name, depth);
       case 'integer':
-        return numberFor(whole, values, name, true);
+        return numberFor(merged, values, name, true);
       case 'number':
-        return numberFor(whole, values, name, false);
+        return numberFor(merged, values, name, false);
       case 'boolean':
-        return values.truth(name);
+        return values.boolean(name);
       case 'null':
         return null;
       default:
-        return this.#text(whole, name);
+        return this.#text(merged, name);
     }
   }
 
@@ -76,7 +76,7 @@ export class JsonValueGenerator {
     for (const choices of [schema.get('anyOf'), schema.get('oneOf')]) {
       if (isArray(choices) && choices.length > 0) parts.push(this.#alternative(choices, depth));
     }
-    return parts.reduce<JsonObject>((whole, part) => mergeSchemas(whole, this.#resolved(part, depth, seen)), schema);
+    return parts.reduce<JsonObject>((merged, part) => mergeSchemas(merged, this.#resolved(part, depth, seen)), schema);
   }
 
   #alternative(choices: readonly Json[], depth: number): Json {
@@ -106,23 +106,23 @@ export class JsonValueGenerator {
     const least = limitOf(schema, 'minProperties') ?? 0;
     const most = limitOf(schema, 'maxProperties') ?? Infinity;
     let optional = (this.#budget.isDeep(depth) ? least : most) - required.size;
-    const made = new Map<string, Json>();
+    const generated = new Map<string, Json>();
     for (const [name, each] of members) {
-      if (required.has(name) || optional-- > 0) made.set(name, this.#value(each, name, depth + 1));
+      if (required.has(name) || optional-- > 0) generated.set(name, this.#value(each, name, depth + 1));
     }
     for (const name of required) {
-      if (!made.has(name)) made.set(name, this.#value(undeclaredSchema(schema, name), name, depth + 1));
+      if (!generated.has(name)) generated.set(name, this.#value(undeclaredSchema(schema, name), name, depth + 1));
     }
     const isMap = isObject(schema.get('additionalProperties')) || schema.has('patternProperties');
     const extra = members.length === 0 && isMap && !this.#budget.prefersLeaves(depth) ? 1 : 0;
-    const wanted = Math.min(most, Math.max(least, made.size + extra));
-    for (let redraws = 0; made.size < wanted && redraws < redrawsMax;) {
-      const name = this.#propertyName(schema, redraws === 0 ? '' : String(made.size), depth);
+    const wanted = Math.min(most, Math.max(least, generated.size + extra));
+    for (let redraws = 0; generated.size < wanted && redraws < redrawsMax;) {
+      const name = this.#propertyName(schema, redraws === 0 ? '' : String(generated.size), depth);
       const each = undeclaredSchema(schema, name);
-      redraws = made.has(name) || each === false ? redraws + 1 : 0;
-      if (redraws === 0) made.set(name, this.#value(each, '', depth + 1));
+      redraws = generated.has(name) || each === false ? redraws + 1 : 0;
+      if (redraws === 0) generated.set(name, this.#value(each, '', depth + 1));
     }
-    return made;
+    return generated;
   }
 
   /** Generates a name for a property that the schema does not declare. */
@@ -142,20 +142,23 @@ export class JsonValueGenerator {
     const contained = contains === undefined ? 0 : (limitOf(schema, 'minContains') ?? 1);
     const least = Math.max(limitOf(schema, 'minItems') ?? 0, first.length + contained);
     const isShort = this.#budget.isDeep(depth) || first.length > 0;
-    const usual = isShort ? 0 : 1 + this.#values.random.below(3);
-    const wanted = Math.min(limitOf(schema, 'maxItems') ?? Infinity, Math.max(least, rest === false ? 0 : usual));
+    const typicalLength = isShort ? 0 : 1 + this.#values.random.below(3);
+    const wanted = Math.min(
+      limitOf(schema, 'maxItems') ?? Infinity,
+      Math.max(least, rest === false ? 0 : typicalLength),
+    );
     const containing: Json = new Map([['allOf', [rest, contains ?? true]]]);
     const seen = schema.get('uniqueItems') === true ? new Set<string>() : null;
-    const made: Json[] = [];
-    for (let redraws = 0; made.length < wanted && redraws < redrawsMax;) {
-      const each = first[made.length] ?? (made.length < first.length + contained ? containing : rest);
+    const generated: Json[] = [];
+    for (let redraws = 0; generated.length < wanted && redraws < redrawsMax;) {
+      const each = first[generated.length] ?? (generated.length < first.length + contained ? containing : rest);
       // Some field names, such as "email", always give the same value within a message. After repeated duplicates,
       // generate the item under a generic name instead.
       const item = this.#value(each, redraws < 2 ? singularizeName(name) : 'item number', depth + 1);
       redraws = seen !== null && seen.size === seen.add(printJson(item)).size ? redraws + 1 : 0;
-      if (redraws === 0) made.push(item);
+      if (redraws === 0) generated.push(item);
     }
-    return made;
+    return generated;
   }
 }
 
@@ -221,14 +224,14 @@ function textFor(schema: JsonObject, values: FieldValueGenerator, name: string):
 }
 
 function formatted(format: string, values: FieldValueGenerator, name: string): string | null {
-  const moment = (): string => isoOfNanoseconds(BigInt(values.moment(name)) * 1_000_000n) ?? '';
+  const isoTimestamp = (): string => formatEpochNanoseconds(BigInt(values.timestampMs(name)) * 1_000_000n) ?? '';
   switch (format) {
     case 'date-time':
-      return moment();
+      return isoTimestamp();
     case 'date':
-      return moment().slice(0, 10);
+      return isoTimestamp().slice(0, 10);
     case 'time':
-      return moment().slice(11);
+      return isoTimestamp().slice(11);
     case 'duration':
       return `PT${1 + values.random.below(59)}M`;
     case 'email':

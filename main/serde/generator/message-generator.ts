@@ -6,7 +6,7 @@ import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/
 import { addConfluentFraming } from '../schemas/framing.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
-import type { Random } from './field-values.ts';
+import type { RandomSource } from './field-values.ts';
 import { hotKeyCountBySkew, hotKeyTrafficShare, type KeySkew } from './key-skews.ts';
 import { fillTemplate } from './text-template.ts';
 import { createValueGenerator } from './value-generator.ts';
@@ -37,7 +37,7 @@ export type GeneratedMessage = { readonly key: Uint8Array | null; readonly value
 const samples = 20;
 
 type MakePart = (
-  random: Random,
+  random: RandomSource,
   key: string | null,
 ) => { readonly value: Json; readonly bytes: (value: Json) => Uint8Array };
 
@@ -47,7 +47,7 @@ type MakePart = (
  */
 export function createMessageGenerator(
   plan: MessagePlan,
-  randomOf: (...words: (string | number)[]) => Random,
+  randomOf: (...words: (string | number)[]) => RandomSource,
 ): (index: number) => GeneratedMessage {
   const { key, seed } = plan;
   const makeText = partMaker(plan.value);
@@ -62,27 +62,33 @@ export function createMessageGenerator(
   return (index) => {
     const random = randomOf(seed, 'message', index);
     const number = keyNumber(plan, random);
-    const randomOfKey = (): Random => randomOf(seed, 'key', number);
-    const madeKey = key.kind === 'number' ? plainKey(number) : (makeKey?.(randomOfKey(), null) ?? null);
-    const keyText = madeKey && textOf(madeKey.value);
-    const made = makeValue(random, keyText);
+    const randomOfKey = (): RandomSource => randomOf(seed, 'key', number);
+    const generatedKey = key.kind === 'number' ? plainKey(number) : (makeKey?.(randomOfKey(), null) ?? null);
+    const keyText = generatedKey && textOf(generatedKey.value);
+    const generated = makeValue(random, keyText);
     if (key.kind !== 'field') {
-      return { key: madeKey && madeKey.bytes(madeKey.value), value: made.bytes(made.value) };
+      return { key: generatedKey && generatedKey.bytes(generatedKey.value), value: generated.bytes(generated.value) };
     }
     // Derive the key field from the key number, so that it is identical in all messages with that key.
-    const own = memberOf(makeValue(randomOfKey(), null).value, key.field);
-    const value = own === undefined || !isObject(made.value) ? made.value : new Map([...made.value, [key.field, own]]);
-    return { key: own === undefined || own === null ? null : encodeUtf8(textOf(own)), value: made.bytes(value) };
+    const keyFieldValue = memberOf(makeValue(randomOfKey(), null).value, key.field);
+    const value =
+      keyFieldValue === undefined || !isObject(generated.value)
+        ? generated.value
+        : new Map([...generated.value, [key.field, keyFieldValue]]);
+    return {
+      key: keyFieldValue === undefined || keyFieldValue === null ? null : encodeUtf8(textOf(keyFieldValue)),
+      value: generated.bytes(value),
+    };
   };
 }
 
 /** Parses a template's output as JSON if possible, so that a field can be used as the key. */
-function withFields(made: ReturnType<MakePart>): ReturnType<MakePart> {
-  if (typeof made.value !== 'string') return made;
+function withFields(generated: ReturnType<MakePart>): ReturnType<MakePart> {
+  if (typeof generated.value !== 'string') return generated;
   try {
-    return { ...made, value: parseJson(made.value) };
+    return { ...generated, value: parseJson(generated.value) };
   } catch (error) {
-    if (error instanceof JsonProblem) return made;
+    if (error instanceof JsonProblem) return generated;
     throw error;
   }
 }
@@ -91,8 +97,8 @@ function withFields(made: ReturnType<MakePart>): ReturnType<MakePart> {
 function requireField(field: string, values: readonly Json[]): void {
   if (values.some((value) => memberOf(value, field) !== undefined)) return;
   const names = new Set(values.flatMap((value) => (isObject(value) ? [...value.keys()] : [])));
-  const there = names.size === 0 ? 'they have no fields' : `there are ${[...names].join(', ')}`;
-  throw new InvalidSchema(`the values have no field "${field}" for the key; ${there}`);
+  const availableFields = names.size === 0 ? 'they have no fields' : `there are ${[...names].join(', ')}`;
+  throw new InvalidSchema(`the values have no field "${field}" for the key; ${availableFields}`);
 }
 
 function partMaker(plan: KeyOrValuePlan, name = ''): MakePart {
@@ -103,10 +109,10 @@ function partMaker(plan: KeyOrValuePlan, name = ''): MakePart {
     });
   }
   const generate = createValueGenerator(plan.schema, plan.message, name);
-  const { write, places } = createMessageWriter(plan.schema).writing(plan.message);
+  const { write, messageIndexes } = createMessageWriter(plan.schema).writing(plan.message);
   const { id } = plan.schema;
   const bytes = (value: Json): Uint8Array =>
-    id === null ? write(value) : addConfluentFraming(id, places, write(value));
+    id === null ? write(value) : addConfluentFraming(id, messageIndexes, write(value));
   return (random) => ({ value: generate(random), bytes });
 }
 
@@ -114,7 +120,7 @@ function plainKey(number: number): ReturnType<MakePart> {
   return { value: `key-${number + 1}`, bytes: (value) => encodeUtf8(textOf(value)) };
 }
 
-function keyNumber({ keyCount, skew }: MessagePlan, random: Random): number {
+function keyNumber({ keyCount, skew }: MessagePlan, random: RandomSource): number {
   const hot = skew === 'even' ? 0 : Math.min(keyCount, hotKeyCountBySkew[skew]);
   return random.next() < (hot === 0 ? 0 : hotKeyTrafficShare) ? random.below(hot) : random.below(keyCount);
 }

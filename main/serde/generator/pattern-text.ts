@@ -1,7 +1,7 @@
 // Generates a string that matches a regular expression. Supports literals, classes, groups, alternatives and
 // quantifiers. Pure.
 
-import type { Random } from './field-values.ts';
+import type { RandomSource } from './field-values.ts';
 
 /** The maximum number of repetitions for `*` and `+`. */
 const repeatsMax = 5;
@@ -9,7 +9,7 @@ const repeatsMax = 5;
 const totalRepeatsMax = 100_000;
 
 /** Returns null if the pattern uses unsupported syntax, such as a lookahead, or the result does not match. */
-export function generateMatchingText(pattern: string, random: Random): string | null {
+export function generateMatchingText(pattern: string, random: RandomSource): string | null {
   try {
     const text = new PatternReader(pattern, random).text();
     return matchesPattern(pattern, text) ? text : null;
@@ -38,15 +38,15 @@ const classes: Readonly<Record<string, string>> = {
   S: letters,
 };
 
-type Make = () => string;
+type TextGenerator = () => string;
 
 class PatternReader {
   readonly #pattern: string;
-  readonly #random: Random;
+  readonly #random: RandomSource;
   #at = 0;
   #repeats = 0;
 
-  constructor(pattern: string, random: Random) {
+  constructor(pattern: string, random: RandomSource) {
     this.#pattern = pattern;
     this.#random = random;
   }
@@ -61,25 +61,25 @@ class PatternReader {
     throw new Error(`"${this.#pattern.slice(this.#at)}" is not supported`);
   }
 
-  #takes(sign: string): boolean {
-    if (!this.#pattern.startsWith(sign, this.#at)) return false;
-    this.#at += sign.length;
+  #takes(token: string): boolean {
+    if (!this.#pattern.startsWith(token, this.#at)) return false;
+    this.#at += token.length;
     return true;
   }
 
   #next(): string {
-    const sign = this.#pattern[this.#at++];
-    return sign ?? this.#fail();
+    const token = this.#pattern[this.#at++];
+    return token ?? this.#fail();
   }
 
-  #alternatives(): Make {
+  #alternatives(): TextGenerator {
     const choices = [this.#sequence()];
     while (this.#takes('|')) choices.push(this.#sequence());
     return () => choices[this.#random.below(choices.length)]?.() ?? '';
   }
 
-  #sequence(): Make {
-    const parts: Make[] = [];
+  #sequence(): TextGenerator {
+    const parts: TextGenerator[] = [];
     while (this.#at < this.#pattern.length && !'|)'.includes(this.#pattern[this.#at] ?? '')) {
       if (this.#takes('^') || this.#takes('$')) continue;
       parts.push(this.#repeated(this.#atom()));
@@ -87,7 +87,7 @@ class PatternReader {
     return () => parts.map((part) => part()).join('');
   }
 
-  #repeated(make: Make): Make {
+  #repeated(make: TextGenerator): TextGenerator {
     const counted = /^\{(\d+)(?:(,)(\d*))?\}/.exec(this.#pattern.slice(this.#at));
     let range: readonly [min: number, max: number] = [1, 1];
     if (this.#takes('?')) range = [0, 1];
@@ -110,7 +110,7 @@ class PatternReader {
     };
   }
 
-  #atom(): Make {
+  #atom(): TextGenerator {
     if (this.#takes('(')) {
       if (this.#takes('?') && !this.#takes(':')) this.#fail();
       const make = this.#alternatives();
@@ -123,8 +123,8 @@ class PatternReader {
 
   /** Reads one literal or escape and returns the characters that it can match. */
   #character(): string {
-    const sign = this.#next();
-    if (sign !== '\\') return sign;
+    const token = this.#next();
+    if (token !== '\\') return token;
     const escaped = this.#next();
     if (/[pPbBkux\d]/.test(escaped)) this.#fail();
     return classes[escaped] ?? { n: '\n', t: '\t', r: '\r' }[escaped] ?? escaped;

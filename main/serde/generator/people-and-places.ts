@@ -37,7 +37,7 @@ export const lastNames = [
   ...['Lopez', 'Martin', 'Mensah', 'Moreau', 'Novak', 'Okafor', 'Patel', 'Rossi', 'Silva', 'Tanaka', 'Weber', 'Yilmaz'],
 ] as const;
 
-export type Place = {
+export type SampleLocation = {
   readonly city: string;
   readonly country: string;
   readonly countryCode: string;
@@ -48,31 +48,31 @@ export type Place = {
   readonly longitude: number;
 };
 
-const place = (
+const location = (
   [city, country, countryCode]: readonly [string, string, string],
   [currency, timeZone, language]: readonly [string, string, string],
   [latitude, longitude]: readonly [number, number],
-): Place => ({ city, country, countryCode, currency, timeZone, language, latitude, longitude });
+): SampleLocation => ({ city, country, countryCode, currency, timeZone, language, latitude, longitude });
 
-export const places: readonly Place[] = [
-  place(['Berlin', 'Germany', 'DE'], ['EUR', 'Europe/Berlin', 'de'], [52.52, 13.41]),
-  place(['Hamburg', 'Germany', 'DE'], ['EUR', 'Europe/Berlin', 'de'], [53.55, 9.99]),
-  place(['Paris', 'France', 'FR'], ['EUR', 'Europe/Paris', 'fr'], [48.86, 2.35]),
-  place(['Lyon', 'France', 'FR'], ['EUR', 'Europe/Paris', 'fr'], [45.76, 4.84]),
-  place(['Madrid', 'Spain', 'ES'], ['EUR', 'Europe/Madrid', 'es'], [40.42, -3.7]),
-  place(['Lisbon', 'Portugal', 'PT'], ['EUR', 'Europe/Lisbon', 'pt'], [38.72, -9.14]),
-  place(['London', 'United Kingdom', 'GB'], ['GBP', 'Europe/London', 'en'], [51.51, -0.13]),
-  place(['Oslo', 'Norway', 'NO'], ['NOK', 'Europe/Oslo', 'no'], [59.91, 10.75]),
-  place(['Warsaw', 'Poland', 'PL'], ['PLN', 'Europe/Warsaw', 'pl'], [52.23, 21.01]),
-  place(['Istanbul', 'Türkiye', 'TR'], ['TRY', 'Europe/Istanbul', 'tr'], [41.01, 28.98]),
-  place(['New York', 'United States', 'US'], ['USD', 'America/New_York', 'en'], [40.71, -74.01]),
-  place(['Chicago', 'United States', 'US'], ['USD', 'America/Chicago', 'en'], [41.88, -87.63]),
-  place(['Toronto', 'Canada', 'CA'], ['CAD', 'America/Toronto', 'en'], [43.65, -79.38]),
-  place(['São Paulo', 'Brazil', 'BR'], ['BRL', 'America/Sao_Paulo', 'pt'], [-23.55, -46.63]),
-  place(['Accra', 'Ghana', 'GH'], ['GHS', 'Africa/Accra', 'en'], [5.56, -0.2]),
-  place(['Mumbai', 'India', 'IN'], ['INR', 'Asia/Kolkata', 'en'], [19.08, 72.88]),
-  place(['Tokyo', 'Japan', 'JP'], ['JPY', 'Asia/Tokyo', 'ja'], [35.68, 139.69]),
-  place(['Sydney', 'Australia', 'AU'], ['AUD', 'Australia/Sydney', 'en'], [-33.87, 151.21]),
+export const sampleLocations: readonly SampleLocation[] = [
+  location(['Berlin', 'Germany', 'DE'], ['EUR', 'Europe/Berlin', 'de'], [52.52, 13.41]),
+  location(['Hamburg', 'Germany', 'DE'], ['EUR', 'Europe/Berlin', 'de'], [53.55, 9.99]),
+  location(['Paris', 'France', 'FR'], ['EUR', 'Europe/Paris', 'fr'], [48.86, 2.35]),
+  location(['Lyon', 'France', 'FR'], ['EUR', 'Europe/Paris', 'fr'], [45.76, 4.84]),
+  location(['Madrid', 'Spain', 'ES'], ['EUR', 'Europe/Madrid', 'es'], [40.42, -3.7]),
+  location(['Lisbon', 'Portugal', 'PT'], ['EUR', 'Europe/Lisbon', 'pt'], [38.72, -9.14]),
+  location(['London', 'United Kingdom', 'GB'], ['GBP', 'Europe/London', 'en'], [51.51, -0.13]),
+  location(['Oslo', 'Norway', 'NO'], ['NOK', 'Europe/Oslo', 'no'], [59.91, 10.75]),
+  location(['Warsaw', 'Poland', 'PL'], ['PLN', 'Europe/Warsaw', 'pl'], [52.23, 21.01]),
+  location(['Istanbul', 'Türkiye', 'TR'], ['TRY', 'Europe/Istanbul', 'tr'], [41.01, 28.98]),
+  location(['New York', 'United States', 'US'], ['USD', 'America/New_York', 'en'], [40.71, -74.01]),
+  location(['Chicago', 'United States', 'US'], ['USD', 'America/Chicago', 'en'], [41.88, -87.63]),
+  location(['Toronto', 'Canada', 'CA'], ['CAD', 'America/Toronto', 'en'], [43.65, -79.38]),
+  location(['São Paulo', 'Brazil', 'BR'], ['BRL', 'America/Sao_Paulo', 'pt'], [-23.55, -46.63]),
+  location(['Accra', 'Ghana', 'GH'], ['GHS', 'Africa/Accra', 'en'], [5.56, -0.2]),
+  location(['Mumbai', 'India', 'IN'], ['INR', 'Asia/Kolkata', 'en'], [19.08, 72.88]),
+  location(['Tokyo', 'Japan', 'JP'], ['JPY', 'Asia/Tokyo', 'ja'], [35.68, 139.69]),
+  location(['Sydney', 'Australia', 'AU'], ['AUD', 'Australia/Sydney', 'en'], [-33.87, 151.21]),
 ];
 
 export const streets = [
@@ -104,7 +104,7 @@ export const products = [
   ],
   ...['Tea kettle', 'Garden chair', 'Bicycle light', 'Rain jacket'],
 ] as const;
-export const sentences = [
+export const sampleSentences = [
   ...[
     'Please deliver after six.',
     'Left with the neighbour.',
@@ -113,7 +113,7 @@ export const sentences = [
   ],
   ...['Second attempt.', 'All parts arrived.', 'Checked and approved.', 'Waiting for an answer.'],
 ] as const;
-export const plainWords = [
+export const sampleWords = [
   ...[
     'amber',
     'birch',

@@ -2,7 +2,7 @@
 
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { hexText } from '../schemas/byte-reader.ts';
-import { isoOfNanoseconds } from '../schemas/date-times.ts';
+import { formatEpochNanoseconds } from '../schemas/date-times.ts';
 import { connectTypeOfMessage, type ConnectType } from '../schemas/protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
 import { scalarOfWrapperType } from '../schemas/protobuf/proto-reader.ts';
@@ -27,12 +27,12 @@ export function generateProtoValue(
   for (const name of new Set(fields.flatMap(({ oneof }) => oneof ?? []))) {
     oneofs.set(name, values.pick(fields.filter(({ oneof }) => oneof === name)));
   }
-  const isThere = (field: MessageField): boolean =>
+  const isPresent = (field: MessageField): boolean =>
     field.isRequired ||
     ((field.oneof === null || oneofs.get(field.oneof) === field) &&
       (!budget.isDeep(depth) || field.type.kind !== 'message') &&
       !(field.type.kind === 'message' && field.type.fullName === 'google.protobuf.Any'));
-  return new Map(fields.filter(isThere).map((field) => [field.name, fieldValue(field, values, budget, depth + 1)]));
+  return new Map(fields.filter(isPresent).map((field) => [field.name, fieldValue(field, values, budget, depth + 1)]));
 }
 
 function fieldValue(field: MessageField, values: FieldValueGenerator, budget: SizeBudget, depth: number): Json {
@@ -67,7 +67,7 @@ function scalarValue(type: ScalarName, values: FieldValueGenerator, name: string
     case 'bytes':
       return hexText(values.random.bytes(8));
     case 'bool':
-      return values.truth(name);
+      return values.boolean(name);
     case 'float':
     case 'double':
       return new JsonNumber(values.number(name, { isWhole: false, min: -Infinity, max: Infinity }));
@@ -81,7 +81,8 @@ function scalarValue(type: ScalarName, values: FieldValueGenerator, name: string
 
 function connectValue({ kind }: ConnectType, values: FieldValueGenerator, name: string): Json {
   if (kind === 'decimal') return values.number(name, { isWhole: false, min: 0, max: Infinity });
-  const [date = '', time = ''] = isoOfNanoseconds(BigInt(values.moment(name)) * 1_000_000n, true)?.split('T') ?? [];
+  const [date = '', time = ''] =
+    formatEpochNanoseconds(BigInt(values.timestampMs(name)) * 1_000_000n, true)?.split('T') ?? [];
   return kind === 'date' ? date : time;
 }
 
@@ -91,7 +92,7 @@ function wellKnownValue(fullName: string, values: FieldValueGenerator, name: str
   if (wrapped !== null) return scalarValue(wrapped, values, name);
   switch (fullName) {
     case 'google.protobuf.Timestamp':
-      return isoOfNanoseconds(BigInt(values.moment(name)) * 1_000_000n);
+      return formatEpochNanoseconds(BigInt(values.timestampMs(name)) * 1_000_000n);
     case 'google.protobuf.Duration':
       return `${values.random.below(3600)}s`;
     case 'google.protobuf.FieldMask':

@@ -2,7 +2,7 @@
 // that name. In addition, {{1..100}} is a number in that range, {{a|b|c}} is one of the choices, and {{key}} is the
 // message key. Pure.
 
-import { FieldValueGenerator, type Random } from './field-values.ts';
+import { FieldValueGenerator, type RandomSource } from './field-values.ts';
 
 export const templateExample = `{
   "id": "{{uuid}}",
@@ -14,12 +14,12 @@ export const templateExample = `{
   "createdAt": "{{created at}}"
 }`;
 
-const placePattern = /\{\{\s*(.*?)\s*\}\}/g;
+const placeholderPattern = /\{\{\s*(.*?)\s*\}\}/g;
 
 /** Fills in a template's placeholders. `key` replaces {{key}}, and is null for a message without a key. */
-export function fillTemplate(template: string, random: Random, key: string | null): string {
+export function fillTemplate(template: string, random: RandomSource, key: string | null): string {
   const values = new FieldValueGenerator(random);
-  return template.replace(placePattern, (_place, inside: string) => {
+  return template.replace(placeholderPattern, (_place, inside: string) => {
     if (inside === 'key') return key ?? '';
     const [, from, to] = /^(-?\d+)\.\.(-?\d+)$/.exec(inside) ?? [];
     if (from !== undefined && to !== undefined) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
-import { randomAvro } from '../schemas/avro/avro.test-data.ts';
+import { randomAvroSchemaAndValue } from '../schemas/avro/avro.test-data.ts';
 import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
-import { randomProto } from '../schemas/protobuf/proto.test-data.ts';
+import { randomProtoSchemaAndValue } from '../schemas/protobuf/proto.test-data.ts';
 import { fillTemplate, templateExample } from './text-template.ts';
 import { generateMatchingText } from './pattern-text.ts';
 import { createValueGenerator } from './value-generator.ts';
@@ -17,9 +17,9 @@ function generated(schema: WriterSchema, seed: number): string {
 
 test('generates valid values for random Avro and Protobuf schemas', () => {
   for (let seed = 1; seed <= 200; seed++) {
-    const avro = randomAvro(seededRandom('avro', seed));
+    const avro = randomAvroSchemaAndValue(seededRandom('avro', seed));
     expect(() => generated({ kind: 'AVRO', text: JSON.stringify(avro.schema) }, seed), `avro ${seed}`).not.toThrow();
-    const proto = randomProto(seededRandom('protobuf', seed));
+    const proto = randomProtoSchemaAndValue(seededRandom('protobuf', seed));
     expect(() => generated({ kind: 'PROTOBUF', text: proto.text }, seed), `protobuf ${seed}`).not.toThrow();
   }
 });

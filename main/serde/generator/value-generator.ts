@@ -9,12 +9,12 @@ import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { parseProtoMessageTypes, type WriterSchema } from '../schemas/message-writer.ts';
 import { ValueProblem } from '../schemas/value-problem.ts';
 import { generateAvroValue } from './avro-values.ts';
-import { FieldValueGenerator, type Random } from './field-values.ts';
+import { FieldValueGenerator, type RandomSource } from './field-values.ts';
 import { JsonValueGenerator } from './json-values.ts';
 import { generateProtoValue } from './proto-values.ts';
 import { generateWithinBudget } from './size-budget.ts';
 
-export type GenerateValue = (random: Random) => Json;
+export type GenerateValue = (random: RandomSource) => Json;
 
 /** Candidates for a JSON Schema can violate combinations of keywords, so generation is retried. */
 const attemptsMax = 30;
@@ -45,7 +45,7 @@ export function createValueGenerator(schema: WriterSchema, message: string | nul
     case 'JSON': {
       const root = parseJsonSchemaDocument(text);
       const check = createJsonSchemaValidator(text);
-      const candidate = (random: Random, attempt: number): Json =>
+      const candidate = (random: RandomSource, attempt: number): Json =>
         generateWithinBudget(
           (budget) =>
             new JsonValueGenerator(root, new FieldValueGenerator(random), budget, attempt < withoutExamplesFrom).value(

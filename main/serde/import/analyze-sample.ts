@@ -2,25 +2,25 @@
 // The user's choices override the guesses. Pure.
 
 import {
-  formatOfKind,
+  buildImportFormat,
   detectFormat,
   detectLayout,
   createRowReader,
-  type FormatKind,
+  type ImportFormatKind,
   type ImportFormat,
 } from './import-format.ts';
 import {
   mappableColumns,
   guessDateOrder,
-  guessMapping,
+  guessColumnMapping,
   type ColumnMapping,
-  type RecordPlan,
+  type RowToRecordOptions,
 } from './import-records.ts';
 import { parseImportTime, type DateOrder } from './import-times.ts';
-import type { Row } from './rows.ts';
+import type { ImportRow } from './rows.ts';
 
 export type ImportChoices = {
-  readonly kind?: FormatKind;
+  readonly kind?: ImportFormatKind;
   readonly head?: boolean;
   readonly dateOrder?: DateOrder;
   readonly mapping?: Partial<ColumnMapping>;
@@ -29,7 +29,7 @@ export type ImportChoices = {
 /** `head` asks whether the first line is a header. `dates` asks whether the day or the month comes first. */
 export type ImportQuestion = 'head' | 'dates';
 
-export type FileAnalysis = RecordPlan & {
+export type FileAnalysis = RowToRecordOptions & {
   readonly columns: readonly string[];
   /** Questions that the user must answer before the import starts. */
   readonly questions: readonly ImportQuestion[];
@@ -61,12 +61,12 @@ export function analyzeSample(
     known ??
     (choices.kind === undefined
       ? detectFormat(sample, isWhole, fileName)
-      : formatOfKind(choices.kind, sample, isWhole));
+      : buildImportFormat(choices.kind, sample, isWhole));
   const form: ImportFormat =
     guessed.kind === 'table' && choices.head !== undefined ? { ...guessed, head: choices.head } : guessed;
   const layout = detectLayout(form, sample);
   const rows = sampleRows(form, layout, sample, isWhole);
-  const mapping = { ...guessMapping(rows, form, layout), ...choices.mapping };
+  const mapping = { ...guessColumnMapping(rows, form, layout), ...choices.mapping };
   const dateOrder = choices.dateOrder ?? guessDateOrder(rows, mapping.timestamp);
   const plan = { form, layout, mapping, dateOrder };
   const chosen = Object.values(mapping).filter((column) => column !== null);
@@ -84,15 +84,15 @@ export function analyzeSample(
 
 function sampleRows(
   form: ImportFormat,
-  layout: RecordPlan['layout'],
+  layout: RowToRecordOptions['layout'],
   sample: string,
   isWhole: boolean,
-): readonly Row[] {
+): readonly ImportRow[] {
   const rows = createRowReader(form, layout).take(sample, isWhole);
   return rows.slice(0, sampleRowsMax);
 }
 
-function unclearDateOf(rows: readonly Row[], { mapping }: RecordPlan): string | null {
+function unclearDateOf(rows: readonly ImportRow[], { mapping }: RowToRecordOptions): string | null {
   if (mapping.timestamp === null) return null;
   for (const { cells } of rows) {
     const text = (cells.get(mapping.timestamp) ?? '').replace(/^"(.*)"$/, '$1');

@@ -8,9 +8,9 @@ import { createAvroSequenceReader } from '../schemas/avro/avro-reader.ts';
 import { type AvroType, resolveType } from '../schemas/avro/avro-types.ts';
 import { logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
-import { bytesOfHexText } from '../schemas/byte-text.ts';
+import { parseHexText } from '../schemas/byte-text.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
-import { jsonOfValue, type Members } from '../schemas/value-json.ts';
+import { printDecodedValue, type DecodedObject } from '../schemas/value-json.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { inflate } from './inflate.ts';
 import { UnreadableFile } from './unreadable-file.ts';
@@ -42,15 +42,15 @@ const codecs = new Map<string, Codec>([
 ]);
 
 /** Yields UTF-8 text with one line per record. Throws UnreadableFile. */
-export async function* avroAsJsonLines(input: ByteQueue): AsyncGenerator<Uint8Array> {
-  let place = 'its header';
+export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<Uint8Array> {
+  let location = 'its header';
   try {
     const { type, decompress, sync } = await readHeader(input);
     const read = createAvroSequenceReader(type);
     const bytesFields = bytesFieldsOf(type);
     let [text, record] = ['', 0];
     while (!(await input.isAtEnd())) {
-      place = `the block after record ${record}`;
+      location = `the block after record ${record}`;
       const prefix = new ByteReader(await input.peek(2 * longBytesMax));
       const [count, size] = [Number(prefix.long('a record count')), Number(prefix.long('a block size'))];
       if (count < 0 || count > blockRecordsMax || size < 0)
@@ -59,12 +59,12 @@ export async function* avroAsJsonLines(input: ByteQueue): AsyncGenerator<Uint8Ar
       await input.read(prefix.at);
       const block = await input.read(size);
       const marker = await input.read(syncBytes);
-      if (marker.length < syncBytes) throw new UnreadableFile(damaged(`it ends inside ${place}`));
-      if (encodeHex(marker) !== sync) throw new UnreadableFile(damaged(`${place} has no sync marker`));
+      if (marker.length < syncBytes) throw new UnreadableFile(damaged(`it ends inside ${location}`));
+      if (encodeHex(marker) !== sync) throw new UnreadableFile(damaged(`${location} has no sync marker`));
       const reader = new ByteReader(await decompress(block));
       for (let index = 0; index < count; index++) {
-        place = `record ${++record}`;
-        text += `${jsonOfValue(withBase64(read(reader), bytesFields))}\n`;
+        location = `record ${++record}`;
+        text += `${printDecodedValue(withBase64(read(reader), bytesFields))}\n`;
         if (text.length < chunkCharacters) continue;
         yield encodeUtf8(text);
         text = '';
@@ -73,7 +73,7 @@ export async function* avroAsJsonLines(input: ByteQueue): AsyncGenerator<Uint8Ar
     }
     yield encodeUtf8(text);
   } catch (cause) {
-    if (cause instanceof SchemaProblem) throw new UnreadableFile(damaged(`${place}, ${cause.message}`), { cause });
+    if (cause instanceof SchemaProblem) throw new UnreadableFile(damaged(`${location}, ${cause.message}`), { cause });
     if (!(cause instanceof InvalidSchema)) throw cause;
     throw new UnreadableFile(`The schema of this Avro file cannot be used: ${cause.message}`, { cause });
   }
@@ -120,9 +120,9 @@ function bytesFieldsOf(type: AvroType): readonly string[] {
  */
 function withBase64(value: unknown, fields: readonly string[]): unknown {
   for (const name of fields) {
-    const members = value as Members;
+    const members = value as DecodedObject;
     const hex = members.get(name);
-    const bytes = typeof hex === 'string' ? bytesOfHexText(hex) : null;
+    const bytes = typeof hex === 'string' ? parseHexText(hex) : null;
     if (bytes !== null) members.set(name, { base64: encodeBase64(bytes) });
   }
   return value;

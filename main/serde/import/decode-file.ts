@@ -2,7 +2,7 @@
 // otherwise.
 
 import { detectUtf16 } from '../file-text.ts';
-import { openContents, type FileContainerFlags } from './file-contents.ts';
+import { openFileContents, type FileContainerFlags } from './file-contents.ts';
 
 /** `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as U+FFFD. */
 export const fileEncodings = {
@@ -37,7 +37,7 @@ const pieceBytes = 1024 * 1024;
 
 /** Throws UnreadableFile if the file is neither text nor a supported container of records. */
 export async function sniffFile(source: Blob): Promise<{ packaging: FileContainerFlags; encoding: FileEncoding }> {
-  const { packaging, bytes } = await openContents(source);
+  const { packaging, bytes } = await openFileContents(source);
   return { packaging, encoding: detectUtf16(await bytes.peek(4096)) ?? 'utf-8' };
 }
 
@@ -49,8 +49,8 @@ export async function* decodeFile(
 ): AsyncGenerator<TextChunk> {
   const isStrict = encoding === 'utf-8';
   const decoder = new TextDecoder(encoding === 'utf-8-damaged' ? 'utf-8' : encoding, { fatal: isStrict });
-  let hasOtherLetters = false;
-  const contents = await openContents(source);
+  let hasNonAscii = false;
+  const contents = await openFileContents(source);
   for (let isLast = false; !isLast;) {
     const bytes = await contents.bytes.read(bytesAtOnce);
     isLast = await contents.bytes.isAtEnd();
@@ -62,9 +62,9 @@ export async function* decodeFile(
       // Non-ASCII text in a single-byte encoding is rarely valid UTF-8 by chance. Any valid multi-byte character
       // therefore indicates damaged UTF-8.
       const before = new TextDecoder('utf-8').decode(bytes).replaceAll('\ufffd', '');
-      throw new EncodingError(hasOtherLetters || /[^\0-\u007f]/.test(before) ? 'utf-8-damaged' : 'windows-1252');
+      throw new EncodingError(hasNonAscii || /[^\0-\u007f]/.test(before) ? 'utf-8-damaged' : 'windows-1252');
     }
-    hasOtherLetters ||= /[^\0-\u007f]/.test(text);
+    hasNonAscii ||= /[^\0-\u007f]/.test(text);
     yield { text, readBytes: contents.readBytes(), isLast };
   }
 }

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { avroFile, avroValues } from './avro-container.test-kit.ts';
-import { openContents } from './file-contents.ts';
+import { openFileContents } from './file-contents.ts';
 import { fixtureSource, scanToEnd, importedRecords, importedTextRecords } from './import.test-kit.ts';
 import type { ImportSource } from './read-file.ts';
 
@@ -91,7 +91,7 @@ test('imports text that begins like a binary format or has a stray control chara
 test('limits the decompressed size of a file, a line and an Avro block', async () => {
   const members = (count: number): Buffer =>
     Buffer.concat(Array<Buffer>(count).fill(gzipSync(Buffer.alloc(megabyte, 'x'))));
-  const { bytes } = await openContents(sourceOf(members(300)).blob);
+  const { bytes } = await openFileContents(sourceOf(members(300)).blob);
   const drain = async (): Promise<void> => {
     while (!(await bytes.isAtEnd())) await bytes.read(16_384);
   };

@@ -1,10 +1,10 @@
 // Opens an import file as a stream of text bytes. It decompresses gzip, converts an Avro container file to JSON Lines,
 // and rejects other binary formats. Formats are recognized by their content, not by the file name.
 
-import { avroAsJsonLines, avroMagic } from './avro-container.ts';
+import { convertAvroToJsonLines, avroMagic } from './avro-container.ts';
 import { ByteQueue } from './byte-queue.ts';
 import { inflate } from './inflate.ts';
-import { rejectBinary, signatureBytes, startsWith, UnreadableFile } from './unreadable-file.ts';
+import { rejectBinaryFile, signatureBytes, startsWith, UnreadableFile } from './unreadable-file.ts';
 
 export type FileContainerFlags = { readonly isGzip: boolean; readonly isAvro: boolean };
 
@@ -26,7 +26,7 @@ const damagedGzip =
   'This gzip file is damaged, incomplete, or made of several gzip files. Decompress it first and import the result.';
 
 /** Opens a file as a stream of text bytes. Both this function and reading from the stream can throw UnreadableFile. */
-export async function openContents(blob: Blob): Promise<FileContents> {
+export async function openFileContents(blob: Blob): Promise<FileContents> {
   let readBytes = 0;
   async function* slices(): AsyncGenerator<Uint8Array> {
     while (readBytes < blob.size) {
@@ -40,8 +40,8 @@ export async function openContents(blob: Blob): Promise<FileContents> {
   const isGzip = startsWith(await bytes.peek(gzipMagic.length), gzipMagic);
   if (isGzip) bytes = new ByteQueue(limited(inflate(bytes, 'gzip', damagedGzip), bytesMax));
   const isAvro = startsWith(await bytes.peek(avroMagic.length), avroMagic);
-  if (isAvro) bytes = new ByteQueue(limited(avroAsJsonLines(bytes), bytesMax));
-  else rejectBinary(await bytes.peek(signatureBytes));
+  if (isAvro) bytes = new ByteQueue(limited(convertAvroToJsonLines(bytes), bytesMax));
+  else rejectBinaryFile(await bytes.peek(signatureBytes));
   return { packaging: { isGzip, isAvro }, bytes, readBytes: () => readBytes };
 }
 

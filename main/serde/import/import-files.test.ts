@@ -12,7 +12,7 @@ import {
   importedTextRecords,
   type ImportedTextRecord,
 } from './import.test-kit.ts';
-import { TableReader } from './table-rows.ts';
+import { TableLineReader } from './table-rows.ts';
 
 const at = '2026-01-01T00:00:00.000Z';
 const exported: ImportedTextRecord[] = [
@@ -277,7 +277,7 @@ test('imports rpk fields that are absent from the first records', async () => {
 
 test('parses a single-column table with embedded quotes in linear time', () => {
   const text = 'he said "hi" to me all day long\n'.repeat(200_000);
-  expect(new TableReader(',', '\n').take(text, true)).toHaveLength(200_000);
+  expect(new TableLineReader(',', '\n').take(text, true)).toHaveLength(200_000);
 });
 
 test('uses the whole object as the value when it has non-record fields', async () => {

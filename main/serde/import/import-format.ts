@@ -2,9 +2,15 @@
 // The first line is treated as a header only if there is evidence for it. If it is ambiguous, the user is asked. Pure.
 
 import { isExportHeader } from '../records/record-text.ts';
-import { JsonReader, jsonRow, startsWithComment } from './json-rows.ts';
-import { lineEndOf, LineReader, noCells, type LineEnd, type Row, type RowReader } from './rows.ts';
-import { columnNames, TableReader, TableRows, type TableLine, type TableShape } from './table-rows.ts';
+import { JsonRowReader, jsonToRow, startsWithComment } from './json-rows.ts';
+import { detectLineEnd, LineReader, noCells, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
+import {
+  normalizeColumnNames,
+  TableLineReader,
+  TableRowReader,
+  type TableLine,
+  type TableShape,
+} from './table-rows.ts';
 
 export type ImportFormat =
   /** `byLine` means one value per line, so that an invalid value does not affect the others. */
@@ -14,7 +20,7 @@ export type ImportFormat =
   /** Output of kcat and kafka-console-consumer: the key, a separator, and then the value up to the end of the line. */
   | { readonly kind: 'keyed'; readonly separator: string }
   | { readonly kind: 'lines' };
-export type FormatKind = ImportFormat['kind'];
+export type ImportFormatKind = ImportFormat['kind'];
 
 export type FileLayout = {
   readonly lineEnd: LineEnd;
@@ -82,7 +88,7 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
 }
 
 /** Builds the format for a kind that the user chose instead of the detected one. */
-export function formatOfKind(kind: FormatKind, beginning: string, isWhole: boolean): ImportFormat {
+export function buildImportFormat(kind: ImportFormatKind, beginning: string, isWhole: boolean): ImportFormat {
   const separator = separatorLine.exec(beginning)?.[1] ?? separatorOf(beginning) ?? ',';
   switch (kind) {
     case 'json':
@@ -97,10 +103,10 @@ export function formatOfKind(kind: FormatKind, beginning: string, isWhole: boole
 }
 
 export function detectLayout(form: ImportFormat, beginning: string): FileLayout {
-  const lineEnd = lineEndOf(beginning);
+  const lineEnd = detectLineEnd(beginning);
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
-  const columns = columnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
+  const columns = normalizeColumnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
   // Ignore lines that contain quotes, because the CSV parser has already dropped the space before a quoted cell.
   const following = lines.flatMap(({ cells, text }) => (text.includes('"') ? [] : cells.slice(1)));
   const table = {
@@ -116,28 +122,28 @@ export function detectLayout(form: ImportFormat, beginning: string): FileLayout 
 export function createRowReader(form: ImportFormat, layout: FileLayout): RowReader {
   switch (form.kind) {
     case 'json':
-      return form.byLine ? new LineReader(layout.lineEnd, jsonRow) : new JsonReader();
+      return form.byLine ? new LineReader(layout.lineEnd, jsonToRow) : new JsonRowReader();
     case 'lines':
       return new LineReader(layout.lineEnd, (line, text) => ({ line, text, cells: noCells, problem: null }));
     case 'keyed':
       return new LineReader(layout.lineEnd, (line, text) => keyedRow(line, text, form.separator));
     case 'table':
-      return new TableRows(form.separator, layout.lineEnd, layout.table);
+      return new TableRowReader(form.separator, layout.lineEnd, layout.table);
   }
 }
 
 const linesOf = (text: string): readonly string[] => text.split(/\r\n|\r|\n/).filter((line) => /\S/.test(line));
 
 function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[]): ImportFormat | null {
-  const good = lines.filter((line) => /^\s*\{/.test(line) && jsonRow(0, line).problem === null).length;
-  if (good * 2 > lines.length) return { kind: 'json', byLine: true };
+  const valid = lines.filter((line) => /^\s*\{/.test(line) && jsonToRow(0, line).problem === null).length;
+  if (valid * 2 > lines.length) return { kind: 'json', byLine: true };
   const opening = lines.slice(0, 20).filter((line) => !startsWithComment(line.trimStart()));
   if (!/^\s*[{[]/.test(opening[0] ?? '')) return null;
   // A JSON key, a tab and a value are one record, not two values.
   if (lines.every((line) => /^\{.*\}\t\S/.test(line))) return null;
   // The first object may be invalid, for example because of a NaN.
   if (/^\s*(?:\[\s*)?\{\s*"/.test(opening.join('\n'))) return { kind: 'json', byLine: false };
-  const [value] = new JsonReader().take(beginning, isWhole);
+  const [value] = new JsonRowReader().take(beginning, isWhole);
   // If the first value extends past the sample, decide by its opening characters.
   const isJson =
     value === undefined ? !isWhole && /^\s*(?:\{\s*["}]|\[\s*[[{"\]])/.test(beginning) : value.problem === null;
@@ -150,10 +156,10 @@ const stamped = /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimes
 function hasJsonBehind(line: string, separator: string): boolean {
   const at = line.indexOf(separator);
   const rest = line.slice(at + 1);
-  return at >= 0 && /^[{[].*[}\]]$/.test(rest) && jsonRow(0, rest).problem === null;
+  return at >= 0 && /^[{[].*[}\]]$/.test(rest) && jsonToRow(0, rest).problem === null;
 }
 
-function keyedRow(line: number, text: string, separator: string): Row {
+function keyedRow(line: number, text: string, separator: string): ImportRow {
   const cells = new Map<string, string | null>();
   let rest = text;
   let isStamped = false;
@@ -184,11 +190,11 @@ const titlesMax = 10;
 /** Parses the sample as a table, dropping the `sep=` line, title lines and empty trailing columns. */
 function tableOf(beginning: string, separator: string): Sample {
   const text = beginning.replace(separatorLine, '');
-  const all = new TableReader(separator, lineEndOf(beginning)).take(text, true);
+  const all = new TableLineReader(separator, detectLineEnd(beginning)).take(text, true);
   const filled = all.map(({ cells }) => cells.filter((cell) => cell !== null).length);
-  const usual = middleOf(filled);
+  const typicalWidth = middleOf(filled);
   const first = filled.findIndex((count) => count > 1);
-  const titles = usual > 1 && first > 0 && first <= titlesMax ? first : 0;
+  const titles = typicalWidth > 1 && first > 0 && first <= titlesMax ? first : 0;
   const lines = all.slice(titles);
   const width = Math.max(
     ...lines.slice(0, 1000).map(({ cells }) => cells.findLastIndex((cell) => cell !== null) + 1),
@@ -206,19 +212,19 @@ const middleOf = (counts: readonly number[]): number =>
  */
 function separatorOf(beginning: string, isTable = false): string | null {
   const found = separators.flatMap((separator) => {
-    const good = tableOf(beginning, separator).lines.filter(({ problem }) => problem === null);
-    const counts = good.map(({ cells }) => cells.length);
-    const usual = middleOf(counts);
-    const alike = counts.filter((count) => count === usual).length;
+    const valid = tableOf(beginning, separator).lines.filter(({ problem }) => problem === null);
+    const counts = valid.map(({ cells }) => cells.length);
+    const typicalWidth = middleOf(counts);
+    const matchingLines = counts.filter((count) => count === typicalWidth).length;
     // A header made up mostly of record field names is strong evidence of a table.
-    const head = good[0]?.cells ?? [];
+    const head = valid[0]?.cells ?? [];
     const isHeaded = head.filter((cell) => cell !== null && isRecordFieldName(cell)).length * 2 > head.length;
     const isSure = isHeaded || isTable;
-    return usual > 1 && good.length > (isSure ? 0 : 1) && alike >= good.length * (isSure ? 0.5 : 0.9)
-      ? [{ separator, usual }]
+    return typicalWidth > 1 && valid.length > (isSure ? 0 : 1) && matchingLines >= valid.length * (isSure ? 0.5 : 0.9)
+      ? [{ separator, typicalWidth }]
       : [];
   });
-  return found.toSorted((a, b) => b.usual - a.usual)[0]?.separator ?? null;
+  return found.toSorted((a, b) => b.typicalWidth - a.typicalWidth)[0]?.separator ?? null;
 }
 
 const isData = (cell: string): boolean =>
@@ -253,9 +259,9 @@ function headOf(beginning: string, separator: string): boolean | null {
   if (texts.some(isData)) return mayNameColumns(names, others) ? null : false;
   if (texts.length < names.length || new Set(texts).size < texts.length) return null;
   if (names.length > 1 && texts.some(isRecordFieldName)) return true;
-  const tells = names.some((_, index) => {
+  const isHeaderEvident = names.some((_, index) => {
     const cells = others.flatMap(({ cells: each }) => each[index] ?? []);
     return cells.length > 0 && cells.every(isData);
   });
-  return tells ? true : null;
+  return isHeaderEvident ? true : null;
 }

@@ -6,8 +6,8 @@ import { findSchemaHeader, type RecordPart, schemaReferenceOf } from '../decoder
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import { EncodingError } from './decode-file.ts';
-import { decodedJsonOf, toRecord, type DecodedJson, type ImportRecord } from './import-records.ts';
-import { inspectFile, readRows, type FileChoices, type InspectedFile, type ImportSource } from './read-file.ts';
+import { extractDecodedJson, rowToRecord, type DecodedJson, type ImportRecord } from './import-records.ts';
+import { inspectFile, readRows, type FileImportChoices, type InspectedFile, type ImportSource } from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
 export type PreviewRecord = {
@@ -48,7 +48,7 @@ const shownProblems = 500;
 const shownCharacters = 300;
 
 /** Scans the file and yields the results so far after each chunk. The last result is complete. */
-export async function* scanFile(source: ImportSource, choices: FileChoices): AsyncGenerator<ScanResult> {
+export async function* scanFile(source: ImportSource, choices: FileImportChoices): AsyncGenerator<ScanResult> {
   let view = await inspectFile(source, choices);
   for (;;) {
     try {
@@ -72,7 +72,7 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
       // Past the preview, a part's bytes are needed only until the first unframed one is found.
-      const record = isFirst ? toRecord(row, view) : toRecord(row, view, unframed);
+      const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;
         if (isFirst || leftOut <= shownProblems) {
@@ -139,7 +139,7 @@ export type ImportBatch = {
 
 export type BatchLimits = { readonly records: number; readonly bytes: number };
 
-export type BatchPlan = {
+export type ImportBatchOptions = {
   /** Index of the first row to send. Earlier rows were already written. */
   readonly begin: number;
   readonly limits: BatchLimits;
@@ -151,13 +151,13 @@ export type BatchPlan = {
 export async function* readBatches(
   source: ImportSource,
   view: InspectedFile,
-  { begin, limits, partitionCount }: BatchPlan,
+  { begin, limits, partitionCount }: ImportBatchOptions,
 ): AsyncGenerator<ImportBatch> {
   const packer = new RecordPacker();
   const indexes = new Float64Array(limits.records);
   const lines = new Float64Array(limits.records);
   const framed = new Map<number, DecodedJson>();
-  const portion = (): ImportBatch => {
+  const takeBatch = (): ImportBatch => {
     const { count } = packer;
     const records = encodeBase64(packer.take());
     const batch = { records, indexes: indexes.slice(0, count), lines: lines.slice(0, count), framed: new Map(framed) };
@@ -169,17 +169,17 @@ export async function* readBatches(
     for (const row of rows) {
       index += 1;
       if (index < begin) continue;
-      const record = toRecord(row, view);
+      const record = rowToRecord(row, view);
       if (record.problem !== null) continue;
       const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
       const isFull = packer.count >= limits.records || packer.sizeInBytes + bytes > limits.bytes;
-      if (packer.count > 0 && isFull) yield portion();
+      if (packer.count > 0 && isFull) yield takeBatch();
       const isFree = record.key === null && record.partition === null && partitionCount > 0;
       indexes[packer.count] = index;
       lines[packer.count] = record.line;
-      if (isFramed(record, 'key') || isFramed(record, 'value')) framed.set(packer.count, decodedJsonOf(row, view));
+      if (isFramed(record, 'key') || isFramed(record, 'value')) framed.set(packer.count, extractDecodedJson(row, view));
       packer.add(isFree ? { ...record, partition: keyless++ % partitionCount } : record);
     }
   }
-  if (packer.count > 0) yield portion();
+  if (packer.count > 0) yield takeBatch();
 }

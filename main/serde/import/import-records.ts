@@ -4,11 +4,11 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
 import {
-  decodedOfJson,
-  bytesOfCell,
-  bytesOfJson,
-  bytesOfLegacyCell,
-  headersOfJson,
+  extractDecodedMember,
+  csvCellToBytes,
+  jsonToBytes,
+  legacyCsvCellToBytes,
+  parseJsonHeaders,
   RecordTextError,
   type RecordHeader,
 } from '../records/record-text.ts';
@@ -21,7 +21,7 @@ import {
   type FileLayout,
 } from './import-format.ts';
 import { parseImportTime, impliedDateOrder, type DateOrder } from './import-times.ts';
-import type { Row } from './rows.ts';
+import type { ImportRow } from './rows.ts';
 
 /** The source column for each part of a record, or null for none. */
 export type ColumnMapping = {
@@ -48,7 +48,7 @@ export type ImportRecord = {
 const columnsMax = 200;
 
 /** Lists the columns that the user can map. */
-export function mappableColumns(rows: readonly Row[], form: ImportFormat, layout: FileLayout): readonly string[] {
+export function mappableColumns(rows: readonly ImportRow[], form: ImportFormat, layout: FileLayout): readonly string[] {
   const named = new Set(layout.table.columns);
   for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
   return [...named, ...(form.kind === 'table' && form.head === true ? [wholeRowColumn] : []), wholeLineColumn];
@@ -59,19 +59,21 @@ export function mappableColumns(rows: readonly Row[], form: ImportFormat, layout
  * `value` column counts only in a file of Kafka records. Next to unrelated fields, as in a sensor reading, the whole
  * row is the value.
  */
-export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: FileLayout): ColumnMapping {
-  const good = rows.filter(({ problem }) => problem === null);
+export function guessColumnMapping(rows: readonly ImportRow[], form: ImportFormat, layout: FileLayout): ColumnMapping {
+  const validRows = rows.filter(({ problem }) => problem === null);
   const counts = new Map<string, number>();
-  for (const { cells } of good) for (const name of cells.keys()) counts.set(name, (counts.get(name) ?? 0) + 1);
+  for (const { cells } of validRows) for (const name of cells.keys()) counts.set(name, (counts.get(name) ?? 0) + 1);
   const all = [...counts.keys()];
-  const usual = all.every(isRecordFieldName) ? all : all.filter((name) => (counts.get(name) ?? 0) * 2 > good.length);
+  const commonColumns = all.every(isRecordFieldName)
+    ? all
+    : all.filter((name) => (counts.get(name) ?? 0) * 2 > validRows.length);
   const named = (columns: readonly string[], ...names: readonly string[]): string | null =>
     names.flatMap((name) => columns.find((column) => column.trim().toLowerCase() === name) ?? [])[0] ?? null;
   const key = named(all, 'key');
-  const isPlaced = form.kind === 'json' && key !== null && good.every(isPlacedRecord);
-  const value = named(usual, 'value', 'payload') ?? (isPlaced ? 'value' : null);
-  const isKeyUsual = key !== null && (counts.get(key) ?? 0) * 2 >= good.length;
-  if (value !== null && (isKeyUsual || usual.every(isRecordFieldName))) {
+  const hasPosition = form.kind === 'json' && key !== null && validRows.every(isRecordWithPosition);
+  const value = named(commonColumns, 'value', 'payload') ?? (hasPosition ? 'value' : null);
+  const isKeyCommon = key !== null && (counts.get(key) ?? 0) * 2 >= validRows.length;
+  if (value !== null && (isKeyCommon || commonColumns.every(isRecordFieldName))) {
     // In JSON, later records may have a key and headers even if the sampled ones do not.
     const optional = (name: string): string | null => named(all, name) ?? (form.kind === 'json' ? name : null);
     const timestamp = named(all, 'timestamp', 'ts', 'time');
@@ -84,7 +86,7 @@ export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: F
     return second === null ? { key: null, value: first, ...none } : { key: first, value: second, ...none };
   }
   return {
-    key: isKeyUsual ? key : (named(usual, 'id') ?? key),
+    key: isKeyCommon ? key : (named(commonColumns, 'id') ?? key),
     value: form.kind === 'table' && form.head === true ? wholeRowColumn : wholeLineColumn,
     ...none,
   };
@@ -94,11 +96,11 @@ export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: F
  * Whether the row comes from a tool that prints records with their partition and offset. Such tools omit absent fields:
  * rpk may omit the key, value or headers, and kcat may omit the headers.
  */
-function isPlacedRecord({ cells }: Row): boolean {
+function isRecordWithPosition({ cells }: ImportRow): boolean {
   return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordFieldName);
 }
 
-export type RecordPlan = {
+export type RowToRecordOptions = {
   readonly form: ImportFormat;
   readonly layout: FileLayout;
   readonly mapping: ColumnMapping;
@@ -106,12 +108,12 @@ export type RecordPlan = {
 };
 
 /** Placeholder for a non-null key or value whose content is not needed. */
-const something = new Uint8Array();
+const placeholder = new Uint8Array();
 
 /** A part that is true in `skipped` is replaced by a placeholder, which saves encoding it when it is only counted. */
-export function toRecord(
-  row: Row,
-  { form, layout, mapping, dateOrder }: RecordPlan,
+export function rowToRecord(
+  row: ImportRow,
+  { form, layout, mapping, dateOrder }: RowToRecordOptions,
   skipped = { key: false, value: false },
 ): ImportRecord {
   const { line } = row;
@@ -120,19 +122,19 @@ export function toRecord(
   const isJsonText = form.kind === 'json';
   const bytes = (column: string | null, isSkipped: boolean): Uint8Array | null => {
     if (column === null) return null;
-    if (isSkipped && (column === wholeLineColumn || column === wholeRowColumn)) return something;
+    if (isSkipped && (column === wholeLineColumn || column === wholeRowColumn)) return placeholder;
     if (column === wholeLineColumn) return encodeUtf8(isJsonText ? onOneLine(row.text) : row.text);
     if (column === wholeRowColumn) return encodeUtf8(rowAsJson(row));
     const cell = row.cells.get(column);
     if (cell === undefined) {
-      if (isJsonText && isRecordFieldName(column) && isPlacedRecord(row)) return null;
+      if (isJsonText && isRecordFieldName(column) && isRecordWithPosition(row)) return null;
       throw new RecordTextError(`it has no "${column}"`);
     }
     if (cell === null || (isJsonText && cell === 'null')) return null;
-    if (isSkipped) return something;
-    if (isJsonText) return bytesOfJson(onOneLine(cell));
+    if (isSkipped) return placeholder;
+    if (isJsonText) return jsonToBytes(onOneLine(cell));
     if (!layout.isExport) return encodeUtf8(cell);
-    return layout.table.columns.includes('timestampType') ? bytesOfCell(cell) : bytesOfLegacyCell(cell);
+    return layout.table.columns.includes('timestampType') ? csvCellToBytes(cell) : legacyCsvCellToBytes(cell);
   };
   const plain = (column: string | null): string | null => {
     const cell = column === null ? null : (row.cells.get(column) ?? null);
@@ -146,7 +148,7 @@ export function toRecord(
       value: bytes(mapping.value, skipped.value),
       headers: headersOf(mapping.headers === null ? null : (row.cells.get(mapping.headers) ?? null)),
       partition: partitionOf(plain(mapping.partition)),
-      timestamp: momentIn(plain(mapping.timestamp), dateOrder, hasKafkaTimestamps(row, form)),
+      timestamp: parseTimestampCell(plain(mapping.timestamp), dateOrder, hasKafkaTimestamps(row, form)),
       problem: null,
     };
   } catch (error) {
@@ -158,7 +160,7 @@ export function toRecord(
 const nothing = { key: null, value: null, headers: [], partition: null, timestamp: null } as const;
 
 /** Infers whether the day or the month comes first from the first unambiguous date. */
-export function guessDateOrder(rows: readonly Row[], column: string | null): DateOrder | null {
+export function guessDateOrder(rows: readonly ImportRow[], column: string | null): DateOrder | null {
   if (column === null) return null;
   for (const { cells } of rows) {
     const order = impliedDateOrder((cells.get(column) ?? '').replace(/^"(.*)"$/, '$1'));
@@ -173,7 +175,7 @@ function onOneLine(json: string): string {
 }
 
 /** Numeric cells become JSON numbers with their digits unchanged. Other non-null cells become strings. */
-function rowAsJson({ cells }: Row): string {
+function rowAsJson({ cells }: ImportRow): string {
   const isNumber = (cell: string): boolean => /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(cell);
   const members = Array.from(cells, ([name, cell]) => {
     const value = cell === null ? 'null' : isNumber(cell) ? cell : JSON.stringify(cell);
@@ -191,19 +193,19 @@ function partitionOf(text: string | null): number | null {
 /**
  * Whether numeric times are raw Kafka timestamps, whatever their magnitude. This holds for the output of Kafka tools.
  */
-function hasKafkaTimestamps({ cells }: Row, form: ImportFormat): boolean {
+function hasKafkaTimestamps({ cells }: ImportRow, form: ImportFormat): boolean {
   return form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));
 }
 
-function momentIn(cell: string | null, order: DateOrder | null, isKafkasOwn: boolean): Timestamp | null {
+function parseTimestampCell(cell: string | null, order: DateOrder | null, isKafkasOwn: boolean): Timestamp | null {
   // Exports prefix long numbers with an apostrophe, so that spreadsheets do not round them.
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
-  const moment = isKafkasOwn && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportTime(text, order);
-  if (moment === 'unclear')
+  const parsedTime = isKafkasOwn && /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseImportTime(text, order);
+  if (parsedTime === 'unclear')
     throw new RecordTextError(`"${text}" is ambiguous: choose whether the day or the month comes first`);
-  if (moment === null) throw new RecordTextError(`"${text}" is not a time`);
-  return moment;
+  if (parsedTime === null) throw new RecordTextError(`"${text}" is not a time`);
+  return parsedTime;
 }
 
 /** Parses headers from exported JSON, the flat list of `kcat -J`, or the console consumer's `name:value,…`. */
@@ -213,10 +215,10 @@ function headersOf(text: string | null): readonly RecordHeader[] {
   const items = jsonItems(json);
   if (items !== null && items.length % 2 === 0 && items.every((item) => item.startsWith('"'))) {
     return items.flatMap((item, index) =>
-      index % 2 === 0 ? [{ key: JSON.parse(item) as string, value: bytesOfJson(items[index + 1] ?? 'null') }] : [],
+      index % 2 === 0 ? [{ key: JSON.parse(item) as string, value: jsonToBytes(items[index + 1] ?? 'null') }] : [],
     );
   }
-  if (isJson(json) || !/^[^:,]+:/.test(json)) return headersOfJson(json);
+  if (isJson(json) || !/^[^:,]+:/.test(json)) return parseJsonHeaders(json);
   return json.split(',').map((pair) => {
     const colon = pair.indexOf(':');
     if (colon < 0) throw new RecordTextError(`"${pair}" is not a header: name:value is expected`);
@@ -227,8 +229,8 @@ function headersOf(text: string | null): readonly RecordHeader[] {
 /** The JSON text that an export gives as `decoded` next to the bytes of each part, or null. */
 export type DecodedJson = Readonly<Record<'key' | 'value', string | null>>;
 
-export function decodedJsonOf({ cells }: Row, { form, mapping }: RecordPlan): DecodedJson {
+export function extractDecodedJson({ cells }: ImportRow, { form, mapping }: RowToRecordOptions): DecodedJson {
   const decodedIn = (column: string | null): string | null =>
-    column === null || form.kind !== 'json' ? null : decodedOfJson(cells.get(column) ?? '');
+    column === null || form.kind !== 'json' ? null : extractDecodedMember(cells.get(column) ?? '');
   return { key: decodedIn(mapping.key), value: decodedIn(mapping.value) };
 }

@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import { formatIsoTime } from '../../core/iso-time.ts';
 import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
 import { scanFile, readBatches, type ScanResult } from './import-job.ts';
-import type { FileChoices, ImportSource } from './read-file.ts';
+import type { FileImportChoices, ImportSource } from './read-file.ts';
 
 export type ImportedTextRecord = {
   key: string | null;
@@ -14,7 +14,7 @@ export type ImportedTextRecord = {
   at?: string;
 };
 
-export async function scanToEnd(source: ImportSource, choices: FileChoices = {}): Promise<ScanResult> {
+export async function scanToEnd(source: ImportSource, choices: FileImportChoices = {}): Promise<ScanResult> {
   let last: ScanResult | null = null;
   for await (const each of scanFile(source, choices)) last = each;
   if (last === null) throw new Error('nothing was found');
@@ -22,21 +22,21 @@ export async function scanToEnd(source: ImportSource, choices: FileChoices = {})
 }
 
 /** Returns all records that would be sent, using small batches. */
-export async function importedRecords(source: ImportSource, choices: FileChoices = {}): Promise<PackedRecord[]> {
+export async function importedRecords(source: ImportSource, choices: FileImportChoices = {}): Promise<PackedRecord[]> {
   const { view } = await scanToEnd(source, choices);
   const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
   const records: PackedRecord[] = [];
-  for await (const portion of readBatches(source, view, plan)) {
-    const some = unpackRecords(Buffer.from(portion.records, 'base64'));
-    expect([portion.indexes.length, portion.lines.length]).toEqual([some.length, some.length]);
-    records.push(...some);
+  for await (const batch of readBatches(source, view, plan)) {
+    const unpacked = unpackRecords(Buffer.from(batch.records, 'base64'));
+    expect([batch.indexes.length, batch.lines.length]).toEqual([unpacked.length, unpacked.length]);
+    records.push(...unpacked);
   }
   return records;
 }
 
 export async function importedTextRecords(
   source: ImportSource,
-  choices: FileChoices = {},
+  choices: FileImportChoices = {},
 ): Promise<ImportedTextRecord[]> {
   const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : Buffer.from(bytes).toString());
   return (await importedRecords(source, choices)).map(({ key, value, headers, timestamp }) => ({
@@ -52,7 +52,7 @@ export const fixtureSource = (fileName: string): ImportSource => ({
   blob: new Blob([readFileSync(new URL(`fixtures/${fileName}`, import.meta.url))]),
 });
 export const pastedSource = (text: string): ImportSource => ({ fileName: null, blob: new Blob([text]) });
-export const invalidRowMessages = async (source: ImportSource, choices: FileChoices = {}): Promise<string[]> =>
+export const invalidRowMessages = async (source: ImportSource, choices: FileImportChoices = {}): Promise<string[]> =>
   (await scanToEnd(source, choices)).shown.flatMap(({ line, problem }) =>
     problem === null ? [] : [`${line}: ${problem}`],
   );

@@ -4,10 +4,10 @@
 import { errorMessage } from '../../core/error-message.ts';
 import { jsonMembers } from '../json/exact-json.ts';
 import { findJsonValueEnd, type JsonExtent } from '../json/json-extent.ts';
-import { countLines, noCells, rowCharactersMax, type Row, type RowReader } from './rows.ts';
+import { countLines, noCells, rowCharactersMax, type ImportRow, type RowReader } from './rows.ts';
 
 /** Builds a row from one JSON value. An object's members become its cells. */
-export function jsonRow(line: number, text: string): Row {
+export function jsonToRow(line: number, text: string): ImportRow {
   const members = jsonMembers(text);
   if (members !== null) {
     return { line, text, cells: new Map(members.map((member) => [member.name, member.text])), problem: null };
@@ -29,20 +29,20 @@ export function startsWithComment(text: string, at = 0): boolean {
   return ['//', '#', '```'].some((start) => text.startsWith(start, at));
 }
 
-export class JsonReader implements RowReader {
+export class JsonRowReader implements RowReader {
   #text = '';
   #line = 1;
   /** Whether the reader is inside the top-level array. */
   #isInList = false;
 
-  take(piece: string, isLast: boolean): readonly Row[] {
+  take(piece: string, isLast: boolean): readonly ImportRow[] {
     this.#text += piece;
-    const rows: Row[] = [];
+    const rows: ImportRow[] = [];
     let at = 0;
     let counted = 0;
-    const lineAt = (place: number): number => {
-      this.#line += countLines(this.#text, counted, place);
-      counted = place;
+    const lineAt = (position: number): number => {
+      this.#line += countLines(this.#text, counted, position);
+      counted = position;
       return this.#line;
     };
     for (;;) {
@@ -54,7 +54,7 @@ export class JsonReader implements RowReader {
       if (extent === 'open' && !isLast && this.#text.length - at < rowCharactersMax) break;
       const line = lineAt(at);
       if (typeof extent === 'object') {
-        rows.push(jsonRow(line, this.#text.slice(at, extent.end)));
+        rows.push(jsonToRow(line, this.#text.slice(at, extent.end)));
         at = extent.end;
         continue;
       }
@@ -83,10 +83,10 @@ export class JsonReader implements RowReader {
   #skip(from: number): number {
     let at = from;
     for (; at < this.#text.length; at++) {
-      const sign = this.#text[at] ?? '';
-      if (sign === '[' && !this.#isInList) this.#isInList = true;
-      else if (sign === ']' && this.#isInList) this.#isInList = false;
-      else if (!/[\s,\u001e]/.test(sign)) break;
+      const character = this.#text[at] ?? '';
+      if (character === '[' && !this.#isInList) this.#isInList = true;
+      else if (character === ']' && this.#isInList) this.#isInList = false;
+      else if (!/[\s,\u001e]/.test(character)) break;
     }
     return at;
   }

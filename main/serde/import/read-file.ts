@@ -4,11 +4,11 @@
 import { decodeFile, EncodingError, sniffFile, type FileEncoding, type TextChunk } from './decode-file.ts';
 import type { FileContainerFlags } from './file-contents.ts';
 import { createRowReader } from './import-format.ts';
-import { rowCharactersMax, type Row } from './rows.ts';
+import { rowCharactersMax, type ImportRow } from './rows.ts';
 import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
 import { UnreadableFile } from './unreadable-file.ts';
 
-export type FileChoices = ImportChoices & { readonly encoding?: FileEncoding };
+export type FileImportChoices = ImportChoices & { readonly encoding?: FileEncoding };
 
 export type ImportSource = { readonly blob: Blob; readonly fileName: string | null };
 
@@ -18,7 +18,10 @@ export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; re
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
 /** Detects a file's encoding, format and columns from its beginning. Throws UnreadableFile. */
-export async function inspectFile({ blob, fileName }: ImportSource, choices: FileChoices): Promise<InspectedFile> {
+export async function inspectFile(
+  { blob, fileName }: ImportSource,
+  choices: FileImportChoices,
+): Promise<InspectedFile> {
   const sniffed = await sniffFile(blob);
   const { packaging } = sniffed;
   let encoding = choices.encoding ?? sniffed.encoding;
@@ -46,10 +49,10 @@ async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Pr
   return { text: '', readBytes: 0, isLast: true };
 }
 
-export type RowsRead = { readonly rows: readonly Row[]; readonly readBytes: number; readonly isLast: boolean };
+export type RowBatch = { readonly rows: readonly ImportRow[]; readonly readBytes: number; readonly isLast: boolean };
 
 /** Throws EncodingError if a file assumed to be UTF-8 is not, and UnreadableFile if it is damaged. */
-export function readRows({ blob }: ImportSource, view: InspectedFile): AsyncGenerator<RowsRead> {
+export function readRows({ blob }: ImportSource, view: InspectedFile): AsyncGenerator<RowBatch> {
   return splitRows(decodeFile(blob, view.encoding), view, () => view.encoding === 'utf-8-damaged');
 }
 
@@ -58,7 +61,7 @@ export async function* splitRows(
   chunks: AsyncIterable<TextChunk>,
   view: FileAnalysis,
   isDamaged: () => boolean,
-): AsyncGenerator<RowsRead> {
+): AsyncGenerator<RowBatch> {
   const reader = createRowReader(view.form, view.layout);
   let unendedCharacters = 0;
   for await (const { text, readBytes, isLast } of chunks) {
@@ -75,6 +78,6 @@ export async function* splitRows(
   }
 }
 
-function withoutDamage(row: Row): Row {
+function withoutDamage(row: ImportRow): ImportRow {
   return row.text.includes('\ufffd') ? { ...row, problem: 'it holds bytes that are not UTF-8 text' } : row;
 }

@@ -1,7 +1,7 @@
 // Rows are the units of an import file before they are mapped to records: one per line, JSON value or table row.
 // Readers consume text in chunks and buffer only the incomplete row. Pure.
 
-export type Row = {
+export type ImportRow = {
   /** The one-based line on which the row starts. */
   readonly line: number;
   /** The row's source text. */
@@ -14,7 +14,7 @@ export type Row = {
 
 export type RowReader = {
   /** Returns the rows that this chunk completes, or all remaining rows for the last chunk. */
-  take(piece: string, isLast: boolean): readonly Row[];
+  take(piece: string, isLast: boolean): readonly ImportRow[];
 };
 
 /**
@@ -27,7 +27,7 @@ export const noCells: ReadonlyMap<string, string | null> = new Map();
 
 /** Classic Mac OS ends lines with CR alone. CR counts as a line ending only if the text has no LF. */
 export type LineEnd = '\n' | '\r';
-export function lineEndOf(beginning: string): LineEnd {
+export function detectLineEnd(beginning: string): LineEnd {
   // Ignore quoted cells, which can contain different line endings.
   const between = beginning.replaceAll(/"[^"]*"/g, '');
   return !between.includes('\n') && /\r(?!$)/.test(between) ? '\r' : '\n';
@@ -36,16 +36,16 @@ export function lineEndOf(beginning: string): LineEnd {
 /** Converts each non-blank line to a row with `read`. */
 export class LineReader implements RowReader {
   readonly #lineEnd: LineEnd;
-  readonly #read: (line: number, text: string) => Row;
+  readonly #read: (line: number, text: string) => ImportRow;
   #rest = '';
   #line = 1;
 
-  constructor(lineEnd: LineEnd, read: (line: number, text: string) => Row) {
+  constructor(lineEnd: LineEnd, read: (line: number, text: string) => ImportRow) {
     this.#lineEnd = lineEnd;
     this.#read = read;
   }
 
-  take(piece: string, isLast: boolean): readonly Row[] {
+  take(piece: string, isLast: boolean): readonly ImportRow[] {
     // Only buffer a chunk that contains no line ending. Splitting a long line again for each chunk would take quadratic
     // time.
     if (!isLast && !piece.includes(this.#lineEnd)) {
@@ -54,7 +54,7 @@ export class LineReader implements RowReader {
     }
     const lines = (this.#rest + piece).split(this.#lineEnd);
     this.#rest = isLast ? '' : (lines.pop() ?? '');
-    const rows: Row[] = [];
+    const rows: ImportRow[] = [];
     for (const line of lines) {
       const text = line.endsWith('\r') ? line.slice(0, -1) : line;
       if (/\S/.test(text)) rows.push(this.#read(this.#line, text));

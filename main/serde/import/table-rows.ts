@@ -1,7 +1,7 @@
 // Parses RFC 4180 CSV with any separator. An unclosed quote invalidates only its own line. No library is used, because
 // an import must distinguish `""` from an empty cell (null) and report the line number of each error. Pure.
 
-import { countLines, noCells, rowCharactersMax, type LineEnd, type Row, type RowReader } from './rows.ts';
+import { countLines, noCells, rowCharactersMax, type LineEnd, type ImportRow, type RowReader } from './rows.ts';
 
 export type TableLine = {
   readonly line: number;
@@ -13,7 +13,7 @@ export type TableLine = {
 
 const openQuote = 'a quote that opens on this line is not closed before a separator or the end of the line';
 
-export class TableReader {
+export class TableLineReader {
   readonly #separator: string;
   readonly #lineEnd: LineEnd;
   readonly #isSpaced: boolean;
@@ -88,9 +88,9 @@ export class TableReader {
         end += 1;
         while (text[end] === ' ' || (text[end] === '\r' && this.#lineEnd === '\n')) end += 1;
       } else {
-        if (lineEnd < at) lineEnd = placeOf(text, this.#lineEnd, at);
+        if (lineEnd < at) lineEnd = findCharacter(text, this.#lineEnd, at);
         // Search only the current line. Otherwise a file without separators would take quadratic time.
-        end = at + placeOf(text.slice(at, lineEnd), this.#separator, 0);
+        end = at + findCharacter(text.slice(at, lineEnd), this.#separator, 0);
         cells.push(this.#cell(text.slice(at, end).replace(/\r$/, ''), cells.length));
       }
       if (end >= text.length) return isLast ? { cells, end } : 'open';
@@ -102,8 +102,8 @@ export class TableReader {
 }
 
 /** Like `indexOf`, but returns the text's length if there is no match. */
-function placeOf(text: string, sign: string, from: number): number {
-  const at = text.indexOf(sign, from);
+function findCharacter(text: string, character: string, from: number): number {
+  const at = text.indexOf(character, from);
   return at < 0 ? text.length : at;
 }
 
@@ -115,7 +115,7 @@ function closingQuote(text: string, open: number): number {
 }
 
 /** Trims column names, and numbers those that are missing or duplicated. */
-export function columnNames(head: readonly (string | null)[]): readonly string[] {
+export function normalizeColumnNames(head: readonly (string | null)[]): readonly string[] {
   const names: string[] = [];
   for (const [index, cell] of head.entries()) {
     const name = cell?.trim() || `column ${index + 1}`;
@@ -136,31 +136,31 @@ export type TableShape = {
 };
 
 /** Converts table lines to rows. Title lines are reported as invalid rows, so that nothing is skipped silently. */
-export class TableRows implements RowReader {
-  readonly #reader: TableReader;
+export class TableRowReader implements RowReader {
+  readonly #reader: TableLineReader;
   readonly #shape: TableShape;
   #seen = 0;
 
   constructor(separator: string, lineEnd: LineEnd, shape: TableShape) {
-    this.#reader = new TableReader(separator, lineEnd, shape.isSpaced);
+    this.#reader = new TableLineReader(separator, lineEnd, shape.isSpaced);
     this.#shape = shape;
   }
 
-  take(piece: string, isLast: boolean): readonly Row[] {
+  take(piece: string, isLast: boolean): readonly ImportRow[] {
     const { hasSeparatorLine, titleLines, hasHead } = this.#shape;
     const firstTitle = hasSeparatorLine ? 1 : 0;
     const head = firstTitle + titleLines;
-    const rows: Row[] = [];
+    const rows: ImportRow[] = [];
     for (const found of this.#reader.take(piece, isLast)) {
-      const place = this.#seen++;
-      if (place < firstTitle || (hasHead && place === head)) continue;
-      const isTitle = place < head;
+      const lineIndex = this.#seen++;
+      if (lineIndex < firstTitle || (hasHead && lineIndex === head)) continue;
+      const isTitle = lineIndex < head;
       rows.push(this.#row(isTitle ? { ...found, problem: 'this line is above the table' } : found));
     }
     return rows;
   }
 
-  #row({ line, text, cells, problem }: TableLine): Row {
+  #row({ line, text, cells, problem }: TableLine): ImportRow {
     if (problem !== null) return { line, text, cells: noCells, problem };
     const { columns } = this.#shape;
     const extra = cells.slice(columns.length).filter((cell) => cell !== null).length;

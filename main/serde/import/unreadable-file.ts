@@ -44,7 +44,7 @@ const binaryFormats: readonly BinaryFormat[] = [
   { name: 'compressed with Snappy', advice: decompress, magic: 'sNaPpY', at: 4 },
 ];
 
-/** The number of leading bytes that {@link rejectBinary} needs. */
+/** The number of leading bytes that {@link rejectBinaryFile} needs. */
 export const signatureBytes = 8192;
 /** About a tenth of the bytes of compressed data are control characters. Text has an occasional one at most. */
 const controlShareMax = 0.05;
@@ -54,7 +54,7 @@ export function startsWith(bytes: Uint8Array, magic: string, at = 0): boolean {
 }
 
 /** Throws UnreadableFile, with the format's name if it is known, unless `beginning` is the beginning of a text. */
-export function rejectBinary(beginning: Uint8Array): void {
+export function rejectBinaryFile(beginning: Uint8Array): void {
   const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
   // Check signatures only if there are control characters or the file is a PDF, because several signatures are ordinary
   // letters with which a text may begin.

@@ -65,25 +65,25 @@ export function indentJson(text: string, lengthMax = Infinity): string {
   };
   const newLine = (): void => add(`\n${'  '.repeat(depth)}`);
   for (let at = next(text, 0); at < text.length && length <= lengthMax; at = next(text, at)) {
-    const sign = text[at] ?? '';
-    if (sign === '{' || sign === '[') {
+    const symbol = text[at] ?? '';
+    if (symbol === '{' || symbol === '[') {
       const inside = next(text, at + 1);
       const isEmpty = text[inside] === '}' || text[inside] === ']';
-      add(isEmpty ? sign + (text[inside] ?? '') : sign);
+      add(isEmpty ? symbol + (text[inside] ?? '') : symbol);
       at = isEmpty ? inside + 1 : at + 1;
       if (isEmpty) continue;
       depth += 1;
       newLine();
-    } else if (sign === '}' || sign === ']') {
+    } else if (symbol === '}' || symbol === ']') {
       depth -= 1;
       newLine();
-      add(sign);
+      add(symbol);
       at += 1;
-    } else if (sign === ',') {
-      add(sign);
+    } else if (symbol === ',') {
+      add(symbol);
       newLine();
       at += 1;
-    } else if (sign === ':') {
+    } else if (symbol === ':') {
       add(': ');
       at += 1;
     } else {
@@ -96,7 +96,7 @@ export function indentJson(text: string, lengthMax = Infinity): string {
 }
 
 /** Like JSON.parse, but numbers that it would alter become JsonNumbers. Throws if the text is not JSON. */
-export function parseExact(text: string): unknown {
+export function parseJsonWithExactNumbers(text: string): unknown {
   const parsed: unknown = JSON.parse(text);
   // Use the slower exact parser only for long numbers, trailing zeros and exponents. Most texts have none.
   return /\d{16}|\.\d*0(?!\d)|\d[eE]/.test(text) ? plainValue(parseJson(text, { depthMax: Infinity })) : parsed;

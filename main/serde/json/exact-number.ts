@@ -10,7 +10,7 @@ export function parseExactNumber(text: string): number | JsonNumber {
 }
 
 /** Compares two decimal strings like a sort comparator. Returns null if either is not a number. */
-export function compareNumbers(a: string, b: string): number | null {
+export function compareDecimalStrings(a: string, b: string): number | null {
   const [left, right] = [partsOf(a), partsOf(b)];
   if (left === null || right === null) return null;
   if (left.sign !== right.sign) return left.sign - right.sign;

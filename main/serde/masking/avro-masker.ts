@@ -5,9 +5,9 @@ import { encodeUtf8, encodeHex } from '../../core/bytes.ts';
 import { resolveType, type AvroCollectionType, type AvroType, type FixedType } from '../schemas/avro/avro-types.ts';
 import { isVariableDecimal, logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
-import { bytesOfHexText } from '../schemas/byte-text.ts';
+import { parseHexText } from '../schemas/byte-text.ts';
 import { ByteWriter } from '../schemas/byte-writer.ts';
-import { bytesOfInteger, fixedLengthIntegerBytes, integerOfBytes } from '../schemas/decimals.ts';
+import { encodeTwosComplement, encodeFixedTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
 import type { FieldCursor } from './field-cursor.ts';
 import { maskBytes, maskString } from './json-masker.ts';
 import { maskText, maskUuid } from './text-masks.ts';
@@ -54,7 +54,7 @@ class AvroMasker {
       case 'record':
         if (isVariableDecimal(type) && field.masks) {
           out.zigzag(reader.long('a scale'));
-          return this.#writeBytes(bytesOfInteger(masks.integer(integerOfBytes(this.#readBytes()))));
+          return this.#writeBytes(encodeTwosComplement(masks.integer(decodeTwosComplement(this.#readBytes()))));
         }
         for (const { name, type: inner } of type.fields) this.#value(inner, field.child(name), depth + 1);
         return;
@@ -140,12 +140,12 @@ class AvroMasker {
     const logical = logicalTypeOf(type);
     if (logical?.kind === 'uuid') {
       const uuid = encodeHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
-      return bytesOfHexText(`0x${maskUuid(this.#masks, uuid).replaceAll('-', '')}`) ?? this.#masks.bytes(bytes);
+      return parseHexText(`0x${maskUuid(this.#masks, uuid).replaceAll('-', '')}`) ?? this.#masks.bytes(bytes);
     }
     if (logical?.kind !== 'decimal') return this.#masks.bytes(bytes);
     // A mask has as many digits as the original, so it can overflow only a size that is too small for the precision.
-    const masked = this.#masks.integer(integerOfBytes(bytes));
-    return fixedLengthIntegerBytes(masked, type.size) ?? this.#masks.bytes(bytes);
+    const masked = this.#masks.integer(decodeTwosComplement(bytes));
+    return encodeFixedTwosComplement(masked, type.size) ?? this.#masks.bytes(bytes);
   }
 
   #readBytes(): Uint8Array {
@@ -161,5 +161,5 @@ class AvroMasker {
 function maskAvroBytes(masks: ValueMasks, type: AvroType, bytes: Uint8Array, field: FieldCursor): Uint8Array {
   if (field.isUntouched) return bytes;
   if (logicalTypeOf(type)?.kind !== 'decimal') return maskBytes(masks, bytes, field);
-  return field.masks ? bytesOfInteger(masks.integer(integerOfBytes(bytes))) : bytes;
+  return field.masks ? encodeTwosComplement(masks.integer(decodeTwosComplement(bytes))) : bytes;
 }

@@ -5,8 +5,8 @@ import { dereference, validate, type Schema } from '@cfworker/json-schema';
 import { generateMatchingText } from '../generator/pattern-text.ts';
 import { isJson } from '../json/exact-json.ts';
 import { printJson } from '../json/json-tree.ts';
-import { decimalText, parseDecimal } from '../schemas/decimals.ts';
-import { draftOf } from '../schemas/json/json-checker.ts';
+import { formatDecimal, parseDecimal } from '../schemas/decimals.ts';
+import { detectSchemaDraft } from '../schemas/json/json-checker.ts';
 import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import type { FieldCursor } from './field-cursor.ts';
 import { maskJson, maskJsonScalar, type JsonConstraints } from './json-masker.ts';
@@ -44,7 +44,7 @@ export class JsonSchemaMasker {
   }
 
   #accepts(schema: AnySchema, value: unknown): boolean {
-    return validate(value, schema, draftOf(this.#root), this.#lookup).valid;
+    return validate(value, schema, detectSchemaDraft(this.#root), this.#lookup).valid;
   }
 
   #constraints(declared: readonly AnySchema[], value: unknown): JsonConstraints {
@@ -150,7 +150,7 @@ function numberInRange(schemas: readonly Schema[], share: number, isFine: boolea
   const steps = first + Math.floor(share * Math.min(last - first + 1, Number.MAX_SAFE_INTEGER));
   const unit = parseDecimal(String(step));
   if (unit === null || !Number.isFinite(steps)) return String(min);
-  return decimalText({ unscaled: BigInt(steps) * unit.unscaled, scale: unit.scale });
+  return formatDecimal({ unscaled: BigInt(steps) * unit.unscaled, scale: unit.scale });
 }
 
 const isNumber = (value: unknown): value is number => typeof value === 'number';

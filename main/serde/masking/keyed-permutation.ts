@@ -4,7 +4,7 @@
 // then delete records and joins would mix them up. A permutation cannot collide.
 
 import { encodeHex } from '../../core/bytes.ts';
-import type { Random } from '../generator/field-values.ts';
+import type { RandomSource } from '../generator/field-values.ts';
 
 /** A pseudorandom function that depends on the secret, such as HMAC-SHA256. It returns 32 bytes. */
 export type KeyedHash = (text: string) => Uint8Array;
@@ -45,7 +45,7 @@ export class KeyedPermutation {
   }
 
   /** Returns a random sequence that depends only on the secret and the seed. */
-  random(seed: string): Random {
+  random(seed: string): RandomSource {
     const key = encodeHex(this.#hash(`seed ${seed}`));
     let block: Uint8Array = new Uint8Array();
     let [at, blocks] = [0, 0];

@@ -6,7 +6,7 @@
 import { decodeUtf8 } from '../../core/bytes.ts';
 import { ByteReader } from '../schemas/byte-reader.ts';
 import { ByteWriter } from '../schemas/byte-writer.ts';
-import { bytesOfInteger, integerOfBytes } from '../schemas/decimals.ts';
+import { encodeTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
 import {
   scalarWireTypes,
   type MessageField,
@@ -16,7 +16,7 @@ import {
   type ValueType,
 } from '../schemas/protobuf/message-types.ts';
 import { groupWireTypes, readLengthDelimited, readTag } from '../schemas/protobuf/proto-guess.ts';
-import { scalarOfWrapperType, wireOf } from '../schemas/protobuf/proto-reader.ts';
+import { scalarOfWrapperType, wireTypeOf } from '../schemas/protobuf/proto-reader.ts';
 import type { FieldCursor } from './field-cursor.ts';
 import { compoundMasks, maskProtoEnum, maskProtoScalar, writeLengthDelimited } from './proto-scalars.ts';
 import { Unmaskable } from './unmaskable.ts';
@@ -56,7 +56,7 @@ export class ProtoMasker {
       const inner = isTransparent ? cursor : cursor.child(field.name, field.jsonName);
       fields.set(field.number, [field, inner]);
       // A field without presence is omitted when it is 0. That value needs its mask like any other.
-      const wire = wireOf(field.type);
+      const wire = wireTypeOf(field.type);
       const isOmitted = !present.has(field.number) && !field.hasPresence && !field.isRepeated && field.mapKey === null;
       if (isOmitted && inner.masks && wire !== lengthDelimited) written.push(zeroField(field.number, wire));
     }
@@ -69,7 +69,7 @@ export class ProtoMasker {
 
   #maskField(field: MessageField, written: WireField, cursor: FieldCursor, out: ByteWriter, depth: number): void {
     const { type, mapKey, isRepeated } = field;
-    const isPacked = isRepeated && written.wire === lengthDelimited && wireOf(type) !== lengthDelimited;
+    const isPacked = isRepeated && written.wire === lengthDelimited && wireTypeOf(type) !== lengthDelimited;
     if (mapKey === null && !isPacked) return this.#maskSingle(type, written, cursor, out, depth);
     if (cursor.isUntouched || (mapKey === null && !cursor.masks)) return writeField(out, written);
     const inner = new ByteWriter();
@@ -86,7 +86,7 @@ export class ProtoMasker {
       return writeField(out, { ...written, body });
     }
     const reader = new ByteReader(written.body);
-    if (written.wire !== wireOf(type)) reader.fail('a field has another wire type than in the schema');
+    if (written.wire !== wireTypeOf(type)) reader.fail('a field has another wire type than in the schema');
     if (cursor.isUntouched || (!cursor.masks && written.wire !== lengthDelimited)) return writeField(out, written);
     writeTag(out, written.number, written.wire);
     this.#maskValue(type, reader, cursor, out, depth);
@@ -113,7 +113,7 @@ export class ProtoMasker {
     if (map.masks && entry.masks && keyName !== 'bool') {
       this.#maskSingle({ kind: 'scalar', name: keyName }, key, map, out, depth);
     } else writeField(out, key);
-    if (values.length === 0) values.push(zeroField(2, wireOf(type)));
+    if (values.length === 0) values.push(zeroField(2, wireTypeOf(type)));
     for (const value of values) this.#maskSingle(type, value, entry, out, depth);
   }
 
@@ -145,7 +145,10 @@ export class ProtoMasker {
     }
     if (!cursor.masks) return false;
     if (type.fullName === 'confluent.type.Decimal') {
-      return replace(1, bytesOfInteger(this.#masks.integer(integerOfBytes(contentsOf(last(1, lengthDelimited))))));
+      return replace(
+        1,
+        encodeTwosComplement(this.#masks.integer(decodeTwosComplement(contentsOf(last(1, lengthDelimited))))),
+      );
     }
     if (!Object.hasOwn(compoundMasks, type.fullName)) return false;
     const integers = [...type.fields.keys()].map((number) =>

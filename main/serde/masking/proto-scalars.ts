@@ -3,7 +3,7 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import type { ByteReader } from '../schemas/byte-reader.ts';
 import type { ByteWriter } from '../schemas/byte-writer.ts';
-import { dayNanoseconds, isoOfNanoseconds, parseDateTime } from '../schemas/date-times.ts';
+import { dayNanoseconds, formatEpochNanoseconds, parseDateTime } from '../schemas/date-times.ts';
 import type { EnumType, ScalarName } from '../schemas/protobuf/message-types.ts';
 import { readLengthDelimited } from '../schemas/protobuf/proto-guess.ts';
 import type { FieldCursor } from './field-cursor.ts';
@@ -80,7 +80,7 @@ export const compoundMasks: Readonly<Record<string, (masks: ValueMasks, fields: 
   'google.type.Date': (masks, fields) => {
     const text = [2000n, 1n, 1n].map((usual, at) => String(fields[at] || usual).padStart(at === 0 ? 4 : 2, '0'));
     const days = (parseDateTime(text.join('-'))?.nanoseconds ?? 0n) / dayNanoseconds;
-    const masked = (isoOfNanoseconds(masks.day(days) * dayNanoseconds) ?? '').slice(0, 10).split('-');
+    const masked = (formatEpochNanoseconds(masks.day(days) * dayNanoseconds) ?? '').slice(0, 10).split('-');
     return masked.map((part, at) => (fields[at] ? BigInt(part) : 0n));
   },
 };

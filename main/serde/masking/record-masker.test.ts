@@ -5,10 +5,10 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { decodeWithSchema, type RegisteredSchema } from '../decoders/registry-decoder.ts';
 import { createValueGenerator } from '../generator/value-generator.ts';
 import { parseJson, printJson } from '../json/json-tree.ts';
-import { randomAvro } from '../schemas/avro/avro.test-data.ts';
+import { randomAvroSchemaAndValue } from '../schemas/avro/avro.test-data.ts';
 import { addConfluentFraming } from '../schemas/framing.ts';
-import { createMessageWriter, writeJson } from '../schemas/message-writer.ts';
-import { randomProto } from '../schemas/protobuf/proto.test-data.ts';
+import { createMessageWriter, encodeJsonText } from '../schemas/message-writer.ts';
+import { randomProtoSchemaAndValue } from '../schemas/protobuf/proto.test-data.ts';
 import { maskRulesProblem, type MaskRules } from './mask-rules.ts';
 import { PersonalFieldFinder } from './personal-fields.ts';
 import { RecordMasker, type RecordContents } from './record-masker.ts';
@@ -42,7 +42,7 @@ const maskPlain = (masker: RecordMasker, text: string): string =>
 
 function encode(schema: Schema, json: string): Uint8Array {
   const writer = createMessageWriter(schema).writing(null);
-  return addConfluentFraming(schema.id, writer.places, writeJson(writer, json));
+  return addConfluentFraming(schema.id, writer.messageIndexes, encodeJsonText(writer, json));
 }
 
 /** Returns the masked value as JSON. Throws unless the decoder reads it and the schema's writer accepts it. */
@@ -150,8 +150,8 @@ describe('seeded values', () => {
   test('values of random Avro and Protobuf schemas stay valid, and keep their bytes if no path matches', () => {
     const [everything, nothing] = [maskerOf(allExcept()), maskerOf(only('**.absent'))];
     for (let seed = 1; seed <= 150; seed++) {
-      const proto = randomProto(seededRandom('protobuf', seed));
-      const avro = schemaOf('AVRO', randomAvro(seededRandom('avro', seed)).schema);
+      const proto = randomProtoSchemaAndValue(seededRandom('protobuf', seed));
+      const avro = schemaOf('AVRO', randomAvroSchemaAndValue(seededRandom('avro', seed)).schema);
       const avroJson = printJson(createValueGenerator(avro, null)(seededRandom('values', seed)));
       for (const [schema, json] of [
         [schemaOf('PROTOBUF', proto.text), proto.json] as const,

@@ -4,8 +4,8 @@
 // errors of decoders can quote the data, so they are replaced with fixed phrases and never attached as a cause.
 
 import { encodeUtf8, decodeIfReadableText, decodeUtf8 } from '../../core/bytes.ts';
-import { framingBytes } from '../decoders/decoders.ts';
-import { isLongKey, type RegisteredSchema, type SchemaLookup } from '../decoders/registry-decoder.ts';
+import { confluentFramingBytes } from '../decoders/decoders.ts';
+import { isInt64Key, type RegisteredSchema, type SchemaLookup } from '../decoders/registry-decoder.ts';
 import { parseProtobufFraming } from '../decoders/schema-decoders.ts';
 import {
   findSchemaHeader,
@@ -18,7 +18,7 @@ import {
 import { isJson } from '../json/exact-json.ts';
 import type { RecordHeader } from '../records/record-text.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
-import { fixedLengthIntegerBytes, integerOfBytes } from '../schemas/decimals.ts';
+import { encodeFixedTwosComplement, decodeTwosComplement } from '../schemas/decimals.ts';
 import { MessageTypes } from '../schemas/protobuf/message-types.ts';
 import { maskAvro } from './avro-masker.ts';
 import { FieldCursor } from './field-cursor.ts';
@@ -97,7 +97,7 @@ export class RecordMasker {
     const header = findSchemaHeader(part, record.headers);
     const reference = schemaReferenceOf(bytes, header);
     const lookup = reference === null ? null : findSchema(part, reference);
-    if (lookup === null || isLongKey({ topic: this.#topic, part, bytes, header }, lookup)) {
+    if (lookup === null || isInt64Key({ topic: this.#topic, part, bytes, header }, lookup)) {
       return this.#maskUnframed(bytes, cursor, part === 'key');
     }
     if (lookup.status === 'no-registry') throw new Unmaskable('has a schema id, but no schema registry is known');
@@ -118,7 +118,8 @@ export class RecordMasker {
     if (text === null) {
       if (!allowsBinary || !cursor.masks) throw new Unmaskable('is binary data in an unknown format');
       const isInteger = bytes.length === 4 || bytes.length === 8;
-      const integer = isInteger && fixedLengthIntegerBytes(this.#masks.integer(integerOfBytes(bytes)), bytes.length);
+      const integer =
+        isInteger && encodeFixedTwosComplement(this.#masks.integer(decodeTwosComplement(bytes)), bytes.length);
       return integer || this.#masks.bytes(bytes);
     }
     // A JSON string has no fields unless it contains JSON itself, and a JSON number is masked like any text.
@@ -140,7 +141,7 @@ export class RecordMasker {
 }
 
 function compile(masks: ValueMasks, { kind, text }: RegisteredSchema): SchemaMasker {
-  const from = framingBytes;
+  const from = confluentFramingBytes;
   switch (kind) {
     case 'AVRO': {
       const type = parseAvroDocument(text);
@@ -157,8 +158,8 @@ function compile(masks: ValueMasks, { kind, text }: RegisteredSchema): SchemaMas
       const types = new MessageTypes(text, { isMainFirst: true });
       const masker = new ProtoMasker(masks, types);
       return (framed, cursor) => {
-        const framing = parseProtobufFraming(framed, (places) => types.nameAt(places));
-        const name = types.nameAt(framing.places ?? [0]);
+        const framing = parseProtobufFraming(framed, (indexes) => types.nameAt(indexes));
+        const name = types.nameAt(framing.messageIndexes ?? [0]);
         if (name === null) throw new Unmaskable('names a message type that its schema does not declare');
         return { from: framing.from, payload: masker.mask(framed.subarray(framing.from), types.find(name), cursor) };
       };

@@ -1,6 +1,6 @@
 // Masks text and keeps its format: a date stays a date, a UUID a UUID, and an email address an email address. Pure.
 
-import { dayNanoseconds, isoOfNanoseconds, parseDateTime, parseTimeOfDay } from '../schemas/date-times.ts';
+import { dayNanoseconds, formatEpochNanoseconds, parseDateTime, parseTimeOfDay } from '../schemas/date-times.ts';
 import type { ValueMasks } from './value-masks.ts';
 
 const digits = '0123456789';
@@ -52,8 +52,8 @@ function maskTime(masks: ValueMasks, text: string): string | null {
   const midnight = date === undefined ? 0n : parseDateTime(date)?.nanoseconds;
   const ofDay = time === undefined ? 0n : parseTimeOfDay(time);
   if (whole === undefined || midnight === undefined || ofDay === null || date?.startsWith('0000')) return null;
-  const day = isoOfNanoseconds(masks.day(midnight / dayNanoseconds) * dayNanoseconds)?.slice(0, 10);
-  const clock = isoOfNanoseconds(masks.time(ofDay, 'time', 1n))?.slice(11, 19);
+  const day = formatEpochNanoseconds(masks.day(midnight / dayNanoseconds) * dayNanoseconds)?.slice(0, 10);
+  const clock = formatEpochNanoseconds(masks.time(ofDay, 'time', 1n))?.slice(11, 19);
   return `${date === undefined ? '' : day}${separator}${time === undefined ? '' : clock}${rest}`;
 }
 

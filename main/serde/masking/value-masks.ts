@@ -5,7 +5,7 @@
 
 import { encodeHex } from '../../core/bytes.ts';
 import { dayNanoseconds } from '../schemas/date-times.ts';
-import { decimalText } from '../schemas/decimals.ts';
+import { formatDecimal } from '../schemas/decimals.ts';
 import type { KeyedPermutation } from './keyed-permutation.ts';
 
 /**
@@ -44,7 +44,7 @@ export class ValueMasks {
   /** Masks a number in JSON's syntax. Keeps the sign, the number of digits and the exponent. */
   number(text: string): string {
     const [, whole = '0', fraction = '', exponent = ''] = /^(-?\d+)(?:\.(\d+))?(.*)$/.exec(text) ?? [];
-    return decimalText({ unscaled: this.integer(BigInt(whole + fraction)), scale: fraction.length }) + exponent;
+    return formatDecimal({ unscaled: this.integer(BigInt(whole + fraction)), scale: fraction.length }) + exponent;
   }
 
   /** NaN and the infinities stay unchanged. */

@@ -94,7 +94,7 @@ export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
     at += length;
     return bytes.subarray(at - length, at);
   };
-  const moment = (): Timestamp | null => {
+  const readTimestamp = (): Timestamp | null => {
     at += 9;
     if (view.getUint8(at - 9) === 0) return null;
     const exact = view.getBigInt64(at - 8);
@@ -109,7 +109,7 @@ export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
   const records: PackedRecord[] = [];
   while (at < bytes.length) {
     const partition = int();
-    const timestamp = moment();
+    const timestamp = readTimestamp();
     const [key, value] = [run(), run()];
     const headers: RecordHeader[] = [];
     for (let left = int(); left > 0; left--) headers.push(header());

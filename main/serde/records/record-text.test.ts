@@ -4,10 +4,10 @@ import { encodeUtf8, encodeHex, decodeUtf8 } from '../../core/bytes.ts';
 import { jsonItems } from '../json/exact-json.ts';
 import {
   csvHeader,
-  decodeCells,
-  decodeJson,
-  encodeCsv,
-  encodeJson,
+  parseCsvRecord,
+  parseJsonRecord,
+  formatRecordAsCsv,
+  formatRecordAsJson,
   type FileRecord,
   type MessageRecord,
 } from './record-text.ts';
@@ -34,13 +34,13 @@ test('round-trips random records through JSON and CSV byte for byte', () => {
     const record = randomRecord(random);
     const same = plainly(record);
     const decoded = random.below(2) === 0 ? decodedParts : {};
-    const json = encodeJson(record, decoded);
+    const json = formatRecordAsJson(record, decoded);
     expect(json).not.toMatch(/[\r\n]/);
-    expect(plainly(decodeJson(json))).toBe(same);
+    expect(plainly(parseJsonRecord(json))).toBe(same);
     const [inList] = jsonItems(`[\n${json}\n]\n`) ?? [];
-    expect(plainly(decodeJson(inList ?? ''))).toBe(same);
-    expect(plainly(decodeCells(cellsOf(csvHeader()), cellsOf(encodeCsv(record))))).toBe(same);
-    expect(plainly(decodeCells(cellsOf(csvHeader(true)), cellsOf(encodeCsv(record, decoded))))).toBe(same);
+    expect(plainly(parseJsonRecord(inList ?? ''))).toBe(same);
+    expect(plainly(parseCsvRecord(cellsOf(csvHeader()), cellsOf(formatRecordAsCsv(record))))).toBe(same);
+    expect(plainly(parseCsvRecord(cellsOf(csvHeader(true)), cellsOf(formatRecordAsCsv(record, decoded))))).toBe(same);
   }
 });
 
@@ -49,21 +49,23 @@ const text = (part: string): Uint8Array => encodeUtf8(part);
 
 test('embeds JSON values unchanged, and writes binary values as Base64 with their decoded form', () => {
   const record = { ...plain, key: text('1669859068457630241'), value: text('{"b":1.10,"a":1669859068457630241}') };
-  expect(encodeJson(record)).toBe(
+  expect(formatRecordAsJson(record)).toBe(
     '{"partition":0,"offset":1,"timestamp":"2026-01-01T00:00:00.000Z","key":"1669859068457630241",' +
       '"value":{"b":1.10,"a":1669859068457630241},"headers":{}}',
   );
-  expect(encodeJson({ ...record, value: Uint8Array.of(0, 255) }, { value: '{"id":1.10}' })).toContain(
+  expect(formatRecordAsJson({ ...record, value: Uint8Array.of(0, 255) }, { value: '{"id":1.10}' })).toContain(
     '"value":{"base64":"AP8=","decoded":{"id":1.10}}',
   );
 });
 
 test('escapes CSV cells that a spreadsheet would evaluate or round', () => {
   for (const danger of ['=1+1', '+49 170', '-1+1', '@SUM(1)', '\t=1', '\r=1', '\uff1d1', '1669859068457630241']) {
-    const [, , , , key, value] = cellsOf(encodeCsv({ ...plain, key: text(danger), value: text(danger) }));
+    const [, , , , key, value] = cellsOf(formatRecordAsCsv({ ...plain, key: text(danger), value: text(danger) }));
     expect([key, value]).toEqual([`'${danger}`, `'${danger}`]);
   }
-  expect(encodeCsv({ ...plain, key: null, value: text('') })).toBe("0,1,2026-01-01T00:00:00.000Z,CreateTime,,',{}\r\n");
+  expect(formatRecordAsCsv({ ...plain, key: null, value: text('') })).toBe(
+    "0,1,2026-01-01T00:00:00.000Z,CreateTime,,',{}\r\n",
+  );
 });
 
 const readable = ({ key, value, headers }: Pick<MessageRecord, 'key' | 'value' | 'headers'>) => ({
@@ -74,23 +76,23 @@ const readable = ({ key, value, headers }: Pick<MessageRecord, 'key' | 'value' |
 
 test('reads files exported by earlier versions', () => {
   const line = (rest: string): string => `{"partition":0,"offset":7,"timestamp":"2026-01-01T00:00:00.000Z",${rest}}`;
-  const record = decodeJson(line('"key":"g","value":"@home","headers":{"h":"w"}'));
+  const record = parseJsonRecord(line('"key":"g","value":"@home","headers":{"h":"w"}'));
   expect(record).toMatchObject({ partition: 0, offset: 7, timestamp: 1_767_225_600_000 });
   expect(readable(record)).toEqual({ key: 'g', value: '@home', headers: [['h', 'w']] });
-  expect(readable(decodeJson(line('"key":null,"value":{"id":12345678901234567000,"x":1},"headers":{}')))).toEqual({
+  expect(readable(parseJsonRecord(line('"key":null,"value":{"id":12345678901234567000,"x":1},"headers":{}')))).toEqual({
     key: null,
     value: '{"id":12345678901234567000,"x":1}',
     headers: [],
   });
   const head = ['partition', 'offset', 'timestamp', 'key', 'value', 'headers'];
   const cells = (key: string, value: string) =>
-    readable(decodeCells(head, ['0', '3', '2026-01-01T00:00:00.000Z', key, value, '{"h":"w"}']));
+    readable(parseCsvRecord(head, ['0', '3', '2026-01-01T00:00:00.000Z', key, value, '{"h":"w"}']));
   expect(cells('', "'+49 170 1234567")).toEqual({ key: null, value: '+49 170 1234567', headers: [['h', 'w']] });
   expect(cells("'tis", 'base64:AP8=')).toMatchObject({ key: "'tis", value: 'base64:AP8=' });
 });
 
 test('reports which part of an invalid record is wrong', () => {
-  expect(() => decodeJson('[1]')).toThrow('not a JSON object');
-  expect(() => decodeJson('{"timestamp":"order-5"}')).toThrow('"order-5" is not a time');
-  expect(() => decodeJson('{"headers":"x"}')).toThrow('headers are a JSON object');
+  expect(() => parseJsonRecord('[1]')).toThrow('not a JSON object');
+  expect(() => parseJsonRecord('{"timestamp":"order-5"}')).toThrow('"order-5" is not a time');
+  expect(() => parseJsonRecord('{"headers":"x"}')).toThrow('headers are a JSON object');
 });

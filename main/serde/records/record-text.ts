@@ -61,13 +61,13 @@ export class RecordTextError extends Error {
 const createTime = 'CreateTime';
 
 /** Returns one line without a line ending. */
-export function encodeJson(record: RecordWithPosition, decoded: DecodedParts = {}): string {
+export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedParts = {}): string {
   const { partition, offset, timestamp, timestampType, headers } = record;
-  const moment = momentText(timestamp);
+  const time = formatTimestamp(timestamp);
   const parts = [
     `"partition":${partition}`,
     `"offset":${offset}`,
-    `"timestamp":${moment.endsWith('Z') ? JSON.stringify(moment) : moment}`,
+    `"timestamp":${time.endsWith('Z') ? JSON.stringify(time) : time}`,
     ...(timestampType === createTime ? [] : [`"timestampType":${JSON.stringify(timestampType)}`]),
     `"key":${jsonOfBytes(record.key, decoded.key ?? null, false)}`,
     `"value":${jsonOfBytes(record.value, decoded.value ?? null, true)}`,
@@ -77,7 +77,7 @@ export function encodeJson(record: RecordWithPosition, decoded: DecodedParts = {
 }
 
 /** Parses a record from one JSON line. Throws RecordTextError if the line is invalid. */
-export function decodeJson(text: string): FileRecord {
+export function parseJsonRecord(text: string): FileRecord {
   const members = jsonMembers(text);
   if (members === null) throw new RecordTextError('not a JSON object');
   const parts = new Map(members.map((member) => [member.name, member.text]));
@@ -88,11 +88,11 @@ export function decodeJson(text: string): FileRecord {
   return {
     partition: wholeNumber('partition', plain('partition')),
     offset: wholeNumber('offset', plain('offset')),
-    timestamp: momentOf(plain('timestamp')),
+    timestamp: parseTimestamp(plain('timestamp')),
     timestampType: plain('timestampType') ?? createTime,
-    key: bytesOfJson(parts.get('key') ?? 'null'),
-    value: bytesOfJson(parts.get('value') ?? 'null'),
-    headers: headersOfJson(parts.get('headers') ?? 'null'),
+    key: jsonToBytes(parts.get('key') ?? 'null'),
+    value: jsonToBytes(parts.get('value') ?? 'null'),
+    headers: parseJsonHeaders(parts.get('headers') ?? 'null'),
   };
 }
 
@@ -106,11 +106,11 @@ export function csvHeader(withDecoded = false): string {
 }
 
 /** Returns one line, including its line ending. `decoded` adds two columns. */
-export function encodeCsv(record: RecordWithPosition, decoded?: DecodedParts): string {
+export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedParts): string {
   return csvLine([
     String(record.partition),
     String(record.offset),
-    momentText(record.timestamp).replace(/^-?\d{16,}$/, "'$&"),
+    formatTimestamp(record.timestamp).replace(/^-?\d{16,}$/, "'$&"),
     record.timestampType,
     cellOfBytes(record.key),
     cellOfBytes(record.value),
@@ -127,18 +127,18 @@ export function isExportHeader(head: readonly string[]): boolean {
 }
 
 /** Builds a record from the header and the unquoted cells of a line. Throws RecordTextError. */
-export function decodeCells(head: readonly string[], cells: readonly string[]): FileRecord {
+export function parseCsvRecord(head: readonly string[], cells: readonly string[]): FileRecord {
   const cell = (column: (typeof csvColumns)[number]): string => cells[head.indexOf(column)] ?? '';
   const isLegacy = !head.includes('timestampType');
-  const bytes = isLegacy ? bytesOfLegacyCell : bytesOfCell;
+  const bytes = isLegacy ? legacyCsvCellToBytes : csvCellToBytes;
   return {
     partition: wholeNumber('partition', cell('partition') || null),
     offset: wholeNumber('offset', cell('offset') || null),
-    timestamp: momentOf(cell('timestamp').replace(/^'/, '') || null),
+    timestamp: parseTimestamp(cell('timestamp').replace(/^'/, '') || null),
     timestampType: cell('timestampType') || createTime,
     key: bytes(cell('key')),
     value: bytes(cell('value')),
-    headers: headersOfJson(cell('headers') || 'null'),
+    headers: parseJsonHeaders(cell('headers') || 'null'),
   };
 }
 
@@ -163,14 +163,14 @@ function oneLine(json: string): string {
   return json.replace(/[\r\n]+/g, ' ');
 }
 
-export function bytesOfJson(text: string): Uint8Array | null {
+export function jsonToBytes(text: string): Uint8Array | null {
   if (text === 'null') return null;
   if (text.startsWith('"')) return encodeUtf8(textIn(text));
   return unwrapBase64(text) ?? encodeUtf8(text);
 }
 
 /** Returns the JSON text of the "decoded" member of a {"base64":"…"} wrapper, or null if there is none. */
-export function decodedOfJson(text: string): string | null {
+export function extractDecodedMember(text: string): string | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const members = jsonMembers(text) ?? [];
   return members.length === 2 && members[1]?.name === 'decoded' ? members[1].text : null;
@@ -200,17 +200,17 @@ function jsonOfHeaders(headers: readonly RecordHeader[]): string {
     : `[${values.map(([key, value]) => `{"key":${key},"value":${value}}`).join(',')}]`;
 }
 
-export function headersOfJson(text: string): readonly RecordHeader[] {
+export function parseJsonHeaders(text: string): readonly RecordHeader[] {
   if (text === 'null') return [];
   const members = jsonMembers(text);
-  if (members !== null) return members.map((member) => ({ key: member.name, value: bytesOfJson(member.text) }));
+  if (members !== null) return members.map((member) => ({ key: member.name, value: jsonToBytes(member.text) }));
   const items = jsonItems(text);
   if (items === null) throw new RecordTextError('headers are a JSON object, or a list of {"key": …, "value": …}');
   return items.map((item) => {
     const parts = new Map(jsonMembers(item)?.map((member) => [member.name, member.text]));
     const key = parts.get('key');
     if (!key?.startsWith('"')) throw new RecordTextError(`a header has no "key": ${item.slice(0, 100)}`);
-    return { key: textIn(key), value: bytesOfJson(parts.get('value') ?? 'null') };
+    return { key: textIn(key), value: jsonToBytes(parts.get('value') ?? 'null') };
   });
 }
 
@@ -233,13 +233,13 @@ function guarded(text: string): string {
   return isUnsafe || text.startsWith(base64Sign) ? `'${text}` : text;
 }
 
-export function bytesOfCell(cell: string): Uint8Array | null {
+export function csvCellToBytes(cell: string): Uint8Array | null {
   if (cell === '') return null;
   if (cell.startsWith("'")) return encodeUtf8(cell.slice(1));
   return (cell.startsWith(base64Sign) ? bytesIfBase64(cell.slice(base64Sign.length)) : null) ?? encodeUtf8(cell);
 }
 
-export function bytesOfLegacyCell(cell: string): Uint8Array | null {
+export function legacyCsvCellToBytes(cell: string): Uint8Array | null {
   return cell === '' ? null : encodeUtf8(/^'[=+@\t\r]/.test(cell) ? cell.slice(1) : cell);
 }
 
@@ -249,17 +249,17 @@ function csvLine(cells: readonly string[]): string {
 }
 
 /** Returns an ISO 8601 date for the years 1970 to 9999, and the raw number otherwise. */
-function momentText(timestamp: Timestamp): string {
+function formatTimestamp(timestamp: Timestamp): string {
   if (typeof timestamp === 'string') return timestamp;
   const isDate = timestamp >= 0 && timestamp < 253_402_300_800_000;
   return (isDate ? formatIsoTime(timestamp) : null) ?? String(timestamp);
 }
 
-function momentOf(text: string | null): Timestamp | null {
+function parseTimestamp(text: string | null): Timestamp | null {
   if (text === null) return null;
-  const moment = /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseIsoTimeMs(text);
-  if (moment === null) throw new RecordTextError(`"${text}" is not a time`);
-  return moment;
+  const time = /^-?\d+$/.test(text) ? parseRecordTimestamp(text) : parseIsoTimeMs(text);
+  if (time === null) throw new RecordTextError(`"${text}" is not a time`);
+  return time;
 }
 
 function wholeNumber(name: string, text: string | null): number | null {

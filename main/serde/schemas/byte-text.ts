@@ -4,7 +4,7 @@
 import { decodeBase64 } from '../../core/bytes.ts';
 
 /** Returns null unless the text is 0x followed by pairs of hex digits. */
-export function bytesOfHexText(text: string): Uint8Array<ArrayBuffer> | null {
+export function parseHexText(text: string): Uint8Array<ArrayBuffer> | null {
   if (!/^0x(?:[0-9a-f]{2})*$/i.test(text)) return null;
   return Uint8Array.from(text.slice(2).match(/../g) ?? [], (pair) => parseInt(pair, 16));
 }
@@ -21,12 +21,12 @@ export function latin1ToBytes(text: string): Uint8Array<ArrayBuffer> | null {
 }
 
 export function parseAvroBytes(text: string): Uint8Array<ArrayBuffer> | null {
-  return bytesOfHexText(text) ?? latin1ToBytes(text);
+  return parseHexText(text) ?? latin1ToBytes(text);
 }
 
 /** Accepts hex, or Protobuf's JSON encoding: standard or URL-safe Base64. */
-export function protobufBytes(text: string): Uint8Array<ArrayBuffer> | null {
-  const hex = bytesOfHexText(text);
+export function parseProtobufBytes(text: string): Uint8Array<ArrayBuffer> | null {
+  const hex = parseHexText(text);
   if (hex !== null) return hex;
   try {
     return decodeBase64(text.replaceAll('-', '+').replaceAll('_', '/'));

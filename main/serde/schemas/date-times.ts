@@ -9,7 +9,7 @@ export const dayNanoseconds = 86_400n * perSecond;
  * Formats as ISO 8601 with 3, 6 or 9 fractional digits, as needed. `isLocal` omits the zone. Returns null outside the
  * range of dates.
  */
-export function isoOfNanoseconds(nanoseconds: bigint, isLocal = false): string | null {
+export function formatEpochNanoseconds(nanoseconds: bigint, isLocal = false): string | null {
   const part = ((nanoseconds % perSecond) + perSecond) % perSecond;
   const seconds = (nanoseconds - part) / perSecond;
   const date = formatIsoTime(Number(seconds) * 1000);
@@ -52,7 +52,7 @@ export function parseTimeOfDay(text: string): bigint | null {
 }
 
 /** Formats a duration as in Protobuf's JSON mapping, such as "1.5s". */
-export function durationText(nanoseconds: bigint): string {
+export function formatProtoDuration(nanoseconds: bigint): string {
   const size = nanoseconds < 0n ? -nanoseconds : nanoseconds;
   const fraction = (size % perSecond).toString().padStart(9, '0').replace(/0+$/, '');
   return `${nanoseconds < 0n ? '-' : ''}${size / perSecond}${fraction === '' ? '' : `.${fraction}`}s`;

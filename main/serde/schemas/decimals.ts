@@ -31,21 +31,21 @@ export function parseInteger(text: string): bigint | null {
   return decimal && rescaleDecimal(decimal, 0);
 }
 
-export function decimalText({ unscaled, scale }: Decimal): string {
+export function formatDecimal({ unscaled, scale }: Decimal): string {
   const digits = (unscaled < 0n ? -unscaled : unscaled).toString().padStart(scale + 1, '0');
   const text = scale === 0 ? digits : `${digits.slice(0, -scale)}.${digits.slice(-scale)}`;
   return unscaled < 0n ? `-${text}` : text;
 }
 
 /** Encodes as big-endian two's complement in the fewest possible bytes. */
-export function bytesOfInteger(value: bigint): Uint8Array<ArrayBuffer> {
+export function encodeTwosComplement(value: bigint): Uint8Array<ArrayBuffer> {
   let length = 1;
   while (BigInt.asIntN(length * 8, value) !== value) length += 1;
   return signExtended(value, length);
 }
 
 /** Returns null if the value does not fit in `length` bytes. */
-export function fixedLengthIntegerBytes(value: bigint, length: number): Uint8Array<ArrayBuffer> | null {
+export function encodeFixedTwosComplement(value: bigint, length: number): Uint8Array<ArrayBuffer> | null {
   return BigInt.asIntN(length * 8, value) === value ? signExtended(value, length) : null;
 }
 
@@ -55,7 +55,7 @@ function signExtended(value: bigint, length: number): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-export function integerOfBytes(bytes: Uint8Array): bigint {
+export function decodeTwosComplement(bytes: Uint8Array): bigint {
   let value = 0n;
   for (const byte of bytes) value = (value << 8n) | BigInt(byte);
   return BigInt.asIntN(bytes.length * 8, value);

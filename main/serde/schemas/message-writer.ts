@@ -3,7 +3,7 @@
 import { encodeUtf8 } from '../../core/bytes.ts';
 import { parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { parseAvroDocument } from './avro/avro-document.ts';
-import { avroToEditableJson } from './avro/avro-editing.ts';
+import { createEditableJsonDecoder } from './avro/avro-editing.ts';
 import { createAvroWriter } from './avro/avro-writer.ts';
 import { stripLengthPrefix } from './avro/raw-bytes.ts';
 import { rejectOnStackOverflow } from './invalid-schema.ts';
@@ -38,7 +38,7 @@ export type MessageWriter = {
    */
   writing(message: string | null): ValueWriter;
   /** Returns the Protobuf message type for the message indexes of the framing. */
-  messageAt(places: readonly number[]): string | null;
+  messageAt(messageIndexes: readonly number[]): string | null;
   /**
    * Returns JSON that encodes back to the same value as `payload`, or null if the decoder's usual output should be
    * used.
@@ -49,7 +49,7 @@ export type MessageWriter = {
 export type ValueWriter = {
   readonly write: (value: Json) => Uint8Array<ArrayBuffer>;
   /** The Protobuf message indexes, or null for other formats. */
-  readonly places: readonly number[] | null;
+  readonly messageIndexes: readonly number[] | null;
 };
 
 /** Compiles a schema into an encoder for JSON values. Throws InvalidSchema. */
@@ -62,11 +62,11 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
       if (type.kind === 'bytes' && typeof schema.id === 'number') {
         return {
           ...withoutMessages,
-          writing: () => ({ write: (value) => stripLengthPrefix(write(value)), places: null }),
+          writing: () => ({ write: (value) => stripLengthPrefix(write(value)), messageIndexes: null }),
         };
       }
-      const toEdit = rejectOnStackOverflow(() => avroToEditableJson(type));
-      return { ...withoutMessages, writing: () => ({ write, places: null }), toEdit };
+      const toEdit = rejectOnStackOverflow(() => createEditableJsonDecoder(type));
+      return { ...withoutMessages, writing: () => ({ write, messageIndexes: null }), toEdit };
     }
     case 'PROTOBUF': {
       const types = parseProtoMessageTypes(schema);
@@ -74,9 +74,9 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
         messages: schema.isMainFirst === false ? types.names : types.ownNames,
         writing: (message) => {
           const type = types.find(message);
-          return { write: createProtoWriter(types, type), places: types.placesOf(type.fullName) };
+          return { write: createProtoWriter(types, type), messageIndexes: types.messageIndexesOf(type.fullName) };
         },
-        messageAt: (places) => types.nameAt(places),
+        messageAt: (messageIndexes) => types.nameAt(messageIndexes),
         toEdit: () => null,
       };
     }
@@ -86,7 +86,7 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
         check(value);
         return encodeUtf8(printJson(value));
       };
-      return { ...withoutMessages, writing: () => ({ write, places: null }) };
+      return { ...withoutMessages, writing: () => ({ write, messageIndexes: null }) };
     }
   }
 }
@@ -94,6 +94,6 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
 const withoutMessages = { messages: [], messageAt: () => null, toEdit: () => null };
 
 /** Throws JsonProblem for invalid JSON, and ValueProblem if the value does not match the schema. */
-export function writeJson(writer: ValueWriter, json: string): Uint8Array<ArrayBuffer> {
+export function encodeJsonText(writer: ValueWriter, json: string): Uint8Array<ArrayBuffer> {
   return writer.write(parseJson(json));
 }

@@ -19,8 +19,9 @@ const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF
 export function extractSchemas(text: string, language: 'Avro' | 'Protobuf' | 'JSON Schema'): readonly SchemaText[] {
   const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
   return documents.map((document) => {
-    const { schema, references, language: own } = unwrapped(document);
-    if (own !== null && own !== language) throw new InvalidSchema(`this is a schema of ${own}: choose that language`);
+    const { schema, references, language: declaredLanguage } = unwrapped(document);
+    if (declaredLanguage !== null && declaredLanguage !== language)
+      throw new InvalidSchema(`this is a schema of ${declaredLanguage}: choose that language`);
     return { text: schema, references };
   });
 }

@@ -1,7 +1,7 @@
 // Decoded values that JSON has no type for. They are displayed and exported as strings, but filters compare them by
 // their type. A decoder returns them in `Decoded.value`, at any depth. Pure.
 
-import { decimalText } from './decimals.ts';
+import { formatDecimal } from './decimals.ts';
 
 /** The largest scale that is accepted. A scale read from a record could otherwise produce billions of digits. */
 const scaleMax = 20_000;
@@ -28,7 +28,7 @@ export class DecimalValue extends TypedText {
   static of(unscaled: bigint, scale: number): DecimalValue | null {
     if (!Number.isInteger(scale) || Math.abs(scale) > scaleMax) return null;
     const decimal = scale < 0 ? { unscaled: unscaled * 10n ** BigInt(-scale), scale: 0 } : { unscaled, scale };
-    return new DecimalValue(decimalText(decimal));
+    return new DecimalValue(formatDecimal(decimal));
   }
 }
 

@@ -3,16 +3,19 @@
 import { MembersWithDefaults } from './typed-values.ts';
 
 /** Decoded objects are Maps, because a plain object would reorder numeric keys. Large integers are bigints. */
-export type Members = Map<string, unknown>;
+export type DecodedObject = Map<string, unknown>;
 
-export function jsonOfValue(value: unknown): string {
+export function printDecodedValue(value: unknown): string {
   if (typeof value === 'bigint') return value.toString();
   // JSON cannot represent NaN or Infinity, and null would be a different value.
   if (typeof value === 'number' && !Number.isFinite(value)) return `"${value}"`;
   if (Object.is(value, -0)) return '-0';
-  if (Array.isArray(value)) return `[${value.map(jsonOfValue).join(',')}]`;
+  if (Array.isArray(value)) return `[${value.map(printDecodedValue).join(',')}]`;
   if (!(value instanceof Map)) return JSON.stringify(value ?? null);
-  const members = Array.from(value as Members, ([name, one]) => `${JSON.stringify(name)}:${jsonOfValue(one)}`);
+  const members = Array.from(
+    value as DecodedObject,
+    ([name, one]) => `${JSON.stringify(name)}:${printDecodedValue(one)}`,
+  );
   return `{${members.join(',')}}`;
 }
 
@@ -20,13 +23,13 @@ export function jsonOfValue(value: unknown): string {
 const defaultsMax = 2000;
 
 /** Prints a value with the proto3 defaults that it omits. Returns undefined if it has none, and null if too many. */
-export function jsonWithDefaults(value: unknown): string | null | undefined {
+export function printWithProtoDefaults(value: unknown): string | null | undefined {
   let added = 0;
   const complete = (node: unknown): unknown => {
     if (added > defaultsMax) return node;
     if (Array.isArray(node)) return node.map(complete);
     if (!(node instanceof Map)) return node;
-    const members: Members = new Map(Array.from(node as Members, ([name, one]) => [name, complete(one)]));
+    const members: DecodedObject = new Map(Array.from(node as DecodedObject, ([name, one]) => [name, complete(one)]));
     if (!(node instanceof MembersWithDefaults)) return members;
     for (const [name, one] of node.defaults) if (!members.has(name)) members.set(name, one);
     added += members.size - node.size;
@@ -34,5 +37,5 @@ export function jsonWithDefaults(value: unknown): string | null | undefined {
   };
   const completed = complete(value);
   if (added === 0) return undefined;
-  return added > defaultsMax ? null : jsonOfValue(completed);
+  return added > defaultsMax ? null : printDecodedValue(completed);
 }

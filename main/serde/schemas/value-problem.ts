@@ -11,14 +11,14 @@ export class ValueProblem extends Error {
   readonly reason: string;
 
   constructor(path: ValuePath, reason: string) {
-    super(path.length === 0 ? reason : `${pathText(path)}: ${reason}`);
+    super(path.length === 0 ? reason : `${formatValuePath(path)}: ${reason}`);
     this.path = path;
     this.reason = reason;
   }
 }
 
 /** Formats a path like `items[2].price`. */
-export function pathText(path: ValuePath): string {
+export function formatValuePath(path: ValuePath): string {
   const text = path.map((part) => {
     if (typeof part === 'number') return `[${part}]`;
     return /^[\p{L}_$][\p{L}\p{N}_$-]*$/u.test(part) ? `.${part}` : `[${JSON.stringify(part)}]`;
@@ -64,7 +64,7 @@ export class PathTracker {
 const shownLengthMax = 40;
 
 /** Formats a value for an error message, truncated if it is long. */
-export function valuePreview(value: Json): string {
+export function formatValuePreview(value: Json): string {
   const text = printJson(value);
   return text.length <= shownLengthMax ? text : `${text.slice(0, shownLengthMax)}…`;
 }

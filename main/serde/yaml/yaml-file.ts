@@ -83,14 +83,14 @@ function explain(issue: v.BaseIssue<unknown>, path: YamlPath, { schema, subject 
   if (issue.type === 'check') return `: ${issue.message}`;
   if (issue.received === 'undefined') return ' is missing';
   if (path.length === 0) return ` must have the settings of ${subject}: ${settingsAt(schema, []).join(', ')}`;
-  const wanted = issue.message.startsWith('Invalid') ? `must be ${wordsOf(issue.expected)}` : issue.message;
+  const wanted = issue.message.startsWith('Invalid') ? `must be ${describeType(issue.expected)}` : issue.message;
   // A rejected value is not repeated where it may be a password.
   if (path.length > 1 && /^users\.|password|secret/i.test(path.join('.'))) return `: ${wanted}`;
-  return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : wordsOf(issue.received)}`;
+  return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : describeType(issue.received)}`;
 }
 
 /** Translates valibot's type descriptions into plain English. */
-function wordsOf(type: string | null): string {
+function describeType(type: string | null): string {
   return (type ?? 'something else')
     .replace('>=', 'at least ')
     .replace('<=', 'at most ')

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ConfigSource, ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -58,7 +58,7 @@
   let limitsOpen = $state(false);
   let value = $state('');
   let forAll = $state(false);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   function edit(config: ConfigView): void {
     if (config.readOnly) return;

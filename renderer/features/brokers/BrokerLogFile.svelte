@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { toRefusal } from '../../engine/engine-link.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -20,7 +20,7 @@
   let lines = $state.raw<readonly string[]>([]);
   let dropped = $state(0);
   let path = $state('');
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let follow = $state(true);
   let filter = $state('');
   let scroller = $state<HTMLElement>();

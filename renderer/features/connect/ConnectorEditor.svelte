@@ -2,12 +2,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import {
-    connectorNameProblem,
+    validateConnectorName,
     shortClassName,
     type ConnectorConfig,
     type ConnectorPlugin,
   } from '../../../main/contract/connect-views.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatList, plural } from '../../text/format.ts';
@@ -35,7 +35,7 @@
   const draft = new ConnectorDraft(existing?.config ?? {});
   let stopped = $state(false);
   /** The error of saving. It is shown beside the form, because the dialog has no room below it. */
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   const plugins = new RequestState<readonly ConnectorPlugin[]>();
   const loadPlugins = () => plugins.load(cluster.bridge.request('connect.plugins', {}));
   if (existing === null) void loadPlugins();
@@ -43,7 +43,7 @@
   const name = $derived(existing?.name ?? draft.config?.['name'] ?? '');
   const className = $derived(draft.config?.['connector.class'] ?? '');
   const nameProblem = $derived.by(() => {
-    if (existing === null) return connectorNameProblem(name);
+    if (existing === null) return validateConnectorName(name);
     return 'name' in draft.changes ? 'a connector cannot be renamed' : null;
   });
   const validation = new LiveValidation(

@@ -1,6 +1,6 @@
 <!-- The Overview tab of a connector: the cause of its state, links to its topics and group, and its tasks. -->
 <script lang="ts">
-  import type { ConnectorDetails, InstanceView } from '../../../main/contract/connect-views.ts';
+  import type { ConnectorDetails, ConnectorOrTaskView } from '../../../main/contract/connect-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount, pluralEstimate, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -29,7 +29,7 @@
   const shownTrace = $derived(traces.find(({ task }) => labelOf(task) === selected) ?? traces[0]);
 </script>
 
-{#snippet restartCell({ task }: InstanceView)}
+{#snippet restartCell({ task }: ConnectorOrTaskView)}
   {#if task !== null}
     <Button
       size="small"

@@ -1,7 +1,7 @@
 <!-- One connector: its state and actions, with tabs for its tasks, config and offsets. -->
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
-  import { connectorNameProblem, shortClassName, type ConnectorConfig } from '../../../main/contract/connect-views.ts';
+  import { validateConnectorName, shortClassName, type ConnectorConfig } from '../../../main/contract/connect-views.ts';
   import { sortConnectorConfig } from '../../../main/contract/connector-config-text.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
@@ -39,7 +39,7 @@
   const isHalted = $derived(reported === 'PAUSED' || reported === 'STOPPED');
   const blocked = $derived(
     readOnlyReason(page) ??
-      (connectorNameProblem(name) === null ? null : 'Connect’s REST API cannot address this name'),
+      (validateConnectorName(name) === null ? null : 'Connect’s REST API cannot address this name'),
   );
 
   const tabs = [

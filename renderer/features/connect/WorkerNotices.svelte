@@ -1,13 +1,17 @@
 <!-- Problems that affect all connectors: a failed poll, unhealthy workers, and workers of another Kafka cluster. -->
 <script lang="ts">
   import type { ConnectOverview } from '../../../main/contract/connect-views.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { getModel } from '../../state/context.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { modelOfWorkers } from './connector-figures.ts';
 
-  type Props = { connect: Omit<ConnectOverview, 'connectors'> | null; refusal: Refusal | null; onretry: () => void };
+  type Props = {
+    connect: Omit<ConnectOverview, 'connectors'> | null;
+    refusal: ErrorResponse | null;
+    onretry: () => void;
+  };
   const { connect, refusal, onretry }: Props = $props();
   const model = getModel();
   const troubled = $derived(refusal ? [] : (connect?.workers.filter(({ problem }) => problem !== null) ?? []));

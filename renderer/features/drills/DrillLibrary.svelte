@@ -5,7 +5,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { DrillRunSummary, DrillSummary } from '../../../main/contract/drill-views.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { drillLevelLabels, runStateLabels } from './drill-words.ts';
@@ -63,7 +63,7 @@
   /** A file that has never been a valid drill has no description to show, so open it in the editor. */
   const editing = $derived(router.query('edit') !== '' || drill === undefined);
   let answers = $state.raw<ReadonlyMap<string, string>>(new Map());
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let starting = $state(false);
   let asking = $state(false);
   let detailWidth = $state(620);

@@ -1,8 +1,8 @@
 // Labels for run states and drill levels.
 
-import type { RunState } from '../../../main/contract/drill-views.ts';
+import type { DrillRunState } from '../../../main/contract/drill-views.ts';
 
-export const runStateLabels: Readonly<Record<RunState, string>> = {
+export const runStateLabels: Readonly<Record<DrillRunState, string>> = {
   preparing: 'Preparing',
   running: 'Running',
   settling: 'Reading the log',

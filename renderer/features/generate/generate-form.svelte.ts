@@ -1,6 +1,6 @@
 // The state of the generate dialog: the source of keys and values, and an example value.
 
-import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
+import type { Bridge, ErrorResponse } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { jsonMembers } from '../../../main/serde/json/exact-json.ts';
 import type { MessagePlan, KeyOrValuePlan } from '../../../main/serde/generator/message-generator.ts';
@@ -19,7 +19,7 @@ export class GenerateForm {
   key = $state('number');
   keySubject = $state<string | null>(null);
   /** Why a schema is unavailable, and how to retry. */
-  problem = $state.raw<{ readonly refusal: Refusal; readonly onretry: () => unknown } | null>(null);
+  problem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry: () => unknown } | null>(null);
   #isLoading = $state(false);
   /**
    * Whether the key's or the value's schema failed to load. Each flag stays set until the user chooses another source.

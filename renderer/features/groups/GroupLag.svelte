@@ -2,7 +2,7 @@
   A group's lag summary, charts of its lag and rates, and a table of each partition's offsets, lag and time behind.
 -->
 <script lang="ts">
-  import { positionOf } from '../../../main/contract/lag-views.ts';
+  import { groupReadOffset } from '../../../main/contract/lag-views.ts';
   import { samplesMax, sampleIntervalMs, type GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -138,8 +138,8 @@
       width: 100,
       align: 'end',
       tip: 'From the group’s coordinator; exact',
-      text: (row) => formatCount(positionOf(row)),
-      sortBy: positionOf,
+      text: (row) => formatCount(groupReadOffset(row)),
+      sortBy: groupReadOffset,
     },
     {
       id: 'end',

@@ -1,6 +1,6 @@
 <!-- A group's status and key lag figures, with a warning for each reason why the lag may mislead. -->
 <script lang="ts">
-  import { lagWarnings, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
+  import { listLagWarnings, type GroupLagTimes } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { unknown } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -44,10 +44,10 @@
     },
   ]);
   const warnings = $derived.by(() => {
-    // `lagWarnings` already explains the partitions whose lag is unknown.
+    // `listLagWarnings` already explains the partitions whose lag is unknown.
     const measured = times?.partitions.filter((_, index) => times.group.partitions[index]?.lag !== null);
     const problem = failure ?? measured?.find((each) => each.problem !== null)?.problem ?? null;
-    return [...lagWarnings(group), ...(problem === null ? [] : [`Some times are unknown: ${problem}.`])];
+    return [...listLagWarnings(group), ...(problem === null ? [] : [`Some times are unknown: ${problem}.`])];
   });
 </script>
 

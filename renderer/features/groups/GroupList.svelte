@@ -1,6 +1,6 @@
 <!-- The table of all groups, with their status, members, lag, time behind and time to drain. -->
 <script lang="ts">
-  import { lagTimesGroupsMax, lagWarnings, sumKnownLag } from '../../../main/contract/lag-views.ts';
+  import { lagTimesGroupsMax, listLagWarnings, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -53,7 +53,7 @@
   {:else}<span data-tip={unknownStatusMeaning}>{unknown}</span>{/if}
 {/snippet}
 {#snippet lagCell(group: GroupView)}
-  {@const warning = lagWarnings(group).join(' ')}
+  {@const warning = listLagWarnings(group).join(' ')}
   {#if warning !== ''}
     <span role="img" aria-label={warning} data-tip={warning}
       ><StateGlyph shape="triangle" tone="degraded" size={10} /></span

@@ -1,12 +1,12 @@
 // Keeps the time behind of some groups up to date while a screen shows it.
 
-import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
+import type { Bridge, ErrorResponse } from '../../../main/contract/contract.ts';
 import type { GroupLagTimes } from '../../../main/contract/lag-views.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 
 export class LagTimesFeed {
   byGroup = $state.raw<ReadonlyMap<string, GroupLagTimes>>(new Map());
-  refusal = $state.raw<Refusal | null>(null);
+  refusal = $state.raw<ErrorResponse | null>(null);
 
   /** Requests the figures now, and again `intervalMs` after each response. Returns a function that stops it. */
   follow(bridge: Bridge, groupIds: () => readonly string[], intervalMs: number): () => void {

@@ -1,7 +1,7 @@
 <!-- The form that starts an on-call incident, with a choice of difficulty and seed. -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { difficultyLabels } from './incident-words.ts';
@@ -16,7 +16,7 @@
   type Level = 'any' | keyof typeof difficultyLabels;
   let level = $state<Level>('any');
   let seed = $state('');
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let starting = $state(false);
   const isSeed = $derived(seed === '' || /^\d{1,9}$/.test(seed));
 

@@ -5,7 +5,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import {
     consumerVariants,
     generateDeliveryLabDrill,
@@ -36,7 +36,7 @@
   let starting = $state(false);
   /** Whether a drill is running, starting or queued. */
   const busy = $derived(running !== null || starting || waiting.length > 0);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let panelHeight = $state(210);
 
   const newest = $derived(

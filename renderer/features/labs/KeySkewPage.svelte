@@ -2,7 +2,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { onMount } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { KeyLabFeed } from './key-lab-feed.svelte.ts';
@@ -25,7 +25,7 @@
 
   const showsRun = $derived(router.route.path[1] === 'run');
   const isRunning = $derived(feed.run !== null && feed.run.state !== 'ended');
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   async function ask(question: Promise<null>): Promise<boolean> {
     refusal = null;

@@ -1,9 +1,9 @@
 <!-- A stacked bar of the records delivered once, twice, lost or unknown. Small segments keep a minimum width. -->
 <script lang="ts">
-  import type { LedgerBucket, LedgerCounts } from '../../../main/contract/drill-views.ts';
+  import type { LedgerOutcome, LedgerCounts } from '../../../main/contract/drill-views.ts';
 
   const { ledger }: { ledger: LedgerCounts } = $props();
-  const buckets: readonly LedgerBucket[] = ['once', 'twice', 'lost', 'unknown'];
+  const buckets: readonly LedgerOutcome[] = ['once', 'twice', 'lost', 'unknown'];
 </script>
 
 <span class="bar" aria-hidden="true">

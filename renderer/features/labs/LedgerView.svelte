@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { DrillRunRecord, LedgerBucket, LedgerRecord } from '../../../main/contract/drill-views.ts';
+  import type { DrillRunRecord, LedgerOutcome, LedgerRecord } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatList, unknown } from '../../text/format.ts';
@@ -24,9 +24,9 @@
     untrack(() => void run.load(cluster.bridge.request('drill.get', { runId: id })));
   });
 
-  const buckets: readonly LedgerBucket[] = ['lost', 'twice', 'unknown', 'once'];
+  const buckets: readonly LedgerOutcome[] = ['lost', 'twice', 'unknown', 'once'];
   const ledger = $derived(run.value?.verdict?.ledgers?.find((each) => each.client === client));
-  let wanted = $state<LedgerBucket | null>(null);
+  let wanted = $state<LedgerOutcome | null>(null);
   /** Default to the worst outcome that has any records. */
   const bucket = $derived(
     wanted !== null && (ledger?.[wanted] ?? 0) > 0

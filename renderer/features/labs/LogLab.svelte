@@ -1,7 +1,7 @@
 <!-- The retention and compaction lab. It writes updates to a topic with minimal segments and shows what is removed. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';
@@ -31,7 +31,7 @@
    */
   let told = { topic: '', end: 0 };
   const written = (): number => Math.max(view?.logEndOffset ?? 0, view?.topic === told.topic ? told.end : 0);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let busy = $state(false);
   let forgotten = 0;
 

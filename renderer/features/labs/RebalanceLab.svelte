@@ -4,7 +4,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
   import {
     generateRebalanceLabDrill,
@@ -31,7 +31,7 @@
 
   const { cluster, drills: feed, router } = getPage();
   const last = new RequestState<DrillRunRecord | null>();
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   const event = $derived(rebalanceEvents.find(({ name }) => name === router.query('event')) ?? rebalanceEvents[0]);
   const running = $derived(feed.isRunning ? feed.run : null);

@@ -1,9 +1,9 @@
 // Formats the outcomes of one client's records, as an equation or a short summary.
 
-import type { LedgerBucket, LedgerCounts } from '../../../main/contract/drill-views.ts';
+import type { LedgerOutcome, LedgerCounts } from '../../../main/contract/drill-views.ts';
 import { formatCount } from '../../text/format.ts';
 
-export const deliveryOutcomeLabels: Readonly<Record<LedgerBucket, string>> = {
+export const deliveryOutcomeLabels: Readonly<Record<LedgerOutcome, string>> = {
   once: 'once',
   twice: 'twice',
   lost: 'lost',

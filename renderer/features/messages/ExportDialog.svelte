@@ -1,7 +1,7 @@
 <!-- Exports messages to a file: the selected ones, the visible ones, all matches, or a range of offsets. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-  import { obstacleText } from '../../../main/contract/read-obstacles.ts';
+  import { formatReadWarnings } from '../../../main/contract/read-obstacles.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
@@ -38,7 +38,7 @@
     if (open) [picked, progress, said] = [null, null, null];
   });
 
-  const obstacles = $derived(progress === null ? '' : obstacleText(progress.obstacles));
+  const obstacles = $derived(progress === null ? '' : formatReadWarnings(progress.obstacles));
   const question = $derived(feed.question);
   const searching = $derived(question !== null && (question.text !== '' || question.expression !== ''));
   const clamp = (offset: number, low: number, high: number): number => Math.max(low, Math.min(high, offset));

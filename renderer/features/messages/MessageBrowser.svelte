@@ -5,7 +5,7 @@
   import Download from '@lucide/svelte/icons/download';
   import Send from '@lucide/svelte/icons/send';
   import Upload from '@lucide/svelte/icons/upload';
-  import type { MessageView, Position } from '../../../main/contract/endpoints/messages.ts';
+  import type { MessageView, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type FeedStart, type FeedQuery, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
@@ -138,7 +138,7 @@
     return () => clearTimeout(timer);
   });
   $effect(() => () => feed.stop());
-  function selectedPosition(): Position | null {
+  function selectedPosition(): PartitionOffset | null {
     const parts = /^(\d+)-(\d+)$/.exec(router.query('message'));
     return parts && { partition: Number(parts[1]), offset: Number(parts[2]) };
   }

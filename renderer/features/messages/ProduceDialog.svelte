@@ -10,7 +10,7 @@
   import { partitionOfKey } from '../../../main/rehearsal/labs/models/key-load.ts';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import type { EncoderName } from '../../../main/serde/decoders/decoders.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
@@ -80,7 +80,7 @@
 
   let subjects = $state.raw<readonly SubjectView[]>([]);
   /** Why a schema is unavailable, and how to retry. */
-  let schemaProblem = $state.raw<{ readonly refusal: Refusal; readonly onretry?: () => unknown } | null>(null);
+  let schemaProblem = $state.raw<{ readonly refusal: ErrorResponse; readonly onretry?: () => unknown } | null>(null);
   /** `unknown` means that the registry did not respond, so the topic may have schemas. */
   let lookup = $state<'done' | 'running' | 'unknown'>('done');
   let chosePlain = $state({ key: false, value: false });

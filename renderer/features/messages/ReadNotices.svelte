@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-  import { obstacleText } from '../../../main/contract/read-obstacles.ts';
+  import { formatReadWarnings } from '../../../main/contract/read-obstacles.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import type { MessageFeed } from './message-feed.svelte.ts';
@@ -13,7 +13,7 @@
   const { feed, searching, onagain }: Props = $props();
   const { cluster } = getPage();
   const checkIntervalMs = 2000;
-  const obstacles = $derived(obstacleText(feed.obstacles));
+  const obstacles = $derived(formatReadWarnings(feed.obstacles));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
   // A message whose schema lookup failed. It is requested periodically to detect when the registry responds again. A

@@ -1,10 +1,10 @@
 // Export file formats. JSON and CSV preserve every byte and can be imported again (see
 // main/serde/records/record-text.ts). The raw format holds only the values. Pure: the caller saves the file.
 
-import { decodedParts } from '../../../main/contract/decoded-parts.ts';
+import { decodedKeyAndValueText } from '../../../main/contract/decoded-parts.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { type DecoderChoice, isPlainDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
-import { csvHeader, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
+import { csvHeader, formatRecordAsCsv, formatRecordAsJson } from '../../../main/serde/records/record-text.ts';
 import type { MessageSource } from './full-messages.ts';
 import { messageToRecord } from './message-parts.ts';
 
@@ -33,7 +33,8 @@ export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegis
 }
 
 export function exportEncoder(format: ExportFormat, isDecoded: boolean): ExportEncoder {
-  const json = (message: MessageView): string => encodeJson(messageToRecord(message), decodedParts(message));
+  const json = (message: MessageView): string =>
+    formatRecordAsJson(messageToRecord(message), decodedKeyAndValueText(message));
   switch (format) {
     case 'raw':
       return {
@@ -45,7 +46,9 @@ export function exportEncoder(format: ExportFormat, isDecoded: boolean): ExportE
         ...bare,
         before: csvHeader(isDecoded),
         part: (messages) =>
-          messages.map((message) => encodeCsv(messageToRecord(message), isDecoded ? decodedParts(message) : undefined)),
+          messages.map((message) =>
+            formatRecordAsCsv(messageToRecord(message), isDecoded ? decodedKeyAndValueText(message) : undefined),
+          ),
       };
     case 'json':
       return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Bridge } from '../../../main/contract/contract.ts';
-import { obstacleText } from '../../../main/contract/read-obstacles.ts';
+import { formatReadWarnings } from '../../../main/contract/read-obstacles.ts';
 import { exportEncoder } from './export-messages.ts';
 import { type ExportRange, exportRange } from './export-run.ts';
 
@@ -26,5 +26,5 @@ test('an export continues past deleted offsets, and reports the gap and any quot
   const how = { form: exportEncoder('ndjson', false), signal: new AbortController().signal, told: () => undefined };
   const { ended, obstacles } = await exportRange(bridge, range, how);
   expect(ended).toBe('whole');
-  expect(obstacleText(obstacles)).toMatch(/offsets 0 to 449 of partition 0.*quota.*2 s/);
+  expect(formatReadWarnings(obstacles)).toMatch(/offsets 0 to 449 of partition 0.*quota.*2 s/);
 });

@@ -5,11 +5,11 @@ import {
   messagesLimitMax,
   wholeRecordBytes,
   type MessageView,
-  type Position,
+  type PartitionOffset,
   type ReadGap,
 } from '../../../main/contract/endpoints/messages.ts';
-import { addObstacles, noObstacles, type ReadObstacles } from '../../../main/contract/read-obstacles.ts';
-import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
+import { addReadWarnings, noReadWarnings, type ReadWarnings } from '../../../main/contract/read-obstacles.ts';
+import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main/contract/undecoded.ts';
 import type { FeedQuery } from './message-feed.svelte.ts';
 import type { ExportEncoder } from './export-messages.ts';
 import { inLogOrder } from './log-order.ts';
@@ -19,9 +19,9 @@ export type ExportRange = Pick<
   FeedQuery,
   'topic' | 'isolation' | 'text' | 'expression' | 'timeZone' | 'control' | 'decoders'
 > & {
-  readonly positions: readonly Position[];
+  readonly positions: readonly PartitionOffset[];
   /** The exclusive end offset of each partition. */
-  readonly until: readonly Position[];
+  readonly until: readonly PartitionOffset[];
 };
 export type ExportProgress = {
   readonly messages: number;
@@ -31,10 +31,10 @@ export type ExportProgress = {
   /** The number of records on which the filter threw an error, and the first such error. */
   readonly failed: number;
   readonly failedReason?: string | undefined;
-  readonly undecoded: readonly UndecodedCount[];
+  readonly undecoded: readonly UndecodedCountByReason[];
   /** The number of exported records whose decoded key or value is a guess. */
   readonly guessed: number;
-  readonly obstacles: ReadObstacles;
+  readonly obstacles: ReadWarnings;
 };
 export type ExportResult = ExportProgress & { readonly blob: Blob; readonly ended: 'whole' | 'by hand' | 'too large' };
 type ExportOptions = {
@@ -45,7 +45,7 @@ type ExportOptions = {
 type Portion = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
-  readonly undecoded: readonly UndecodedCount[];
+  readonly undecoded: readonly UndecodedCountByReason[];
   readonly failed: number;
   readonly failedReason?: string | undefined;
   readonly gaps: readonly ReadGap[];
@@ -88,7 +88,7 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
     failed: 0,
     undecoded: [],
     guessed: 0,
-    obstacles: noObstacles,
+    obstacles: noReadWarnings,
   };
   let ended: ExportResult['ended'] = 'whole';
   for await (const { messages, scanned, failed, failedReason, undecoded, gaps, throttledMs } of portions) {
@@ -109,9 +109,9 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
       bytes: progress.bytes + bytes,
       failed: progress.failed + failed,
       failedReason: progress.failedReason ?? failedReason,
-      undecoded: addUndecoded(progress.undecoded, undecoded),
+      undecoded: mergeUndecodedCounts(progress.undecoded, undecoded),
       guessed: progress.guessed + messages.filter(exportsGuess).length,
-      obstacles: addObstacles(progress.obstacles, { gaps, throttledMs }),
+      obstacles: addReadWarnings(progress.obstacles, { gaps, throttledMs }),
     };
     told(progress);
     if (signal.aborted) ended = 'by hand';
@@ -163,6 +163,6 @@ function startOf({ positions }: ExportRange, partition: number): number {
   return positions.find((one) => one.partition === partition)?.offset ?? 0;
 }
 
-function moved(before: readonly Position[], after: readonly Position[]): boolean {
+function moved(before: readonly PartitionOffset[], after: readonly PartitionOffset[]): boolean {
   return after.some((one) => before.find(({ partition }) => partition === one.partition)?.offset !== one.offset);
 }

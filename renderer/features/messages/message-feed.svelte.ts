@@ -1,17 +1,17 @@
 // The messages of the Messages screen. Pages through a topic, or tails it in live mode while keeping a bounded number
 // of messages. A new query cancels the previous one.
 
-import type { Bridge, InputOf, Refusal } from '../../../main/contract/contract.ts';
+import type { Bridge, InputOf, ErrorResponse } from '../../../main/contract/contract.ts';
 import {
   type DecoderChoices,
   messagesLimitMax,
   type MessageView,
   type PartitionBounds,
-  type Position,
+  type PartitionOffset,
 } from '../../../main/contract/endpoints/messages.ts';
-import { LatestScan } from '../../../main/contract/latest-scan.ts';
-import { addObstacles, noObstacles, type ReadObstacles } from '../../../main/contract/read-obstacles.ts';
-import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
+import { LatestPerKeyScan } from '../../../main/contract/latest-scan.ts';
+import { addReadWarnings, noReadWarnings, type ReadWarnings } from '../../../main/contract/read-obstacles.ts';
+import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main/contract/undecoded.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import {
   compareByTimestamp,
@@ -60,10 +60,10 @@ const noLatestScan = { unfinished: 0, keyless: 0, isLimited: false };
 export class MessageFeed {
   messages = $state.raw<readonly MessageView[]>([]);
   bounds = $state.raw<readonly PartitionBounds[]>([]);
-  positions = $state.raw<readonly Position[]>([]);
+  positions = $state.raw<readonly PartitionOffset[]>([]);
   /** The positions at which reading started. */
-  started = $state.raw<readonly Position[]>([]);
-  refusal = $state.raw<Refusal | null>(null);
+  started = $state.raw<readonly PartitionOffset[]>([]);
+  refusal = $state.raw<ErrorResponse | null>(null);
   /** Partitions whose leaders did not respond. */
   unanswered = $state.raw<readonly number[]>([]);
   problems = $state.raw<readonly { readonly partition: number; readonly message: string }[]>([]);
@@ -71,8 +71,8 @@ export class MessageFeed {
   scannedBytes = $state(0);
   failed = $state(0);
   failedReason = $state<string | undefined>(undefined);
-  obstacles = $state.raw<ReadObstacles>(noObstacles);
-  undecoded = $state.raw<readonly UndecodedCount[]>([]);
+  obstacles = $state.raw<ReadWarnings>(noReadWarnings);
+  undecoded = $state.raw<readonly UndecodedCountByReason[]>([]);
   /** Whether the user cancelled the read. */
   stopped = $state(false);
   /** The number of matches that were read but are older than the requested newest messages. */
@@ -91,7 +91,7 @@ export class MessageFeed {
   readonly #bridge: Bridge;
   readonly #answers: ResponseCache;
   #number = 0;
-  #until: readonly Position[] = [];
+  #until: readonly PartitionOffset[] = [];
   /** The final state of the last backward read, from which a search can be extended. */
   #newestState: NewestMessagesState | null = null;
   /** Whether `messages` came from the cache. The first response replaces them. */
@@ -117,7 +117,7 @@ export class MessageFeed {
    * Starts a query. A search that only extends further back continues from where it ended.
    * A forward read continues until it includes the `wanted` messages.
    */
-  async ask(question: FeedQuery, ...wanted: readonly (Position | null)[]): Promise<void> {
+  async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#number;
     const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
     this.question = question;
@@ -133,7 +133,7 @@ export class MessageFeed {
     this.failed = 0;
     this.failedReason = undefined;
     this.undecoded = [];
-    this.obstacles = noObstacles;
+    this.obstacles = noReadWarnings;
     this.dropped = 0;
     this.older = 0;
     this.latest = noLatestScan;
@@ -170,7 +170,7 @@ export class MessageFeed {
   }
 
   async #scanLatest(number: number, { topic, text, expression, timeZone, decoders }: FeedQuery): Promise<void> {
-    const scan = new LatestScan(this.bounds);
+    const scan = new LatestPerKeyScan(this.bounds);
     const input = { topic, text, expression, timeZone, decoders, scanMax, previewBytes, keysMax: messagesKeptMax };
     const publish = (): void => {
       this.messages = scan.messages;
@@ -189,9 +189,9 @@ export class MessageFeed {
         this.problems = step.problems;
         this.scanned += step.scanned;
         this.failed += step.failed;
-        this.obstacles = addObstacles(this.obstacles, step);
+        this.obstacles = addReadWarnings(this.obstacles, step);
         this.failedReason ??= step.failedReason;
-        this.undecoded = addUndecoded(this.undecoded, step.undecoded);
+        this.undecoded = mergeUndecodedCounts(this.undecoded, step.undecoded);
       }
     } catch (error) {
       if (number === this.#number) this.refusal = toRefusal(error);
@@ -274,7 +274,7 @@ export class MessageFeed {
    * Reads further pages until the given offset has been read, so that a revisited list includes its selected message
    * again.
    */
-  async #moreUntil({ partition, offset }: Position): Promise<void> {
+  async #moreUntil({ partition, offset }: PartitionOffset): Promise<void> {
     const number = this.#number;
     const isBefore = (): boolean => this.positions.some((one) => one.partition === partition && one.offset <= offset);
     let count = -1;
@@ -345,8 +345,8 @@ export class MessageFeed {
       this.scannedBytes += answer.scannedBytes;
       this.failed += answer.failed;
       this.failedReason ??= answer.failedReason;
-      this.obstacles = addObstacles(this.obstacles, answer);
-      if (answer.undecoded.length > 0) this.undecoded = addUndecoded(this.undecoded, answer.undecoded);
+      this.obstacles = addReadWarnings(this.obstacles, answer);
+      if (answer.undecoded.length > 0) this.undecoded = mergeUndecodedCounts(this.undecoded, answer.undecoded);
       this.atEnd = answer.atEnd;
       this.refusal = null;
       if (this.#isFromCache) this.messages = [];
@@ -392,14 +392,14 @@ function beginningOf({ topic, partitions, from, isolation }: FeedQuery): InputOf
  * Returns the offsets at which a query stops: the partitions' end offsets when the query started. A live query does not
  * stop, so its list is empty.
  */
-function endOf(question: FeedQuery, bounds: readonly PartitionBounds[]): readonly Position[] {
+function endOf(question: FeedQuery, bounds: readonly PartitionBounds[]): readonly PartitionOffset[] {
   return question.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 }
 
 function readingOf(
   { topic, isolation, text, expression, timeZone, control, decoders }: FeedQuery,
-  positions: readonly Position[],
-  until: readonly Position[],
+  positions: readonly PartitionOffset[],
+  until: readonly PartitionOffset[],
 ): Omit<InputOf<'messages.read'>, 'limit' | 'waitMs'> {
   const range = { positions: [...positions], until: [...until] };
   return { topic, ...range, isolation, text, expression, timeZone, decoders, control, scanMax, previewBytes };

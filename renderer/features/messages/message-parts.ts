@@ -3,7 +3,7 @@
 
 import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { decodeBase64 } from '../../../main/core/bytes.ts';
-import { decode } from '../../../main/serde/decoders/decoders.ts';
+import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
 import { unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
 import { formatIsoTime } from '../../../main/core/iso-time.ts';
 import type { RecordWithPosition } from '../../../main/serde/records/record-text.ts';
@@ -41,7 +41,7 @@ export function cellText(decoded: DecodedView): string {
 }
 
 export function readHeader(encoded: string | null): string | null {
-  return encoded === null ? null : decode(decodeBase64(encoded), 'auto').text;
+  return encoded === null ? null : decodeAs(decodeBase64(encoded), 'auto').text;
 }
 
 /** Falls back to the raw number, since producers can set any timestamp. */

@@ -6,10 +6,10 @@ import type {
   MessageOutputs,
   MessageView,
   PartitionBounds,
-  Position,
+  PartitionOffset,
 } from '../../../main/contract/endpoints/messages.ts';
-import { addObstacles, noObstacles, type ReadObstacles } from '../../../main/contract/read-obstacles.ts';
-import { addUndecoded } from '../../../main/contract/undecoded.ts';
+import { addReadWarnings, noReadWarnings, type ReadWarnings } from '../../../main/contract/read-obstacles.ts';
+import { mergeUndecodedCounts } from '../../../main/contract/undecoded.ts';
 
 type Read = MessageOutputs['messages.read'];
 
@@ -18,7 +18,7 @@ export type NewestMessagesQuery = {
   /** The maximum number of offsets to scan. */
   readonly backMax: number;
   positions(count: number): Promise<MessageOutputs['messages.positions']>;
-  read(positions: readonly Position[], until: readonly Position[]): Promise<Read>;
+  read(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): Promise<Read>;
 };
 
 export type NewestMessagesState = {
@@ -29,15 +29,15 @@ export type NewestMessagesState = {
   readonly bounds: readonly PartitionBounds[];
   readonly unanswered: readonly number[];
   /** All offsets from these positions onwards have been scanned. */
-  readonly started: readonly Position[];
-  readonly ends: readonly Position[];
+  readonly started: readonly PartitionOffset[];
+  readonly ends: readonly PartitionOffset[];
   readonly problems: Read['problems'];
   readonly scanned: number;
   readonly scannedBytes: number;
   readonly failed: number;
   readonly failedReason?: string | undefined;
   readonly undecoded: Read['undecoded'];
-  readonly obstacles: ReadObstacles;
+  readonly obstacles: ReadWarnings;
   readonly isDone: boolean;
   /** How many offsets back from the end have been scanned. */
   readonly back: number;
@@ -66,7 +66,7 @@ export async function* newestMessages(
     scannedBytes: 0,
     failed: 0,
     undecoded: [],
-    obstacles: noObstacles,
+    obstacles: noReadWarnings,
     isDone: false,
     back: 0,
     bounds,
@@ -91,8 +91,8 @@ export async function* newestMessages(
         scannedBytes: state.scannedBytes + answer.scannedBytes,
         failed: state.failed + answer.failed,
         failedReason: state.failedReason ?? answer.failedReason,
-        undecoded: addUndecoded(state.undecoded, answer.undecoded),
-        obstacles: addObstacles(state.obstacles, answer),
+        undecoded: mergeUndecodedCounts(state.undecoded, answer.undecoded),
+        obstacles: addReadWarnings(state.obstacles, answer),
       };
       const isStuck = !answer.positions.some((one, index) => one.offset !== positions[index]?.offset);
       positions = answer.positions;
@@ -115,7 +115,7 @@ export async function* newestMessages(
  * Clamps the start positions to `until`. As the log grows, a position counted back from the log end can fall into the
  * range that was already scanned.
  */
-function earlier(positions: readonly Position[], until: readonly Position[]): readonly Position[] {
+function earlier(positions: readonly PartitionOffset[], until: readonly PartitionOffset[]): readonly PartitionOffset[] {
   const found = new Map(positions.map(({ partition, offset }) => [partition, offset]));
   return until.map(({ partition, offset }) => ({
     partition,
@@ -123,7 +123,7 @@ function earlier(positions: readonly Position[], until: readonly Position[]): re
   }));
 }
 
-function offsetIn(positions: readonly Position[], partition: number): number {
+function offsetIn(positions: readonly PartitionOffset[], partition: number): number {
   return positions.find((one) => one.partition === partition)?.offset ?? Infinity;
 }
 

@@ -2,7 +2,7 @@
 // regardless of how the form displays it. Pure.
 
 import { encodeHex, decodeIfReadableText } from '../../../main/core/bytes.ts';
-import { decode, encode, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
+import { decodeAs, encodeAs, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
 import { schemaHeaders } from '../../../main/serde/decoders/schema-reference.ts';
 import type { MessageRecord } from '../../../main/serde/records/record-text.ts';
 import type { EncodedPart, SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
@@ -93,8 +93,8 @@ function shownAs(bytes: Uint8Array, oneLine: boolean): { text: string | null; en
   if (bytes.length > editedBytesMax) return { text: null, encoder: 'text' };
   const text = decodeIfReadableText(bytes);
   if (text !== null && !(oneLine && /[\r\n]/.test(text))) return { text, encoder: 'text' };
-  if (bytes.length === 4) return { text: decode(bytes, 'int32').text, encoder: 'int32' };
-  if (bytes.length === 8) return { text: decode(bytes, 'int64').text, encoder: 'int64' };
+  if (bytes.length === 4) return { text: decodeAs(bytes, 'int32').text, encoder: 'int32' };
+  if (bytes.length === 8) return { text: decodeAs(bytes, 'int64').text, encoder: 'int64' };
   return { text: encodeHex(bytes), encoder: 'hex' };
 }
 
@@ -121,11 +121,11 @@ export function encodePart(part: PartDraft): EncodedPart {
     return schema === null || naming === given.naming ? given : schema.named(given.payload, message, naming);
   }
   if (schema !== null) return schema.named(schema.payloadOf(text, message), message, naming);
-  if (given === null) return { bytes: encode(text, encoder), header: null };
+  if (given === null) return { bytes: encodeAs(text, encoder), header: null };
   // The editor normalizes line endings to \n, so restore CRLF if the original used it throughout.
   const hadWindowsEnds = /\r\n/.test(given.text) && !/[^\r]\n/.test(given.text);
   const typed = hadWindowsEnds ? withPlainEnds(text).replaceAll('\n', '\r\n') : text;
-  return { bytes: encode(typed, encoder), header: null };
+  return { bytes: encodeAs(typed, encoder), header: null };
 }
 
 function withPlainEnds(text: string): string {

@@ -1,12 +1,12 @@
 // Describes which part of a topic was searched, so that an empty result is not mistaken for a search of the whole
 // topic. Pure.
 
-import type { PartitionBounds, Position } from '../../../main/contract/endpoints/messages.ts';
+import type { PartitionBounds, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { formatCount } from '../../text/format.ts';
 
 export function searchedRange(
-  started: readonly Position[],
-  positions: readonly Position[],
+  started: readonly PartitionOffset[],
+  positions: readonly PartitionOffset[],
   bounds: readonly PartitionBounds[],
 ): string {
   const from = new Map(started.map(({ partition, offset }) => [partition, offset]));

@@ -1,11 +1,11 @@
 // Sends the messages selected on the Messages screen to a topic of the same or another cluster.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
-import type { CopiedPortion } from '../../../main/contract/endpoints/copy.ts';
+import type { CopyReadResponse } from '../../../main/contract/endpoints/copy.ts';
 import {
   copiedRecordsMax,
   type MessageView,
-  type Position,
+  type PartitionOffset,
   type ProducedRecord,
 } from '../../../main/contract/endpoints/messages.ts';
 import { SchemaTranslator } from '../../../main/contract/schema-translator.ts';
@@ -28,7 +28,7 @@ export type SendOptions = {
   readonly registersSchemas: boolean;
 };
 
-type SizedPlace = Position & Pick<MessageView, 'keyBytes' | 'valueBytes'>;
+type SizedPlace = PartitionOffset & Pick<MessageView, 'keyBytes' | 'valueBytes'>;
 
 const portionBytesMax = 4 * 1024 * 1024;
 
@@ -57,8 +57,8 @@ export async function* sendMessages(
   }
 }
 
-function portionsOf(messages: readonly SizedPlace[]): Position[][] {
-  const portions: Position[][] = [];
+function portionsOf(messages: readonly SizedPlace[]): PartitionOffset[][] {
+  const portions: PartitionOffset[][] = [];
   let bytes = Infinity;
   for (const { partition, offset, keyBytes, valueBytes } of messages) {
     if (bytes >= portionBytesMax || portions.at(-1)?.length === copiedRecordsMax) {
@@ -72,7 +72,10 @@ function portionsOf(messages: readonly SizedPlace[]): Position[][] {
 }
 
 /** A misspelled path would let the field through unmasked, so nothing is sent unless every path matches. */
-async function requireMatchingPaths(portions: Position[][], { source, topic, masking }: SendOptions): Promise<void> {
+async function requireMatchingPaths(
+  portions: PartitionOffset[][],
+  { source, topic, masking }: SendOptions,
+): Promise<void> {
   const unmatched = new Set(masking?.rules.mode === 'only' ? masking.rules.paths : []);
   let decoded = 0;
   for (const places of portions) {
@@ -90,7 +93,7 @@ async function requireMatchingPaths(portions: Position[][], { source, topic, mas
 }
 
 async function writePortion(
-  { records, offsets, skipped }: CopiedPortion,
+  { records, offsets, skipped }: CopyReadResponse,
   translator: SchemaTranslator | null,
   options: SendOptions,
 ): Promise<readonly ProducedRecord[]> {

@@ -1,15 +1,15 @@
 // Describes the records that could not be decoded or evaluated. Pure.
 
-import { type UndecodedCount, undecodedTotal } from '../../../main/contract/undecoded.ts';
+import { type UndecodedCountByReason, sumUndecodedCounts } from '../../../main/contract/undecoded.ts';
 import { formatCount, plural } from '../../text/format.ts';
 
 /** Returns a sentence, or an empty string if every record was decoded. */
-export function undecodedText(counts: readonly UndecodedCount[]): string {
+export function undecodedText(counts: readonly UndecodedCountByReason[]): string {
   if (counts.length === 0) return '';
   const reasons = counts.map(({ reason, count }) =>
     counts.length === 1 ? reason : `${reason} (${formatCount(count)})`,
   );
-  return `${plural(undecodedTotal(counts), 'record')} could not be decoded. ${reasons.join('; ')}.`;
+  return `${plural(sumUndecodedCounts(counts), 'record')} could not be decoded. ${reasons.join('; ')}.`;
 }
 
 /** Returns a sentence about the records on which the filter threw an error. */

@@ -1,7 +1,7 @@
 // The unsent message and scroll position of each topic. They are kept in memory for as long as the cluster's
 // page, and never stored, because keys, values and headers may contain secrets or production data.
 
-import type { Position } from '../../../main/contract/endpoints/messages.ts';
+import type { PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import type { ClusterUiState } from '../../state/screen.svelte.ts';
 import type { TablePlace } from '../../ui/window-of-rows.ts';
 import type { RecordDraft } from './record-draft.ts';
@@ -10,7 +10,7 @@ type UnfinishedWork = {
   /** The record that was edited in the produce form but not sent. */
   draft: RecordDraft | null;
   /** The scroll position, the query that it applies to, and the last message that must be read to restore it. */
-  scrolled: { readonly query: string; readonly place: TablePlace; readonly lastShown: Position | null } | null;
+  scrolled: { readonly query: string; readonly place: TablePlace; readonly lastShown: PartitionOffset | null } | null;
 };
 
 const byPage = new WeakMap<ClusterUiState, Map<string, UnfinishedWork>>();

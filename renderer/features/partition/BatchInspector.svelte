@@ -3,7 +3,7 @@
   versa.
 -->
 <script lang="ts">
-  import type { FieldView, SegmentOutputs, StoredRecordView } from '../../../main/contract/endpoints/segments.ts';
+  import type { BinaryFieldView, SegmentOutputs, StoredRecordView } from '../../../main/contract/endpoints/segments.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
@@ -43,13 +43,15 @@
   const inRecords = $derived(shown === 'records');
   const bytes = $derived(inRecords ? recordBytes : batchBytes);
   const record = $derived(value?.list.find((one) => one.index === recordIndex) ?? null);
-  const fields = $derived<readonly FieldView[]>(inRecords ? (recordAnswer.value?.fields ?? []) : (value?.fields ?? []));
+  const fields = $derived<readonly BinaryFieldView[]>(
+    inRecords ? (recordAnswer.value?.fields ?? []) : (value?.fields ?? []),
+  );
 
   let hovered = $state.raw<ByteRange | null>(null);
   let hoveredField = $state<string | null>(null);
   const ranges = $derived(fields.map((field) => ({ from: field.from, to: field.to })));
 
-  function point(field: FieldView | null): void {
+  function point(field: BinaryFieldView | null): void {
     hovered = field;
     hoveredField = field?.name ?? null;
   }

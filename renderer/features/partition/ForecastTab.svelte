@@ -26,7 +26,7 @@
     type SegmentRetention,
     forecastRetention,
   } from './retention-forecast.ts';
-  import { readConfigs } from '../../../main/contract/retention-configs.ts';
+  import { parseRetentionConfigs } from '../../../main/contract/retention-configs.ts';
 
   type Props = {
     view: PartitionView;
@@ -102,7 +102,7 @@
     return () => clearInterval(timer);
   });
 
-  const configs = $derived(readConfigs(configured.value?.configs ?? []));
+  const configs = $derived(parseRetentionConfigs(configured.value?.configs ?? []));
   const threshold = $derived(
     Number(configured.value?.configs.find((one) => one.name === 'min.cleanable.dirty.ratio')?.value ?? 0.5),
   );

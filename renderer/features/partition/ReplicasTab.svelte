@@ -1,6 +1,6 @@
 <!-- Compares the replicas' logs: their leader epochs, their log end offsets and any divergence. -->
 <script lang="ts">
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ReplicaLog, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { replicaLag } from '../../state/matrix-rows.ts';
@@ -17,7 +17,7 @@
   type Props = {
     view: PartitionView;
     answer: SegmentOutputs['partition.replicas'] | null;
-    refusal: Refusal | null;
+    refusal: ErrorResponse | null;
     onreload: () => void;
   };
   const { view, answer, refusal, onreload }: Props = $props();

@@ -7,7 +7,7 @@ import {
   countSegmentOffsets,
   forecastRetention,
 } from './retention-forecast.ts';
-import { readConfigs } from '../../../main/contract/retention-configs.ts';
+import { parseRetentionConfigs } from '../../../main/contract/retention-configs.ts';
 
 const hour = 3_600_000;
 const segment = (baseOffset: number, next: number | null, newest: number, logBytes = 100): SegmentView => ({
@@ -25,7 +25,7 @@ const segment = (baseOffset: number, next: number | null, newest: number, logByt
   nextBaseOffset: next,
 });
 const configs = (change: Record<string, string>) =>
-  readConfigs(
+  parseRetentionConfigs(
     Object.entries({
       'cleanup.policy': 'delete',
       'retention.ms': String(10 * hour),

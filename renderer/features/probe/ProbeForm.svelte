@@ -2,7 +2,7 @@
 <script lang="ts">
   import * as v from 'valibot';
   import Play from '@lucide/svelte/icons/play';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { deliveryGuarantees, type DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
   import { recordIdKinds, type RecordIdKind } from '../../../main/contract/program-settings.ts';
   import { splitCommand } from './command-line.ts';
@@ -63,7 +63,7 @@
   let partitions = $state<number | null>(2);
   let wasSent = $state(false);
   let sending = $state(false);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   // The environment and the headers are not remembered, because they commonly hold credentials.
   rememberForm(clusterPreferences, 'probe', {

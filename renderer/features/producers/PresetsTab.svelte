@@ -1,6 +1,6 @@
 <!-- The Presets tab: compares and explains producer presets, and measures them on the current cluster. -->
 <script lang="ts">
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { PresetBenchmarkView } from '../../../main/contract/producer-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { noisyMachineWarning } from './comparison.ts';
@@ -14,7 +14,7 @@
   const model = getModel();
   const presets = new RequestState(cluster.responses.last('producers.presets', {}));
   let measurement = $state.raw<PresetBenchmarkView | null>(null);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   /** Presets that the user excluded from the measurement. */
   let leftOut = $state.raw<ReadonlySet<string>>(new Set());
 

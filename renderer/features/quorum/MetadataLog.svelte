@@ -6,7 +6,7 @@
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import { describeMetadataLogEntry } from './metadata-sentences.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -24,7 +24,7 @@
 
   let entries = $state.raw<readonly MetadataLogEntry[]>([]);
   let facts = $state.raw<{ logStartOffset: number; highWatermark: number; noOpCount: number } | null>(null);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let size = $state(340);
 
   $effect(() => {

@@ -5,7 +5,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import * as v from 'valibot';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import {
     schemaKinds,
     type SchemaCheckResult,
@@ -48,7 +48,7 @@
   );
   let check = $state.raw<SchemaCheckResult | null>(null);
   /** The error of the compatibility check request, or null. */
-  let unchecked = $state.raw<Refusal | null>(null);
+  let unchecked = $state.raw<ErrorResponse | null>(null);
   let checkedAgain = $state(0);
 
   // A draft belongs to the version that it was edited from, so that it never hides a newer version.

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { movedKeyShare } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -17,7 +17,7 @@
   let { open = $bindable(), topic, count }: Props = $props();
   const { cluster, notices } = getPage();
   let wanted = $state(0);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   $effect(() => {
     if (!open) return;
     // Reset the form only when the dialog opens. `count` is untracked, because it comes from a topic view that is

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -24,8 +24,8 @@
   /**
    * `judged` is the error from validating while the user types. `refused` is the error from the last attempt to save.
    */
-  let judged = $state.raw<Refusal | null>(null);
-  let refused = $state.raw<Refusal | null>(null);
+  let judged = $state.raw<ErrorResponse | null>(null);
+  let refused = $state.raw<ErrorResponse | null>(null);
   const refusal = $derived(judged ?? refused);
   let checking = $state(false);
   let saving = $state(false);

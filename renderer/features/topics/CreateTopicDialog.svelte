@@ -2,7 +2,7 @@
 <script lang="ts">
   import * as v from 'valibot';
   import { untrack } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
@@ -27,7 +27,7 @@
   let replicationFactor = $state(untrack(() => Math.min(3, brokerCount)));
   let configText = $state('');
   let configsField = $state<HTMLTextAreaElement>();
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   const memory = rememberForm(clusterPreferences, 'createTopic', {
     schema: v.object({

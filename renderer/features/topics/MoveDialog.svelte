@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -53,7 +53,7 @@
   let sent = $state.raw<ReassignmentPlan>(new Map());
   let factor = $state<number | null>(null);
   let throttle = $state(0);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let note = $state('');
 
   const cost = $derived(estimateReassignmentCost(plan, rows));

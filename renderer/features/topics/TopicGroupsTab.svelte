@@ -1,6 +1,6 @@
 <!-- The consumer groups that have offsets in a topic. -->
 <script lang="ts">
-  import { isLagMissing, positionOf, sumKnownLag } from '../../../main/contract/lag-views.ts';
+  import { isLagMissing, groupReadOffset, sumKnownLag } from '../../../main/contract/lag-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount } from '../../text/format.ts';
@@ -45,7 +45,7 @@
       label: 'Partitions read',
       width: 120,
       align: 'end',
-      text: (group) => formatCount(own(group).filter((partition) => positionOf(partition) !== null).length),
+      text: (group) => formatCount(own(group).filter((partition) => groupReadOffset(partition) !== null).length),
     },
     {
       id: 'lag',

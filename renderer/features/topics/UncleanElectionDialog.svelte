@@ -1,6 +1,6 @@
 <!-- Confirms an unclean leader election, after showing how many records each partition may lose. -->
 <script lang="ts">
-  import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
+  import type { UncleanElectionPrediction } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { recordsAtRisk, formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
@@ -18,7 +18,7 @@
   };
   let { open = $bindable(), topic, only = null }: Props = $props();
   const { cluster, actions } = getPage();
-  const answer = new RequestState<{ readonly losses: readonly ElectionLoss[] }>();
+  const answer = new RequestState<{ readonly losses: readonly UncleanElectionPrediction[] }>();
   let left = $state.raw<ReadonlySet<number>>(new Set());
   $effect(() => {
     if (!open) return;
@@ -40,7 +40,7 @@
     await actions.electLeaders(topic, partitions, true);
   }
 
-  const columns: readonly Column<ElectionLoss>[] = [
+  const columns: readonly Column<UncleanElectionPrediction>[] = [
     { id: 'partition', label: 'Partition', width: 90, cell: partitionCell },
     {
       id: 'leader',
@@ -67,7 +67,7 @@
   ];
 </script>
 
-{#snippet partitionCell(row: ElectionLoss)}
+{#snippet partitionCell(row: UncleanElectionPrediction)}
   <label
     ><input
       type="checkbox"
@@ -78,7 +78,7 @@
     />{row.partition}</label
   >
 {/snippet}
-{#snippet lossCell(row: ElectionLoss)}
+{#snippet lossCell(row: UncleanElectionPrediction)}
   <span class={recordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{formatElectionLoss(row)}</span>
 {/snippet}
 

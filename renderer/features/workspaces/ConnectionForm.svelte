@@ -8,7 +8,7 @@
     saslMechanisms,
     securityProtocols,
   } from '../../../main/contract/connection-views.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { ConnectionTestRunner } from './connection-test.svelte.ts';
   import { getPage } from '../../state/context.ts';
@@ -37,7 +37,7 @@
   const draft = new ConnectionDraft(workspace, (endpoint, input) => workspaceActions.request(endpoint, input));
   const { settings, secrets, withoutTls } = $derived(draft);
   let connectAtOnce = $state(true);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let picker = $state<HTMLInputElement | null>(null);
   const testing = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
   $effect(() => () => testing.end());

@@ -1,11 +1,11 @@
 <!-- Shows the stages of a connection test as they finish. A failed stage has advice and config lines to copy. -->
 <script lang="ts">
   import {
-    noBrokersFoundText,
+    explainNoBrokersFound,
     type ConnectionReport,
     type ConnectionStep,
   } from '../../../main/contract/connection-views.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { formatDuration } from '../../text/format.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -16,7 +16,7 @@
     /** Null while the test is running or if it could not start. */
     report: ConnectionReport | null;
     running: boolean;
-    refusal: Refusal | null;
+    refusal: ErrorResponse | null;
   };
   const { steps, report, running, refusal }: Props = $props();
 
@@ -47,7 +47,7 @@
       const but = isRegistryLost ? ', but not the schema registry' : '';
       return `Clients with these settings can use cluster ${report.clusterId ?? 'without an id'}${but}.`;
     }
-    if (report.brokers.length === 0) return noBrokersFoundText(report.steps);
+    if (report.brokers.length === 0) return explainNoBrokersFound(report.steps);
     return `Clients connect and then hang. Not reachable from here: broker ${lost.join(', ')}.`;
   });
 </script>

@@ -1,6 +1,6 @@
 <!-- Duplicates a workspace with the same settings and its own ports. A stopped cluster's data can be copied too. -->
 <script lang="ts">
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -17,7 +17,7 @@
   // svelte-ignore state_referenced_locally
   let name = $state(`${workspace.name} copy`);
   let withData = $state(false);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   const size = new RequestState<{ readonly bytes: number }>();
   $effect(() => {
     void size.load(workspaceActions.request('workspaces.dataSize', { id: workspace.id }));

@@ -1,6 +1,6 @@
 <!-- Imports a workspace from an exported file, which can be chosen or pasted. -->
 <script lang="ts">
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { getPage } from '../../state/context.ts';
   import { readText } from '../../text/read-text.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -10,7 +10,7 @@
   const { router, workspaceActions } = getPage();
   let text = $state('');
   let name = $state('');
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   async function take(files: FileList | null): Promise<void> {
     const file = files?.[0];

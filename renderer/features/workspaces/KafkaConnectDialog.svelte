@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ConnectCheck } from '../../../main/contract/connect-views.ts';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -29,7 +29,7 @@
   const settings = $derived(service.settings ?? null);
   const secrets = $derived({ password: service.secrets.registryPassword, privateKey: service.secrets.registryKey });
   const isRemoval = $derived(settings === null && connect !== undefined);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   const test = new RequestState<readonly ConnectCheck[]>();
   let tested = $state.raw<unknown>(null);

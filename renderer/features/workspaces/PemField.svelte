@@ -2,7 +2,7 @@
 <script lang="ts">
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
-  import { textOfFile } from '../../../main/serde/file-text.ts';
+  import { decodeTextFile } from '../../../main/serde/file-text.ts';
   import { fileToPem, normalizePemText } from '../../../main/serde/client-config/pem.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
@@ -32,7 +32,7 @@
       if (known !== undefined) await openStore();
       return;
     }
-    value = fileToPem(bytes) ?? textOfFile(bytes);
+    value = fileToPem(bytes) ?? decodeTextFile(bytes);
     unreadable = fileToPem(bytes) === null ? file.name : null;
   }
   /** Read limit, well above the size of any certificate chain or key store. */

@@ -3,7 +3,7 @@
   names, so they are dropped with it or chosen here.
 -->
 <script lang="ts">
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { projectUploadBytesMax, type ProjectSummary } from '../../../main/contract/project-source.ts';
   import { encodeBase64 } from '../../../main/core/bytes.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -20,7 +20,7 @@
   let summary = $state.raw<ProjectSummary | null>(null);
   let name = $state('');
   let chosen = $state.raw<Readonly<Record<string, File | undefined>>>({});
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   const paths = $derived(summary?.files ?? []);
   const totalBytes = $derived(paths.reduce((sum, path) => sum + (fileFor(path)?.size ?? 0), 0));

@@ -1,6 +1,6 @@
 <!-- The schema registry fields of the connection form: its address, credentials and certificates. -->
 <script lang="ts">
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { formatList } from '../../text/format.ts';
   import Field from '../../ui/Field.svelte';
   import Switch from '../../ui/Switch.svelte';
@@ -12,7 +12,7 @@
     draft: ConnectionDraft;
     /** Registries shared by other connections. */
     shared: readonly SharedRegistry[];
-    refusal: Refusal | null;
+    refusal: ErrorResponse | null;
   };
   const { draft, shared, refusal }: Props = $props();
   const { registry } = $derived(draft);

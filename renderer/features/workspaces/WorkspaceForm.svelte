@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import * as v from 'valibot';
-  import type { Refusal } from '../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../main/contract/contract.ts';
   import { workspaceBrokersMax, type WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { isHostName } from '../../../main/core/host-name.ts';
   import { getPage } from '../../state/context.ts';
@@ -46,7 +46,7 @@
    * another.
    */
   let createdId = $state<string | null>(null);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
   let problems = $state.raw<readonly { name: string; message: string; severity: 'error' | 'warning' }[]>([]);
 
   // Only a new cluster's input is remembered. An existing cluster's form starts from its stored settings.

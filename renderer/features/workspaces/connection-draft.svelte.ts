@@ -15,7 +15,7 @@ import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import { type ClientConfig, readClientConfig } from '../../../main/serde/client-config/client-config.ts';
 import { ClientConfigError, type ConfigProfile } from '../../../main/serde/client-config/config-entry.ts';
 import type { StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
-import { textOfFile } from '../../../main/serde/file-text.ts';
+import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { formatList } from '../../text/format.ts';
@@ -196,7 +196,7 @@ export class ConnectionDraft {
     }
     for (const [name, bytes] of read) {
       const others = new Map([...read].filter(([other]) => other !== name));
-      if (await this.#import({ text: textOfFile(bytes), files: others })) return;
+      if (await this.#import({ text: decodeTextFile(bytes), files: others })) return;
     }
     const left = [`${formatList([...read.keys()])}: not the configuration of a Kafka client.`];
     this.taken = { ...nothingImported, left };

@@ -1,13 +1,13 @@
 // Runs a connection test for a dialog: starts the test, then polls for new steps until the report arrives.
 
 import type { ConnectionReport, ConnectionStep } from '../../../main/contract/connection-views.ts';
-import type { Bridge, InputOf, Refusal } from '../../../main/contract/contract.ts';
+import type { Bridge, InputOf, ErrorResponse } from '../../../main/contract/contract.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 
 export class ConnectionTestRunner {
   steps = $state.raw<readonly ConnectionStep[]>([]);
   report = $state.raw<ConnectionReport | null>(null);
-  refusal = $state.raw<Refusal | null>(null);
+  refusal = $state.raw<ErrorResponse | null>(null);
   running = $state(false);
   readonly #request: Bridge['request'];
   /** Number of the current test. Polling stops when it changes, because a newer test started or the dialog closed. */

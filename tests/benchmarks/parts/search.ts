@@ -8,7 +8,7 @@ import type { Bridge } from '../../../main/contract/contract.ts';
 import { messagesLimitMax } from '../../../main/contract/endpoints/messages.ts';
 import { RecordPacker } from '../../../main/serde/records/packed-records.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
-import { createMessageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText } from '../../../main/serde/schemas/message-writer.ts';
 import { TestCluster } from '../../support/cluster.ts';
 import { createTopic, createKafkaJsClient } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
@@ -70,7 +70,7 @@ async function writeOrders(cluster: TestCluster, engine: Bridge, count: number):
   for (const text of schemas) {
     const id = await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'avro-value', { schema: text });
     const writer = createMessageWriter({ kind: 'AVRO', text }).writing(null);
-    writers.push((json: string) => addConfluentFraming(id, null, writeJson(writer, json)));
+    writers.push((json: string) => addConfluentFraming(id, null, encodeJsonText(writer, json)));
   }
   const packers = { avro: new RecordPacker(), json: new RecordPacker() };
   for (const topic of Object.keys(packers))

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { findDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
 import { addConfluentFraming, encodeSchemaHeader } from '../../../main/serde/schemas/framing.ts';
-import { createMessageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
+import { createMessageWriter, encodeJsonText } from '../../../main/serde/schemas/message-writer.ts';
 import { serializationCases, type SerializationCase } from './golden-cases.ts';
 
 /** A schema that the Protobuf cases import. */
@@ -17,10 +17,12 @@ test.each(serializationCases.map((each) => [`${each.format}, ${each.about}`, eac
   'writes the same bytes as Confluent: %s',
   (_name, each) => {
     const writer = createMessageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
-    const payload = writeJson(writer, JSON.stringify(each.value));
+    const payload = encodeJsonText(writer, JSON.stringify(each.value));
     const header = each.headers?.[0]?.[1];
-    expect(hexOf(header === undefined ? addConfluentFraming(each.id, writer.places, payload) : payload)).toBe(each.hex);
-    if (header !== undefined) expect(hexOf(encodeSchemaHeader(each.guid, writer.places))).toBe(header);
+    expect(hexOf(header === undefined ? addConfluentFraming(each.id, writer.messageIndexes, payload) : payload)).toBe(
+      each.hex,
+    );
+    if (header !== undefined) expect(hexOf(encodeSchemaHeader(each.guid, writer.messageIndexes))).toBe(header);
   },
 );
 

@@ -5,7 +5,7 @@ import { usesSasl, type ConnectionSecrets, type ExternalSettings } from '../../.
 import { readClientConfig, type ClientConfig } from '../../../serde/client-config/client-config.ts';
 import { ClientConfigError } from '../../../serde/client-config/config-entry.ts';
 import { errorMessage } from '../../../core/error-message.ts';
-import { textOfFile } from '../../../serde/file-text.ts';
+import { decodeTextFile } from '../../../serde/file-text.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import type { SaslCredentials } from '../../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster-error.ts';
@@ -136,7 +136,7 @@ function awsCredentials(
 
 function textFrom(path: string, places: CredentialSources): string {
   try {
-    return textOfFile(places.readFile(path));
+    return decodeTextFile(places.readFile(path));
   } catch (error) {
     const message = `${path} can't be read: ${errorMessage(error)}`;
     throw new ClusterError('NO_LOGIN', message, 'name another file, or enter the login', error);

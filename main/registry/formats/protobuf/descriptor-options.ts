@@ -2,7 +2,7 @@
 // not their names. Pure.
 
 import { standardOptionFields, type WritableDescriptor, type OptionsMessageName } from './descriptor-codec.ts';
-import { featureOf } from '../../../serde/schemas/protobuf/proto-features.ts';
+import { findFeatureOption } from '../../../serde/schemas/protobuf/proto-features.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
 /** Options that are dropped, as in Confluent's registry, because they do not affect consumers. */
@@ -47,7 +47,7 @@ type Entry = readonly [name: string, value: Value];
 
 function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
   const features = standardOptionFields('features').flatMap(({ name }): readonly Entry[] => {
-    const number = enumOptionValues[name]?.[featureOf(options, name) ?? ''];
+    const number = enumOptionValues[name]?.[findFeatureOption(options, name) ?? ''];
     return number === undefined ? [] : [[name, number]];
   });
   return features.length === 0 ? [] : [['features', Object.fromEntries(features)]];

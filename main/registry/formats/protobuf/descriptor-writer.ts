@@ -8,7 +8,7 @@ import {
 } from './descriptor-codec.ts';
 import { writeDescriptorOptions } from './descriptor-options.ts';
 import {
-  mapTypeOf,
+  parseMapType,
   optionText,
   scalarTypes,
   type FieldDeclaration,
@@ -105,7 +105,7 @@ class DescriptorWriter {
   }
 
   #field(field: FieldDeclaration, scope: string, { oneof, isProto3Optional, extendee }: FieldContext): NewField {
-    const isMap = mapTypeOf(field.type) !== null;
+    const isMap = parseMapType(field.type) !== null;
     const label = isMap ? 'repeated' : oneof === undefined ? field.label : 'optional';
     return {
       name: field.name,
@@ -129,7 +129,7 @@ class DescriptorWriter {
 
   /** Descriptors represent a map as a repeated message with a key and a value. */
   #mapEntry(field: FieldDeclaration, scope: string): NewMessage[] {
-    const map = mapTypeOf(field.type);
+    const map = parseMapType(field.type);
     if (map === null) return [];
     const part = (name: string, number: number, type: string) => ({ name, number, ...this.#type(type, scope) });
     return [

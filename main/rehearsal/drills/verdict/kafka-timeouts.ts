@@ -1,7 +1,7 @@
 // Finds the timeouts that affected a run and were shorter than Kafka's defaults, so that users do not mistake a drill's
 // timings for those of a production cluster.
 
-import type { ShortTimeout } from '../../../contract/drill-views.ts';
+import type { ShortenedTimeout } from '../../../contract/drill-views.ts';
 import type { ClusterView } from '../../../contract/views.ts';
 import type { JournalEvent } from '../../../core/journal.ts';
 import type { DrillPlan } from '../drill-plan.ts';
@@ -23,7 +23,7 @@ const defaultsMs = {
   'group.consumer.session.timeout.ms': 45_000,
 } as const;
 
-export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsInput): readonly ShortTimeout[] {
+export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsInput): readonly ShortenedTimeout[] {
   const found = new Set<keyof typeof defaultsMs>();
   if (profile === 'laptop') {
     const fenced = new Set<number>();

@@ -1,7 +1,7 @@
 // A run's ledger: for each client, how many records are in the log once, more than once or not at all, with the history
 // of example records. Every record is compared, so "0 lost" is exact.
 
-import type { Ledger, LedgerBucket, LedgerRecord } from '../../../contract/drill-views.ts';
+import type { Ledger, LedgerOutcome, LedgerRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog, HistoryEvent } from '../../delivery-checks/history.ts';
 import type { CopierLoad } from '../../clients/copier-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
@@ -99,7 +99,7 @@ function copierLedger({ plan, fates }: Pick<CopierLoad, 'plan' | 'fates'>, prefi
   return entries.ledger();
 }
 
-function bucketOf(copies: number, isKnown: boolean): LedgerBucket {
+function bucketOf(copies: number, isKnown: boolean): LedgerOutcome {
   if (copies > 0) return copies === 1 ? 'once' : 'twice';
   return isKnown ? 'lost' : 'unknown';
 }
@@ -131,7 +131,7 @@ function readersOf(
 
 class Entries {
   readonly #client: string;
-  readonly #counts: Record<LedgerBucket, number> = { once: 0, twice: 0, lost: 0, unknown: 0 };
+  readonly #counts: Record<LedgerOutcome, number> = { once: 0, twice: 0, lost: 0, unknown: 0 };
   readonly #records: LedgerRecord[] = [];
   #lostAcknowledged = 0;
 
@@ -139,7 +139,7 @@ class Entries {
     this.#client = client;
   }
 
-  add(bucket: LedgerBucket, isAcknowledged: boolean, biography: (bucket: LedgerBucket) => LedgerRecord): void {
+  add(bucket: LedgerOutcome, isAcknowledged: boolean, biography: (bucket: LedgerOutcome) => LedgerRecord): void {
     this.#counts[bucket] += 1;
     if (bucket === 'lost' && isAcknowledged) this.#lostAcknowledged += 1;
     const most = bucket === 'once' ? onceExamplesMax : examplesMax;

@@ -1,8 +1,8 @@
 // Decodes CBOR (RFC 8949). Pure.
 
 import { decode, type DecodeOptions } from 'cborg';
-import { isoOfNanoseconds, parseDateTime } from '../../schemas/date-times.ts';
-import { integerOfBytes } from '../../schemas/decimals.ts';
+import { formatEpochNanoseconds, parseDateTime } from '../../schemas/date-times.ts';
+import { decodeTwosComplement } from '../../schemas/decimals.ts';
 import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
 import { decodeWithLibrary } from './library-values.ts';
 
@@ -29,12 +29,14 @@ function readTagged(tag: string, value: unknown): unknown {
     case '1004':
       return typeof value === 'string' && parseDateTime(value) !== null ? new TimeValue(value) : null;
     case '1': {
-      const text = Number.isFinite(value) ? isoOfNanoseconds(BigInt(Math.round(Number(value) * 1e6)) * 1000n) : null;
+      const text = Number.isFinite(value)
+        ? formatEpochNanoseconds(BigInt(Math.round(Number(value) * 1e6)) * 1000n)
+        : null;
       return text === null ? null : new TimeValue(text);
     }
     case '2':
     case '3': {
-      const size = value instanceof Uint8Array ? integerOfBytes(Uint8Array.from([0, ...value])) : null;
+      const size = value instanceof Uint8Array ? decodeTwosComplement(Uint8Array.from([0, ...value])) : null;
       return size === null || tag === '2' ? size : -1n - size;
     }
     case '4': {

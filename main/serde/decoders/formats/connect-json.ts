@@ -3,10 +3,10 @@
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { decodeLogicalTime } from '../../schemas/avro/avro-reader.ts';
-import { connectTypeOf, variableDecimalName } from '../../schemas/avro/logical-types.ts';
+import { connectLogicalTypeOf, variableDecimalName } from '../../schemas/avro/logical-types.ts';
 import { SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { decodeBase64 } from '../../../core/bytes.ts';
-import { integerOfBytes } from '../../schemas/decimals.ts';
+import { decodeTwosComplement } from '../../schemas/decimals.ts';
 import { DecimalValue } from '../../schemas/typed-values.ts';
 
 const avroKinds: ReadonlyMap<Json | undefined, string> = new Map([
@@ -20,20 +20,25 @@ export function readConnectJson(envelope: Json): unknown {
   if (!isObject(envelope) || !envelope.has('schema') || !envelope.has('payload')) {
     throw new SchemaProblem('not Kafka Connect’s JSON: "schema" or "payload" is missing');
   }
-  return valueOfJson(envelope.get('payload') ?? null, envelope.get('schema'));
+  return jsonToDecodedValue(envelope.get('payload') ?? null, envelope.get('schema'));
 }
 
 /** Converts JSON to a decoded value, with the logical types of a Connect schema if there is one. */
-export function valueOfJson(json: Json, schema?: Json): unknown {
-  const own: JsonObject = isObject(schema) ? schema : new Map();
-  const typed = typedValue(json, own);
+export function jsonToDecodedValue(json: Json, schema?: Json): unknown {
+  const schemaObject: JsonObject = isObject(schema) ? schema : new Map();
+  const typed = typedValue(json, schemaObject);
   if (typed !== null) return typed;
   if (json instanceof JsonNumber) return isWhole(json) ? toNumberIfSafe(BigInt(json.text)) : Number(json.text);
-  if (isArray(json)) return json.map((item) => valueOfJson(item, own.get('items')));
+  if (isArray(json)) return json.map((item) => jsonToDecodedValue(item, schemaObject.get('items')));
   if (!isObject(json)) return json;
-  const fields = own.get('fields');
+  const fields = schemaObject.get('fields');
   const schemas = new Map((isArray(fields) ? fields : []).filter(isObject).map((field) => [field.get('field'), field]));
-  return new Map(Array.from(json, ([name, each]) => [name, valueOfJson(each, schemas.get(name) ?? own.get('values'))]));
+  return new Map(
+    Array.from(json, ([name, each]) => [
+      name,
+      jsonToDecodedValue(each, schemas.get(name) ?? schemaObject.get('values')),
+    ]),
+  );
 }
 
 /** Returns null if the schema has no logical type or the JSON does not suit it. */
@@ -42,7 +47,11 @@ function typedValue(json: Json, schema: JsonObject): unknown {
     const scale = json.get('scale');
     return scale instanceof JsonNumber ? decimalOfBase64(json.get('value'), Number(scale.text)) : null;
   }
-  const logical = connectTypeOf(avroKinds.get(schema.get('type')) ?? '', schema.get('name'), schema.get('parameters'));
+  const logical = connectLogicalTypeOf(
+    avroKinds.get(schema.get('type')) ?? '',
+    schema.get('name'),
+    schema.get('parameters'),
+  );
   if (logical === null || logical.kind === 'uuid') return null;
   if (logical.kind !== 'decimal') return isWhole(json) ? decodeLogicalTime(BigInt(json.text), logical) : null;
   return json instanceof JsonNumber ? new DecimalValue(json.text) : decimalOfBase64(json, logical.scale);
@@ -54,5 +63,5 @@ function isWhole(json: Json): json is JsonNumber & { readonly text: `${bigint}` 
 
 function decimalOfBase64(json: Json | undefined, scale: number): DecimalValue | null {
   const isBase64 = typeof json === 'string' && json.length % 4 === 0 && /^[A-Za-z\d+/]+={0,2}$/.test(json);
-  return isBase64 ? DecimalValue.of(integerOfBytes(decodeBase64(json)), scale) : null;
+  return isBase64 ? DecimalValue.of(decodeTwosComplement(decodeBase64(json)), scale) : null;
 }

@@ -3,7 +3,7 @@
 import { errorMessage } from '../../../core/error-message.ts';
 import { hexText, SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
-import { jsonOfValue } from '../../schemas/value-json.ts';
+import { printDecodedValue } from '../../schemas/value-json.ts';
 
 const depthMax = 200;
 
@@ -43,7 +43,7 @@ export function decodeWithLibrary(
 
 /** Converts a map key to text. MessagePack and CBOR allow keys of any type. */
 function keyText(key: unknown): string {
-  return typeof key === 'string' ? key : jsonOfValue(key);
+  return typeof key === 'string' ? key : printDecodedValue(key);
 }
 
 /** Keeps entries whose keys have the same text, such as 1 and "1", by numbering the later ones: `1`, `1 (2)`. */

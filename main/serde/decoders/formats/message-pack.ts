@@ -2,7 +2,7 @@
 
 import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, type DecoderOptions } from '@msgpack/msgpack';
 import { SchemaProblem } from '../../schemas/byte-reader.ts';
-import { isoOfNanoseconds } from '../../schemas/date-times.ts';
+import { formatEpochNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';
 import { decodeWithLibrary } from './library-values.ts';
 
@@ -27,7 +27,7 @@ export function readMessagePack(bytes: Uint8Array): unknown {
 
 function readExtension(data: Uint8Array, type: number): unknown {
   const time = type === EXT_TIMESTAMP ? decodeTimestampToTimeSpec(data) : null;
-  const text = time && isoOfNanoseconds(BigInt(time.sec) * 1_000_000_000n + BigInt(time.nsec));
+  const text = time && formatEpochNanoseconds(BigInt(time.sec) * 1_000_000_000n + BigInt(time.nsec));
   return text === null ? new Map([[`extension ${type}`, data]]) : new TimeValue(text);
 }
 

@@ -1,6 +1,6 @@
 // Splits the windowed keys of Kafka Streams, which append big-endian timestamps to the serialized key. Pure.
 
-import { isoOfNanoseconds } from '../../schemas/date-times.ts';
+import { formatEpochNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';
 
 /** `start` and `end` are offsets within the suffix. A window store appends a sequence number after the start. */
@@ -40,7 +40,7 @@ export function splitWindowedKey(bytes: Uint8Array, kind: WindowKind): WindowedK
   const suffix = new DataView(bytes.buffer, bytes.byteOffset + keyBytes, suffixBytes);
   const startMs = suffix.getBigInt64(start);
   const endMs = end === null ? startMs : suffix.getBigInt64(end);
-  const [from, to] = [isoOfNanoseconds(startMs * 1_000_000n), isoOfNanoseconds(endMs * 1_000_000n)];
+  const [from, to] = [formatEpochNanoseconds(startMs * 1_000_000n), formatEpochNanoseconds(endMs * 1_000_000n)];
   if (from === null || to === null) return null;
   const window = [['windowStart', new TimeValue(from)] as const, ['windowEnd', new TimeValue(to)] as const];
   return {

@@ -3,9 +3,9 @@
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { resolveType, type AvroType } from './avro-types.ts';
 
-export function fitsType(type: AvroType, value: Json | undefined): boolean {
-  const own = resolveType(type);
-  switch (own.kind) {
+export function isValidAvroDefault(type: AvroType, value: Json | undefined): boolean {
+  const resolved = resolveType(type);
+  switch (resolved.kind) {
     case 'null':
       return value === null;
     case 'boolean':
@@ -23,14 +23,15 @@ export function fitsType(type: AvroType, value: Json | undefined): boolean {
     case 'fixed':
       return typeof value === 'string';
     case 'array':
-      return isArray(value) && value.every((item) => fitsType(own.items, item));
+      return isArray(value) && value.every((item) => isValidAvroDefault(resolved.items, item));
     case 'map':
-      return isObject(value) && [...value.values()].every((item) => fitsType(own.items, item));
+      return isObject(value) && [...value.values()].every((item) => isValidAvroDefault(resolved.items, item));
     case 'union':
-      return own.branches.some((branch) => fitsType(branch, value));
+      return resolved.branches.some((branch) => isValidAvroDefault(branch, value));
     case 'record':
       return (
-        isObject(value) && own.fields.every((field) => fitsType(field.type, value.get(field.name) ?? field.default))
+        isObject(value) &&
+        resolved.fields.every((field) => isValidAvroDefault(field.type, value.get(field.name) ?? field.default))
       );
   }
 }

@@ -37,12 +37,12 @@ function typesIn(root: AvroType): ReadonlySet<AvroType> {
   const found = new Set<NamedAvroType>();
   const waiting = [root];
   for (let type = waiting.pop(); type !== undefined; type = waiting.pop()) {
-    const own = resolveType(type);
-    if (own.kind === 'array' || own.kind === 'map') waiting.push(own.items);
-    else if (own.kind === 'union') for (const branch of own.branches) waiting.push(branch);
-    else if ('name' in own && !found.has(own)) {
-      found.add(own);
-      if (own.kind === 'record') for (const field of own.fields) waiting.push(field.type);
+    const resolved = resolveType(type);
+    if (resolved.kind === 'array' || resolved.kind === 'map') waiting.push(resolved.items);
+    else if (resolved.kind === 'union') for (const branch of resolved.branches) waiting.push(branch);
+    else if ('name' in resolved && !found.has(resolved)) {
+      found.add(resolved);
+      if (resolved.kind === 'record') for (const field of resolved.fields) waiting.push(field.type);
     }
   }
   return found;

@@ -4,14 +4,14 @@
 
 import { parseJson } from '../../json/json-tree.ts';
 import { SchemaProblem } from '../byte-reader.ts';
-import { jsonOfValue } from '../value-json.ts';
+import { printDecodedValue } from '../value-json.ts';
 import { ValueProblem } from '../value-problem.ts';
 import { createAvroReader } from './avro-reader.ts';
 import type { AvroType } from './avro-types.ts';
 import { createAvroWriter } from './avro-writer.ts';
 
 /** The returned function yields null if the bytes do not match the schema. */
-export function avroToEditableJson(type: AvroType): (bytes: Uint8Array) => string | null {
+export function createEditableJsonDecoder(type: AvroType): (bytes: Uint8Array) => string | null {
   const [plain, named, write] = [
     createAvroReader(type),
     createAvroReader(type, { namesBranches: true }),
@@ -19,7 +19,7 @@ export function avroToEditableJson(type: AvroType): (bytes: Uint8Array) => strin
   ];
   const isWrittenAs = (json: string, value: string): boolean => {
     try {
-      return jsonOfValue(named(write(parseJson(json)), 0)) === value;
+      return printDecodedValue(named(write(parseJson(json)), 0)) === value;
     } catch (error) {
       if (error instanceof ValueProblem) return false;
       throw error;
@@ -27,7 +27,7 @@ export function avroToEditableJson(type: AvroType): (bytes: Uint8Array) => strin
   };
   return (bytes) => {
     try {
-      const [alone, withNames] = [jsonOfValue(plain(bytes, 0)), jsonOfValue(named(bytes, 0))];
+      const [alone, withNames] = [printDecodedValue(plain(bytes, 0)), printDecodedValue(named(bytes, 0))];
       return alone === withNames || isWrittenAs(alone, withNames) ? alone : withNames;
     } catch (error) {
       if (error instanceof SchemaProblem) return null;

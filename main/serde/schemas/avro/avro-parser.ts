@@ -11,7 +11,7 @@ import {
 } from '../../json/json-tree.ts';
 import { formatJavaDouble } from '../java-numbers.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { fitsType } from './avro-defaults.ts';
+import { isValidAvroDefault } from './avro-defaults.ts';
 import {
   parseAvroName,
   fullName,
@@ -58,9 +58,9 @@ export type AvroParserOptions = {
 export class AvroParser {
   readonly #types = new Map<string, NamedAvroType>();
   readonly #rules: AvroParserOptions;
-  #pending: { reference: AvroTypeReference; given: string; space: string; place: string }[] = [];
+  #pending: { reference: AvroTypeReference; given: string; space: string; fieldPath: string }[] = [];
   /** The field being parsed, for error messages. */
-  #place = '';
+  #fieldPath = '';
 
   constructor(rules: AvroParserOptions) {
     this.#rules = rules;
@@ -86,9 +86,9 @@ export class AvroParser {
   }
 
   #resolve(): void {
-    for (const { reference, given, space, place } of this.#pending) {
+    for (const { reference, given, space, fieldPath } of this.#pending) {
       const found = this.#types.get(fullName(parseAvroName(given, space))) ?? this.#types.get(given);
-      const where = place === '' ? '' : `${place}: `;
+      const where = fieldPath === '' ? '' : `${fieldPath}: `;
       if (found === undefined) {
         throw new InvalidSchema(`${where}there is no type "${given}" in this schema or its references`);
       }
@@ -131,7 +131,7 @@ export class AvroParser {
   #byName(given: string, space: string): AvroType {
     if (isPrimitiveName(given)) return { kind: given, properties: new Map() };
     const reference: AvroTypeReference = { kind: 'reference', target: null };
-    this.#pending.push({ reference, given, space, place: this.#place });
+    this.#pending.push({ reference, given, space, fieldPath: this.#fieldPath });
     return reference;
   }
 
@@ -170,10 +170,10 @@ export class AvroParser {
     if (typeof order !== 'string' || !orders.includes(order.toLowerCase())) {
       throw new InvalidSchema(`field "${name}" of ${fullName(record)} has the order ${shortened(order)}`);
     }
-    const around = this.#place;
-    this.#place = `${fullName(record)}.${name}`;
+    const enclosing = this.#fieldPath;
+    this.#fieldPath = `${fullName(record)}.${name}`;
     const parsed = this.#type(type, record.space);
-    this.#place = around;
+    this.#fieldPath = enclosing;
     return {
       name,
       type: parsed,
@@ -222,10 +222,10 @@ export class AvroParser {
     return type;
   }
 
-  #nameOf(schema: JsonObject, around: string): AvroName {
+  #nameOf(schema: JsonObject, enclosing: string): AvroName {
     const given = schema.get('name');
     if (typeof given !== 'string') throw new InvalidSchema(`"name" is missing in ${shortened(schema)}`);
-    const name = parseAvroName(given, textOf(schema, 'namespace') ?? around);
+    const name = parseAvroName(given, textOf(schema, 'namespace') ?? enclosing);
     this.#checked(name.name, 'a type');
     if (this.#rules.isNew && name.space !== '') {
       for (const part of name.space.split('.')) this.#checked(part, 'a namespace');
@@ -284,16 +284,16 @@ function nameInUnion(branch: AvroType, schema: Json | undefined): string {
 }
 
 function checkDefaults(type: AvroType, seen: Set<AvroType>): void {
-  const own = resolveType(type);
-  if (seen.has(own)) return;
-  seen.add(own);
-  if (own.kind === 'union') for (const branch of own.branches) checkDefaults(branch, seen);
-  if (own.kind === 'array' || own.kind === 'map') checkDefaults(own.items, seen);
-  if (own.kind !== 'record') return;
-  for (const field of own.fields) {
+  const resolved = resolveType(type);
+  if (seen.has(resolved)) return;
+  seen.add(resolved);
+  if (resolved.kind === 'union') for (const branch of resolved.branches) checkDefaults(branch, seen);
+  if (resolved.kind === 'array' || resolved.kind === 'map') checkDefaults(resolved.items, seen);
+  if (resolved.kind !== 'record') return;
+  for (const field of resolved.fields) {
     checkDefaults(field.type, seen);
-    if (field.default !== undefined && !fitsType(field.type, field.default)) {
-      const name = `${fullName(own.name)}.${field.name}`;
+    if (field.default !== undefined && !isValidAvroDefault(field.type, field.default)) {
+      const name = `${fullName(resolved.name)}.${field.name}`;
       throw new InvalidSchema(`the default ${shortened(field.default)} of ${name} does not fit its type`);
     }
   }

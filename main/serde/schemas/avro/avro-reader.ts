@@ -2,8 +2,8 @@
 // are formatted for display. Pure.
 
 import { ByteReader, toNumberIfSafe, hexText } from '../byte-reader.ts';
-import { decimalText, integerOfBytes } from '../decimals.ts';
-import { isoOfNanoseconds } from '../date-times.ts';
+import { formatDecimal, decodeTwosComplement } from '../decimals.ts';
+import { formatEpochNanoseconds } from '../date-times.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
 import { fullName, type AvroType, type EnumType, type FixedType, type AvroPrimitiveType } from './avro-types.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
@@ -24,7 +24,7 @@ type ReadBytes = (bytes: Uint8Array, from: number) => unknown;
 
 /** The returned function throws SchemaProblem if the bytes do not match the schema. */
 export function createAvroReader(type: AvroType, { namesBranches = false } = {}): ReadBytes {
-  return whole(new Compiler(namesBranches ? 'all' : 'none').compile(type));
+  return readEntireValue(new Compiler(namesBranches ? 'all' : 'none').compile(type));
 }
 
 /**
@@ -34,7 +34,7 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
 export function createBranchNamingAvroReader(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');
   const read = compiler.compile(type);
-  return compiler.hasNamed ? whole(read) : null;
+  return compiler.hasNamed ? readEntireValue(read) : null;
 }
 
 /** Like `createAvroReader`, for values that follow each other, as in a container file. */
@@ -42,7 +42,7 @@ export function createAvroSequenceReader(type: AvroType): Read {
   return new Compiler('none').compile(type);
 }
 
-function whole(read: Read): ReadBytes {
+function readEntireValue(read: Read): ReadBytes {
   return (bytes, from) => {
     const reader = new ByteReader(bytes, from);
     const value = read(reader);
@@ -136,7 +136,9 @@ class Compiler {
 
 function readVariableDecimal(reader: ByteReader): unknown {
   const scale = Number(reader.long('a scale'));
-  return DecimalValue.of(integerOfBytes(bytesOf(reader)), scale) ?? reader.fail(`a decimal has a scale of ${scale}`);
+  return (
+    DecimalValue.of(decodeTwosComplement(bytesOf(reader)), scale) ?? reader.fail(`a decimal has a scale of ${scale}`)
+  );
 }
 
 function enumReader({ name, symbols }: EnumType): Read {
@@ -196,7 +198,7 @@ function primitiveReader(type: AvroPrimitiveType): Read {
  */
 export function decodeLogicalTime(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
-  const text = isoOfNanoseconds(count * logical.unitNanoseconds, isLocal);
+  const text = formatEpochNanoseconds(count * logical.unitNanoseconds, isLocal);
   if (text === null || (logical.kind === 'time' && !text.startsWith('1970-01-01'))) return toNumberIfSafe(count);
   const time = text.indexOf('T');
   if (logical.kind === 'timestamp') return new TimeValue(text);
@@ -220,7 +222,7 @@ function forEachInBlocks(reader: ByteReader, take: () => void): void {
 }
 
 function decimal(bytes: Uint8Array, scale: number): DecimalValue {
-  return new DecimalValue(decimalText({ unscaled: integerOfBytes(bytes), scale }));
+  return new DecimalValue(formatDecimal({ unscaled: decodeTwosComplement(bytes), scale }));
 }
 
 function uuidText(bytes: Uint8Array): string {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../runtime/simulated/seeded-random.ts';
 import { parseJson } from '../../json/json-tree.ts';
-import { jsonOfValue } from '../value-json.ts';
+import { printDecodedValue } from '../value-json.ts';
 import { parseAvroDocument } from './avro-document.ts';
 import { createAvroReader } from './avro-reader.ts';
-import { randomAvro } from './avro.test-data.ts';
+import { randomAvroSchemaAndValue } from './avro.test-data.ts';
 import { createAvroWriter } from './avro-writer.ts';
 
 const write = (schema: unknown, json: string): Uint8Array =>
@@ -14,11 +14,11 @@ const record = (...fields: object[]) => ({ type: 'record', name: 'R', namespace:
 
 test('round-trips random values of random schemas', () => {
   for (let seed = 1; seed <= 400; seed++) {
-    const { schema, json } = randomAvro(seededRandom('avro', seed));
+    const { schema, json } = randomAvroSchemaAndValue(seededRandom('avro', seed));
     const type = parseAvroDocument(JSON.stringify(schema));
     const bytes = createAvroWriter(type)(parseJson(json));
     const context = `seed ${seed}: ${JSON.stringify(schema)}`;
-    expect(jsonOfValue(createAvroReader(type)(bytes, 0)), context).toBe(json);
+    expect(printDecodedValue(createAvroReader(type)(bytes, 0)), context).toBe(json);
   }
 });
 

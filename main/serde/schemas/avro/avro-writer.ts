@@ -5,10 +5,16 @@ import { encodeUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseAvroBytes, latin1ToBytes } from '../byte-text.ts';
-import { bytesOfInteger, fixedLengthIntegerBytes, parseDecimal, parseInteger, rescaleDecimal } from '../decimals.ts';
+import {
+  encodeTwosComplement,
+  encodeFixedTwosComplement,
+  parseDecimal,
+  parseInteger,
+  rescaleDecimal,
+} from '../decimals.ts';
 import { rejectOnStackOverflow } from '../invalid-schema.ts';
 import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
-import { valuePreview, PathTracker, ValueProblem, type ValuePath } from '../value-problem.ts';
+import { formatValuePreview, PathTracker, ValueProblem, type ValuePath } from '../value-problem.ts';
 import {
   fullName,
   resolveType,
@@ -42,59 +48,62 @@ class AmbiguousBranch extends ValueProblem {
 
 class AvroWriter {
   readonly out = new ByteWriter();
-  readonly #place = new PathTracker();
+  readonly #tracker = new PathTracker();
   /** Set while writing a schema default, which encodes bytes as characters 0 to 255 and ignores logical types. */
   #isDefault = false;
 
   write(type: AvroType, value: Json): void {
-    const own = resolveType(type);
-    switch (own.kind) {
+    const resolved = resolveType(type);
+    switch (resolved.kind) {
       case 'record':
-        return isVariableDecimal(own) && !isObject(value) ? this.#variableDecimal(value) : this.#record(own, value);
+        return isVariableDecimal(resolved) && !isObject(value)
+          ? this.#variableDecimal(value)
+          : this.#record(resolved, value);
       case 'union':
-        return this.#union(own.branches, value);
+        return this.#union(resolved.branches, value);
       case 'array':
         if (!isArray(value)) return this.#fail('a list', value);
         return this.#block(value.length, () => {
-          for (const [index, item] of value.entries()) this.#place.within(index, () => this.write(own.items, item));
+          for (const [index, item] of value.entries())
+            this.#tracker.within(index, () => this.write(resolved.items, item));
         });
       case 'map':
         if (!isObject(value)) return this.#fail('an object', value);
         return this.#block(value.size, () => {
           for (const [key, each] of value) {
             this.#text(key);
-            this.#place.within(key, () => this.write(own.items, each));
+            this.#tracker.within(key, () => this.write(resolved.items, each));
           }
         });
       case 'enum': {
-        const index = typeof value === 'string' ? own.symbols.indexOf(value) : -1;
-        return index < 0 ? this.#fail(`one of ${own.symbols.join(', ')}`, value) : this.out.zigzag(index);
+        const index = typeof value === 'string' ? resolved.symbols.indexOf(value) : -1;
+        return index < 0 ? this.#fail(`one of ${resolved.symbols.join(', ')}`, value) : this.out.zigzag(index);
       }
       case 'fixed':
-        return this.#fixed(own, value);
+        return this.#fixed(resolved, value);
       default:
-        return this.#primitive(own, value);
+        return this.#primitive(resolved, value);
     }
   }
 
   #fail(wanted: string, value: Json): never {
-    return this.#place.fail(`${wanted} is needed, not ${valuePreview(value)}`);
+    return this.#tracker.fail(`${wanted} is needed, not ${formatValuePreview(value)}`);
   }
 
   #record({ name, fields }: RecordType, value: Json): void {
     if (!isObject(value)) return this.#fail(`an object with the fields of ${name.name}`, value);
-    const odd = [...value.keys()].find((key) => !fields.some((field) => field.name === key));
-    if (odd !== undefined) {
+    const unknownField = [...value.keys()].find((key) => !fields.some((field) => field.name === key));
+    if (unknownField !== undefined) {
       const names = fields.map((field) => field.name).join(', ');
-      this.#place.fail(`${name.name} has no field "${odd}". It has ${names || 'none'}`);
+      this.#tracker.fail(`${name.name} has no field "${unknownField}". It has ${names || 'none'}`);
     }
     for (const field of fields) {
       const given = value.get(field.name);
-      this.#place.within(field.name, () => {
+      this.#tracker.within(field.name, () => {
         if (given !== undefined) return this.write(field.type, given);
         if (field.default !== undefined) return this.#default(field.type, field.default);
         if (isNullable(field.type)) return this.write(field.type, null);
-        return this.#place.fail('this field is missing, and has no default');
+        return this.#tracker.fail('this field is missing, and has no default');
       });
     }
   }
@@ -103,14 +112,14 @@ class AvroWriter {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
     const { unscaled, scale } = parseDecimal(text) ?? this.#fail('a number', value);
     this.out.zigzag(scale);
-    this.#bytes(bytesOfInteger(unscaled));
+    this.#bytes(encodeTwosComplement(unscaled));
   }
 
   #default(type: AvroType, value: Json): void {
-    const around = this.#isDefault;
+    const wasDefault = this.#isDefault;
     this.#isDefault = true;
     this.write(type, value);
-    this.#isDefault = around;
+    this.#isDefault = wasDefault;
   }
 
   #union(branches: readonly AvroType[], value: Json): void {
@@ -119,7 +128,7 @@ class AvroWriter {
     const problems: ValueProblem[] = [];
     const written = new Map<number, Uint8Array>();
     for (const [position, index] of fitting.entries()) {
-      const problem = this.#place.attempt(() => this.#branch(branches, index, value));
+      const problem = this.#tracker.attempt(() => this.#branch(branches, index, value));
       if (problem instanceof AmbiguousBranch) throw problem;
       // After a match, also try the next candidate branch if it is a record type. Only record types can be ambiguous,
       // and they are listed first. A default value always uses the first branch that it matches.
@@ -132,13 +141,13 @@ class AvroWriter {
     const best = findBestMatchingBranches(branches, [...written.keys()], value);
     if (best.length > 1) {
       const names = branches.filter((_, index) => best.includes(index)).map(branchName);
-      throw new AmbiguousBranch(this.#place.path, names);
+      throw new AmbiguousBranch(this.#tracker.path, names);
     }
     const bytes = written.get(best[0] ?? -1);
     if (bytes !== undefined) return this.out.bytes(bytes);
     const named = unwrapNamedBranch(branches, value);
     if (named !== null) {
-      return this.#place.within(named.name, () => this.#branch(branches, named.index, named.value));
+      return this.#tracker.within(named.name, () => this.#branch(branches, named.index, named.value));
     }
     const [only] = problems;
     if (only !== undefined && problems.length === 1) throw only;
@@ -174,12 +183,12 @@ class AvroWriter {
     const { size } = type;
     const logical = this.#isDefault ? null : logicalTypeOf(type);
     if (logical?.kind === 'decimal') {
-      const bytes = fixedLengthIntegerBytes(this.#decimal(logical, value), size);
-      return this.out.bytes(bytes ?? this.#place.fail(`${valuePreview(value)} needs more than ${size} bytes`));
+      const bytes = encodeFixedTwosComplement(this.#decimal(logical, value), size);
+      return this.out.bytes(bytes ?? this.#tracker.fail(`${formatValuePreview(value)} needs more than ${size} bytes`));
     }
     const uuid = logical?.kind === 'uuid' && typeof value === 'string' ? uuidDigits(value) : null;
     const bytes = this.#bytesOf(uuid ?? value);
-    if (bytes.length !== size) this.#place.fail(`${fullName(type.name)} has ${size} bytes, not ${bytes.length}`);
+    if (bytes.length !== size) this.#tracker.fail(`${fullName(type.name)} has ${size} bytes, not ${bytes.length}`);
     this.out.bytes(bytes);
   }
 
@@ -205,43 +214,44 @@ class AvroWriter {
       case 'string':
         return typeof value === 'string' ? this.#text(value) : this.#fail('a string', value);
       case 'bytes':
-        if (logical?.kind === 'decimal') return this.#bytes(bytesOfInteger(this.#decimal(logical, value)));
+        if (logical?.kind === 'decimal') return this.#bytes(encodeTwosComplement(this.#decimal(logical, value)));
         return this.#bytes(this.#bytesOf(value));
     }
   }
 
   #integer(kind: 'int' | 'long', logical: LogicalType | null, value: Json): bigint {
-    const moment = logical !== null && typeof value === 'string' ? this.#moment(logical, value) : null;
+    const time = logical !== null && typeof value === 'string' ? this.#parseLogicalTime(logical, value) : null;
     // Other tools quote long numbers so that JavaScript does not round them.
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
-    const whole = moment ?? parseInteger(text) ?? this.#fail(wordsFor(logical), value);
+    const integer = time ?? parseInteger(text) ?? this.#fail(describeExpectedValue(logical), value);
     const bits = kind === 'int' ? 32 : 64;
-    if (BigInt.asIntN(bits, whole) !== whole) this.#place.fail(`${whole} does not fit into ${bits} bits`);
-    return whole;
+    if (BigInt.asIntN(bits, integer) !== integer) this.#tracker.fail(`${integer} does not fit into ${bits} bits`);
+    return integer;
   }
 
   /**
    * Parses a date or time into the units of the logical type. Returns null if the text is not a date or time, in which
    * case it may be the raw number.
    */
-  #moment(logical: LogicalType, text: string): bigint | null {
+  #parseLogicalTime(logical: LogicalType, text: string): bigint | null {
     if (logical.kind === 'decimal' || logical.kind === 'uuid') return null;
-    const nanoseconds = logical.kind === 'time' ? parseTimeOfDay(text) : this.#momentOf(logical, text);
+    const nanoseconds = logical.kind === 'time' ? parseTimeOfDay(text) : this.#parseNanoseconds(logical, text);
     if (nanoseconds === null) return null;
     if (nanoseconds % logical.unitNanoseconds === 0n) return nanoseconds / logical.unitNanoseconds;
-    return this.#place.fail(
+    return this.#tracker.fail(
       `${text} is more precise than the schema, which stores ${unitNames.get(logical.unitNanoseconds)}`,
     );
   }
 
-  #momentOf(logical: LogicalType, text: string): bigint | null {
-    const moment = parseDateTime(text);
-    if (moment === null) return null;
-    const { nanoseconds, hasTime, zone } = moment;
-    if (logical.kind === 'date') return hasTime ? this.#place.fail(`a date alone is needed, not ${text}`) : nanoseconds;
+  #parseNanoseconds(logical: LogicalType, text: string): bigint | null {
+    const time = parseDateTime(text);
+    if (time === null) return null;
+    const { nanoseconds, hasTime, zone } = time;
+    if (logical.kind === 'date')
+      return hasTime ? this.#tracker.fail(`a date alone is needed, not ${text}`) : nanoseconds;
     const isLocal = logical.kind === 'timestamp' && logical.isLocal;
-    if (isLocal && zone !== null) this.#place.fail(`this time has no zone: leave ${zone} out`);
-    if (!isLocal && zone === null) this.#place.fail(`${text} needs a time and its zone, like 2026-01-31T12:00:00Z`);
+    if (isLocal && zone !== null) this.#tracker.fail(`this time has no zone: leave ${zone} out`);
+    if (!isLocal && zone === null) this.#tracker.fail(`${text} needs a time and its zone, like 2026-01-31T12:00:00Z`);
     return nanoseconds;
   }
 
@@ -250,9 +260,9 @@ class AvroWriter {
     const { precision, scale } = logical;
     const decimal = parseDecimal(text) ?? this.#fail('a number', value);
     const unscaled = rescaleDecimal(decimal, scale);
-    if (unscaled === null) return this.#place.fail(`${text} has more than ${scale} digits after the decimal point`);
+    if (unscaled === null) return this.#tracker.fail(`${text} has more than ${scale} digits after the decimal point`);
     const digits = (unscaled < 0n ? -unscaled : unscaled).toString().length;
-    if (precision > 0 && digits > precision) this.#place.fail(`${text} has more than ${precision} digits`);
+    if (precision > 0 && digits > precision) this.#tracker.fail(`${text} has more than ${precision} digits`);
     return unscaled;
   }
 
@@ -260,7 +270,7 @@ class AvroWriter {
     if (value === 'NaN' || value === 'Infinity' || value === '-Infinity') return Number(value);
     if (!(value instanceof JsonNumber)) return this.#fail('a number', value);
     const number = Number(value.text);
-    return Number.isFinite(rounded(number)) ? number : this.#place.fail(`${value.text} is too large`);
+    return Number.isFinite(rounded(number)) ? number : this.#tracker.fail(`${value.text} is too large`);
   }
 }
 
@@ -270,7 +280,7 @@ const unitNames: ReadonlyMap<bigint, string> = new Map([
   [1000n, 'microseconds'],
 ]);
 
-function wordsFor(logical: LogicalType | null): string {
+function describeExpectedValue(logical: LogicalType | null): string {
   switch (logical?.kind) {
     case 'date':
       return 'a date like "2026-01-31"';
@@ -288,8 +298,11 @@ function isRecord(type: AvroType | undefined): boolean {
 }
 
 function isNullable(type: AvroType): boolean {
-  const own = resolveType(type);
-  return own.kind === 'null' || (own.kind === 'union' && own.branches.some((branch) => branch.kind === 'null'));
+  const resolved = resolveType(type);
+  return (
+    resolved.kind === 'null' ||
+    (resolved.kind === 'union' && resolved.branches.some((branch) => branch.kind === 'null'))
+  );
 }
 
 function uuidDigits(text: string): string | null {

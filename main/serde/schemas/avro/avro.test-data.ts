@@ -4,12 +4,12 @@ import { encodeBase64, encodeHex } from '../../../core/bytes.ts';
 
 type Random = { below(limit: number): number; next(): number; bytes(count: number): Uint8Array };
 /** A schema and a function that generates its values. */
-type Made = { readonly schema: unknown; readonly value: () => string };
+type RandomType = { readonly schema: unknown; readonly value: () => string };
 
 const texts = ['', 'a', 'é🌊', '0x12', '{"a":1}', '5', '2026-01-01', 'line\nend', '"quoted"', '\ufeffmarked'];
 const fieldNames = ['id', 'b2', 'total', '_x', 'at', 'who'];
 
-export function randomAvro(random: Random): { readonly schema: unknown; readonly json: string } {
+export function randomAvroSchemaAndValue(random: Random): { readonly schema: unknown; readonly json: string } {
   const { schema, value } = new Maker(random).type(0);
   return { schema, json: value() };
 }
@@ -22,7 +22,7 @@ class Maker {
     this.#random = random;
   }
 
-  type(depth: number): Made {
+  type(depth: number): RandomType {
     const simple = this.#random.below(10) < (depth === 0 ? 1 : 5 + depth);
     if (simple || depth > 4) return this.#simple();
     switch (this.#random.below(4)) {
@@ -50,7 +50,7 @@ class Maker {
     return `T${++this.#names}`;
   }
 
-  #record(depth: number): Made {
+  #record(depth: number): RandomType {
     const fields = fieldNames.slice(0, 1 + this.#random.below(fieldNames.length)).map((name) => {
       const { schema, value } = this.type(depth + 1);
       return { name, schema, value };
@@ -66,14 +66,14 @@ class Maker {
   }
 
   /** Uses only branches that are distinguishable in JSON. */
-  #union(depth: number): Made {
+  #union(depth: number): RandomType {
     const text = this.#pick([
       () => ({ schema: 'string', value: () => this.#text() }),
       () => this.#enum(),
-      () => this.#moment(),
+      () => this.#timeType(),
       () => this.#decimal(),
     ])();
-    const branches: Made[] = [
+    const branches: RandomType[] = [
       { schema: 'null', value: () => 'null' },
       { schema: 'boolean', value: () => String(this.#random.below(2) === 0) },
       text,
@@ -85,8 +85,8 @@ class Maker {
     return { schema: all.map(({ schema }) => schema), value: () => this.#pick(all).value() };
   }
 
-  #simple(): Made {
-    return this.#pick<() => Made>([
+  #simple(): RandomType {
+    return this.#pick<() => RandomType>([
       () => ({ schema: 'null', value: () => 'null' }),
       () => ({ schema: 'boolean', value: () => String(this.#random.below(2) === 0) }),
       () => ({ schema: 'int', value: () => this.#integer(32) }),
@@ -104,7 +104,7 @@ class Maker {
         };
       },
       () => this.#decimal(),
-      () => this.#moment(),
+      () => this.#timeType(),
       () => ({
         schema: { type: 'string', logicalType: 'uuid' },
         value: () => '"6f2c1b1e-0000-4000-8000-00000000abcd"',
@@ -116,12 +116,12 @@ class Maker {
     ])();
   }
 
-  #enum(): Made {
+  #enum(): RandomType {
     const symbols = ['NEW', 'PAID', 'SENT'];
     return { schema: { type: 'enum', name: this.#name(), symbols }, value: () => `"${this.#pick(symbols)}"` };
   }
 
-  #decimal(): Made {
+  #decimal(): RandomType {
     const scale = this.#random.below(5);
     const type = this.#pick([{ type: 'bytes' }, { type: 'fixed', name: this.#name(), size: 9 }]);
     const value = (): string => {
@@ -132,20 +132,20 @@ class Maker {
     return { schema: { ...type, logicalType: 'decimal', precision: 20, scale }, value };
   }
 
-  #moment(): Made {
+  #timeType(): RandomType {
     const [date, time] = [this.#pick(['1969-12-31', '2026-02-28', '0001-01-01', '9999-12-31']), '23:59:58'];
-    const made = (type: string, logicalType: string, text: string): Made => ({
+    const timeType = (type: string, logicalType: string, text: string): RandomType => ({
       schema: { type, logicalType },
       value: () => `"${text}"`,
     });
     return this.#pick([
-      made('int', 'date', date),
-      made('int', 'time-millis', `${time}.007`),
-      made('long', 'time-micros', `${time}.000007`),
-      made('long', 'timestamp-millis', `${date}T${time}.120Z`),
-      made('long', 'timestamp-micros', `${date}T${time}.120001Z`),
-      made('long', 'timestamp-nanos', `2026-02-28T${time}.120000001Z`),
-      made('long', 'local-timestamp-millis', `${date}T${time}.000`),
+      timeType('int', 'date', date),
+      timeType('int', 'time-millis', `${time}.007`),
+      timeType('long', 'time-micros', `${time}.000007`),
+      timeType('long', 'timestamp-millis', `${date}T${time}.120Z`),
+      timeType('long', 'timestamp-micros', `${date}T${time}.120001Z`),
+      timeType('long', 'timestamp-nanos', `2026-02-28T${time}.120000001Z`),
+      timeType('long', 'local-timestamp-millis', `${date}T${time}.000`),
     ]);
   }
 

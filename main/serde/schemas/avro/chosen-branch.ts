@@ -6,7 +6,7 @@ import type { AvroType } from './avro-types.ts';
 import { createAvroWriter } from './avro-writer.ts';
 import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
-type Chosen = { readonly index: number; readonly value: Json };
+type BranchMatch = { readonly index: number; readonly value: Json };
 
 /**
  * Returns the value as it is if the Avro encoder would choose the branch at `index` for it. Otherwise wraps the value
@@ -21,7 +21,7 @@ export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: n
 }
 
 /** Returns the branch that the writer would choose and the unwrapped value, or null if no branch matches. */
-export function findUnionBranchForValue(branches: readonly AvroType[], value: Json): Chosen | null {
+export function findUnionBranchForValue(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [index] = writableBranches(branches, value);
   return index === undefined ? unwritableBranch(branches, value) : { index, value };
 }
@@ -35,7 +35,7 @@ function writableBranches(branches: readonly AvroType[], value: Json): readonly 
  * Picks the union branch for a value that no branch can encode as it is: the branch that the value is wrapped in by
  * name, or else the most likely branch for an incomplete value.
  */
-function unwritableBranch(branches: readonly AvroType[], value: Json): Chosen | null {
+function unwritableBranch(branches: readonly AvroType[], value: Json): BranchMatch | null {
   const [first] = candidateBranches(branches, value);
   return unwrapNamedBranch(branches, value) ?? (first === undefined ? null : { index: first, value });
 }

@@ -53,7 +53,11 @@ export function isVariableDecimal(type: AvroType): boolean {
 }
 
 /** `kind` is Avro's name of the underlying type. `name` and `parameters` come from the Connect schema. */
-export function connectTypeOf(kind: string, name: Json | undefined, parameters: Json | undefined): LogicalType | null {
+export function connectLogicalTypeOf(
+  kind: string,
+  name: Json | undefined,
+  parameters: Json | undefined,
+): LogicalType | null {
   if (typeof name !== 'string') return null;
   if (name !== 'org.apache.kafka.connect.data.Decimal') return ofConnectNumbers[`${kind} ${name}`] ?? null;
   const scale = isObject(parameters) ? parameters.get('scale') : undefined;
@@ -66,7 +70,7 @@ export function logicalTypeOf(type: AvroType): LogicalType | null {
   const { kind, properties } = type;
   const name = properties.get('logicalType');
   if (typeof name !== 'string') {
-    return connectTypeOf(kind, properties.get('connect.name'), properties.get('connect.parameters'));
+    return connectLogicalTypeOf(kind, properties.get('connect.name'), properties.get('connect.parameters'));
   }
   if (name === 'decimal' && (kind === 'bytes' || kind === 'fixed')) {
     return { kind: 'decimal', precision: numberOf(properties, 'precision'), scale: numberOf(properties, 'scale') };

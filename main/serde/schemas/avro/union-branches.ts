@@ -25,8 +25,10 @@ export function findBestMatchingBranches(
 ): readonly number[] {
   const records = writable.flatMap((index) => {
     const branch = branches[index];
-    const own = branch && resolveType(branch);
-    return own?.kind === 'record' ? [{ index, isComplete: isObject(value) && value.size === own.fields.length }] : [];
+    const resolved = branch && resolveType(branch);
+    return resolved?.kind === 'record'
+      ? [{ index, isComplete: isObject(value) && value.size === resolved.fields.length }]
+      : [];
   });
   if (records.length < 2) return writable.slice(0, 1);
   const complete = records.filter(({ isComplete }) => isComplete);
@@ -48,15 +50,17 @@ export function unwrapNamedBranch(
 
 /** Whether another branch has the same JSON representation, so that only the branch name distinguishes them. */
 export function isAmbiguousBranch(branch: AvroType, branches: readonly AvroType[]): boolean {
-  return branches.some((other) => other !== branch && lookOf(other) === lookOf(branch));
+  return branches.some((other) => other !== branch && jsonKindOf(other) === jsonKindOf(branch));
 }
 
-function lookOf(branch: AvroType): string {
-  const own = resolveType(branch);
-  return logicalTypeOf(own) === null && !isVariableDecimal(own) ? (looks.get(own.kind) ?? 'text') : 'text';
+function jsonKindOf(branch: AvroType): string {
+  const resolved = resolveType(branch);
+  return logicalTypeOf(resolved) === null && !isVariableDecimal(resolved)
+    ? (jsonKinds.get(resolved.kind) ?? 'text')
+    : 'text';
 }
 
-const looks: ReadonlyMap<AvroType['kind'], string> = new Map([
+const jsonKinds: ReadonlyMap<AvroType['kind'], string> = new Map([
   ['null', 'null'],
   ['boolean', 'boolean'],
   ['int', 'number'],
@@ -69,36 +73,36 @@ const looks: ReadonlyMap<AvroType['kind'], string> = new Map([
 ]);
 
 export function branchName(branch: AvroType): string {
-  const own = resolveType(branch);
-  return 'name' in own ? fullName(own.name) : own.kind;
+  const resolved = resolveType(branch);
+  return 'name' in resolved ? fullName(resolved.name) : resolved.kind;
 }
 
 function namesOf(branch: AvroType): readonly string[] {
-  const own = resolveType(branch);
-  if ('name' in own) return [fullName(own.name), own.name.name];
-  const logical = 'properties' in own ? own.properties.get('logicalType') : undefined;
-  return typeof logical === 'string' ? [own.kind, `${own.kind}.${logical}`, logical] : [own.kind];
+  const resolved = resolveType(branch);
+  if ('name' in resolved) return [fullName(resolved.name), resolved.name.name];
+  const logical = 'properties' in resolved ? resolved.properties.get('logicalType') : undefined;
+  return typeof logical === 'string' ? [resolved.kind, `${resolved.kind}.${logical}`, logical] : [resolved.kind];
 }
 
 /** A lower rank is more likely. Null means that the branch cannot hold the value. */
 function rankOf(branch: AvroType, value: Json): number | null {
-  const own = resolveType(branch);
-  const logical = logicalTypeOf(own);
-  if (value === null) return own.kind === 'null' ? 0 : null;
-  if (typeof value === 'boolean') return own.kind === 'boolean' ? 0 : null;
+  const resolved = resolveType(branch);
+  const logical = logicalTypeOf(resolved);
+  if (value === null) return resolved.kind === 'null' ? 0 : null;
+  if (typeof value === 'boolean') return resolved.kind === 'boolean' ? 0 : null;
   if (typeof value === 'string') {
-    if (own.kind === 'enum') return own.symbols.includes(value) ? 0 : null;
-    if (own.kind === 'string') return 1;
-    if (logical !== null || isVariableDecimal(own)) return 2;
-    return ranksOfText.get(own.kind) ?? null;
+    if (resolved.kind === 'enum') return resolved.symbols.includes(value) ? 0 : null;
+    if (resolved.kind === 'string') return 1;
+    if (logical !== null || isVariableDecimal(resolved)) return 2;
+    return ranksOfText.get(resolved.kind) ?? null;
   }
   if (value instanceof JsonNumber) {
     const isWhole = /^-?\d+$/.test(value.text);
-    if (logical !== null || isVariableDecimal(own)) return 6;
-    return (isWhole ? ranksOfWhole : ranksOfFraction).get(own.kind) ?? null;
+    if (logical !== null || isVariableDecimal(resolved)) return 6;
+    return (isWhole ? ranksOfWhole : ranksOfFraction).get(resolved.kind) ?? null;
   }
-  if (isObject(value)) return own.kind === 'record' ? 0 : own.kind === 'map' ? 1 : null;
-  return own.kind === 'array' ? 0 : null;
+  if (isObject(value)) return resolved.kind === 'record' ? 0 : resolved.kind === 'map' ? 1 : null;
+  return resolved.kind === 'array' ? 0 : null;
 }
 
 type Ranks = ReadonlyMap<AvroType['kind'], number>;

@@ -8,27 +8,30 @@ import { branchName } from '../avro/union-branches.ts';
 import type { FormField, FormType } from './form-type.ts';
 
 export function buildAvroForm(type: AvroType): FormType {
-  const own = resolveType(type);
-  const logical = logicalTypeOf(own);
-  const logicalWords = logical && wordsOf(logical);
-  switch (own.kind) {
+  const resolved = resolveType(type);
+  const logical = logicalTypeOf(resolved);
+  const logicalDescription = logical && describeLogicalType(logical);
+  switch (resolved.kind) {
     case 'record':
-      if (isVariableDecimal(own)) return { kind: 'text', words: 'decimal' };
-      return { kind: 'record', words: own.name.name, fields: () => own.fields.map(fieldOf) };
+      if (isVariableDecimal(resolved)) return { kind: 'text', words: 'decimal' };
+      return { kind: 'record', words: resolved.name.name, fields: () => resolved.fields.map(fieldOf) };
     case 'array':
-      return { kind: 'list', words: 'list', items: () => buildAvroForm(own.items) };
+      return { kind: 'list', words: 'list', items: () => buildAvroForm(resolved.items) };
     case 'map':
-      return { kind: 'map', words: 'map', items: () => buildAvroForm(own.items) };
+      return { kind: 'map', words: 'map', items: () => buildAvroForm(resolved.items) };
     case 'union':
-      return unionForm(own.branches);
+      return unionForm(resolved.branches);
     case 'enum':
-      return { kind: 'enum', words: own.name.name, symbols: own.symbols };
+      return { kind: 'enum', words: resolved.name.name, symbols: resolved.symbols };
     case 'fixed':
-      return { kind: 'text', words: logicalWords ?? `${own.size} bytes as 0x and hex digits` };
+      return { kind: 'text', words: logicalDescription ?? `${resolved.size} bytes as 0x and hex digits` };
     default:
-      if (logicalWords !== null) return { kind: 'text', words: logicalWords };
-      if (own.kind === 'string') return { kind: 'text', words: 'string', isFree: true };
-      return { kind: kinds[own.kind], words: own.kind === 'bytes' ? 'bytes as 0x and hex digits' : own.kind };
+      if (logicalDescription !== null) return { kind: 'text', words: logicalDescription };
+      if (resolved.kind === 'string') return { kind: 'text', words: 'string', isFree: true };
+      return {
+        kind: kinds[resolved.kind],
+        words: resolved.kind === 'bytes' ? 'bytes as 0x and hex digits' : resolved.kind,
+      };
   }
 }
 
@@ -43,10 +46,10 @@ const kinds = {
 } as const satisfies Readonly<Record<Exclude<AvroPrimitiveType['kind'], 'string'>, FormType['kind']>>;
 
 function fieldOf({ name, type, doc, default: given }: AvroField): FormField {
-  const own = resolveType(type);
-  const isNullable = own.kind === 'union' && own.branches.some(({ kind }) => kind === 'null');
+  const resolved = resolveType(type);
+  const isNullable = resolved.kind === 'union' && resolved.branches.some(({ kind }) => kind === 'null');
   const absent =
-    given !== undefined ? `default ${printJson(given)}` : isNullable || own.kind === 'null' ? 'null' : null;
+    given !== undefined ? `default ${printJson(given)}` : isNullable || resolved.kind === 'null' ? 'null' : null;
   return { name, type: buildAvroForm(type), doc, absent };
 }
 
@@ -66,7 +69,7 @@ const units: ReadonlyMap<bigint, string> = new Map([
   [1n, 'nanoseconds'],
 ]);
 
-function wordsOf(logical: LogicalType): string {
+function describeLogicalType(logical: LogicalType): string {
   switch (logical.kind) {
     case 'decimal':
       return logical.precision === 0

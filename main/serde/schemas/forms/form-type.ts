@@ -106,13 +106,16 @@ function needsNoInput(type: FormType): boolean {
 }
 
 /** Returns the field's value under its name or alias, or undefined if it is omitted. */
-export function memberOf(value: Json | undefined, { name, alias }: FormField): Json | undefined {
+export function findFieldValue(value: Json | undefined, { name, alias }: FormField): Json | undefined {
   if (!isObject(value)) return undefined;
   return value.has(name) || alias === undefined ? value.get(name) : value.get(alias);
 }
 
 /** Returns the members that are not in the schema. */
-export function unknownMembers(value: JsonObject, fields: readonly FormField[]): readonly (readonly [string, Json])[] {
+export function findUnknownMembers(
+  value: JsonObject,
+  fields: readonly FormField[],
+): readonly (readonly [string, Json])[] {
   return [...value].filter(([key]) => !fields.some(({ name, alias }) => name === key || alias === key));
 }
 
@@ -139,8 +142,8 @@ export function withFieldValue(
     0,
     fields.findIndex(({ name }) => name === field.name),
   );
-  const place = kept.findLastIndex(([key]) => before.some((each) => isOf(each, key)));
-  return new Map(kept.toSpliced(place + 1, 0, [field.name, next]));
+  const previousIndex = kept.findLastIndex(([key]) => before.some((each) => isOf(each, key)));
+  return new Map(kept.toSpliced(previousIndex + 1, 0, [field.name, next]));
 }
 
 /** Whether a possibly incomplete value could belong to this type. */
@@ -150,7 +153,7 @@ export function mayMatchType(type: FormType, value: Json): boolean {
       return (
         isObject(value) &&
         type.fields().every((field) => {
-          const member = memberOf(value, field);
+          const member = findFieldValue(value, field);
           return member === undefined || field.type.kind !== 'enum' || mayMatchType(field.type, member);
         })
       );

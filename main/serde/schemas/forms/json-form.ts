@@ -14,51 +14,51 @@ const stepsMax = 20;
 const optionsMax = 2000;
 
 /** `steps` counts the enclosing choices, and `options` all alternatives that were built for one subschema. */
-type Effort = { readonly steps: number; readonly options: { count: number } };
+type WorkDone = { readonly steps: number; readonly options: { count: number } };
 
 export function buildJsonSchemaForm(root: Json): FormType {
   return formOf(root, root);
 }
 
-function formOf(schema: Json, root: Json, effort: Effort = { steps: 0, options: { count: 0 } }): FormType {
-  if (effort.steps > stepsMax || effort.options.count++ > optionsMax) return { kind: 'any', words: 'any JSON' };
-  const whole = resolved(schema, root);
-  const symbols = whole.has('const') ? [whole.get('const') ?? null] : whole.get('enum');
+function formOf(schema: Json, root: Json, workDone: WorkDone = { steps: 0, options: { count: 0 } }): FormType {
+  if (workDone.steps > stepsMax || workDone.options.count++ > optionsMax) return { kind: 'any', words: 'any JSON' };
+  const merged = resolved(schema, root);
+  const symbols = merged.has('const') ? [merged.get('const') ?? null] : merged.get('enum');
   if (isArray(symbols)) return { kind: 'enum', words: 'one of these', symbols };
-  const alternatives = whole.get('oneOf') ?? whole.get('anyOf');
+  const alternatives = merged.get('oneOf') ?? merged.get('anyOf');
   if (isArray(alternatives) && alternatives.length > 0) {
-    const common = new Map([...whole].filter(([keyword]) => keyword !== 'oneOf' && keyword !== 'anyOf'));
+    const common = new Map([...merged].filter(([keyword]) => keyword !== 'oneOf' && keyword !== 'anyOf'));
     return choiceOf(
       alternatives.map((each) => mergeSchemas(common, resolved(each, root))),
       root,
-      effort,
+      workDone,
     );
   }
-  const type = whole.get('type') ?? typeByKeywords(whole);
+  const type = merged.get('type') ?? typeByKeywords(merged);
   if (isArray(type)) {
     return choiceOf(
-      type.map((each) => new Map([...whole, ['type', each]])),
+      type.map((each) => new Map([...merged, ['type', each]])),
       root,
-      effort,
+      workDone,
     );
   }
   switch (type) {
     case 'object':
-      return objectForm(whole, root);
+      return objectForm(merged, root);
     case 'array':
-      return { kind: 'list', words: 'list', items: () => formOf(itemsOf(whole), root) };
+      return { kind: 'list', words: 'list', items: () => formOf(itemsOf(merged), root) };
     case 'integer':
     case 'number':
-      return { kind: 'number', words: `${type}${limits(whole, 'minimum', 'maximum')}` };
+      return { kind: 'number', words: `${type}${limits(merged, 'minimum', 'maximum')}` };
     case 'boolean':
       return { kind: 'truth', words: 'boolean' };
     case 'null':
       return { kind: 'null', words: 'null' };
     case 'string': {
-      const format = whole.get('format');
+      const format = merged.get('format');
       const hasFormat = typeof format === 'string';
-      const words = `${hasFormat ? format : 'string'}${limits(whole, 'minLength', 'maxLength')}`;
-      return { kind: 'text', words, isFree: !hasFormat && !whole.has('pattern') };
+      const words = `${hasFormat ? format : 'string'}${limits(merged, 'minLength', 'maxLength')}`;
+      return { kind: 'text', words, isFree: !hasFormat && !merged.has('pattern') };
     }
     default:
       return { kind: 'any', words: 'any JSON' };
@@ -75,9 +75,9 @@ function resolved(schema: Json, root: Json, steps = 0, seen = new Set<Json>()): 
     ...(isArray(all) ? all : []),
   ];
   // The schema's own keywords override those of its parts.
-  const around = parts.map((part) => resolved(part, root, steps + 1, seen));
-  const own = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
-  return [...around, new Map(own)].reduce<JsonObject>(mergeSchemas, new Map());
+  const resolvedParts = parts.map((part) => resolved(part, root, steps + 1, seen));
+  const ownKeywords = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
+  return [...resolvedParts, new Map(ownKeywords)].reduce<JsonObject>(mergeSchemas, new Map());
 }
 
 function typeByKeywords(schema: JsonObject): Json | undefined {
@@ -86,9 +86,9 @@ function typeByKeywords(schema: JsonObject): Json | undefined {
   return schema.has('items') || schema.has('prefixItems') ? 'array' : undefined;
 }
 
-function choiceOf(options: readonly JsonObject[], root: Json, effort: Effort): FormType {
+function choiceOf(options: readonly JsonObject[], root: Json, workDone: WorkDone): FormType {
   const forms = options.map((option): FormType => {
-    const form = formOf(option, root, { ...effort, steps: effort.steps + 1 });
+    const form = formOf(option, root, { ...workDone, steps: workDone.steps + 1 });
     const title = option.get('title');
     return typeof title === 'string' ? { ...form, words: title } : form;
   });
@@ -114,8 +114,8 @@ function objectForm(schema: JsonObject, root: Json): FormType {
   }
   const required = schema.get('required');
   const fieldOf = ([name, each]: readonly [string, Json]): FormField => {
-    const whole = resolved(each, root);
-    const [doc, given] = [whole.get('description'), whole.get('default')];
+    const merged = resolved(each, root);
+    const [doc, given] = [merged.get('description'), merged.get('default')];
     const isNeeded = isArray(required) && required.includes(name);
     // JSON Schema defaults are annotations and are never filled in, so the form only displays them.
     const absent = given === undefined ? 'left out' : `left out, default ${printJson(given)}`;

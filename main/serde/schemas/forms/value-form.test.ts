@@ -5,7 +5,7 @@ import {
   initialFormValue,
   type FormField,
   type FormType,
-  memberOf,
+  findFieldValue,
   parseNumberInput,
   withFieldValue,
 } from './form-type.ts';
@@ -63,7 +63,7 @@ test('inserts members in schema order and preserves all digits', () => {
   const text = '{"level":"HIGH","odd":1.10,"id":9223372036854775807}';
   const value = withFieldValue(parseJson(text), fieldsOf(form), field(form, 'note'), '');
   expect(printJson(value)).toBe('{"level":"HIGH","odd":1.10,"id":9223372036854775807,"note":""}');
-  expect(memberOf(value, field(form, 'note'))).toBe('');
+  expect(findFieldValue(value, field(form, 'note'))).toBe('');
   expect(printJson(withFieldValue(value, fieldsOf(form), field(form, 'level'), undefined))).toBe(
     '{"odd":1.10,"id":9223372036854775807,"note":""}',
   );
@@ -102,7 +102,7 @@ test('keeps only one field of a oneof, and accepts a field’s proto and JSON na
     ['parent', 'record', 'not set'],
   ]);
   const given = parseJson('{"id":1,"cardNo":"5"}');
-  expect(memberOf(given, field(form, 'card_no'))).toBe('5');
+  expect(findFieldValue(given, field(form, 'card_no'))).toBe('5');
   expect(printJson(withFieldValue(given, fieldsOf(form), field(form, 'card_no'), '6'))).toBe('{"id":1,"cardNo":"6"}');
   expect(printJson(withFieldValue(given, fieldsOf(form), field(form, 'cash'), new Map()))).toBe('{"id":1,"cash":{}}');
 });

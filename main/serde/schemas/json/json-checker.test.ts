@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseJson } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { createMessageWriter, writeJson } from '../message-writer.ts';
+import { createMessageWriter, encodeJsonText } from '../message-writer.ts';
 import { createJsonSchemaValidator } from './json-checker.ts';
 
 const schema = {
@@ -35,7 +35,7 @@ test.each([
 
 test('writes a valid value unchanged except for whitespace', () => {
   const writer = createMessageWriter({ kind: 'JSON', text: JSON.stringify(schema) }).writing(null);
-  const bytes = writeJson(writer, '{ "kind": "a",\n "id": 9007199254740993 }');
+  const bytes = encodeJsonText(writer, '{ "kind": "a",\n "id": 9007199254740993 }');
   expect(Buffer.from(bytes).toString()).toBe('{"kind":"a","id":9007199254740993}');
 });
 

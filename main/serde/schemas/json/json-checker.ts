@@ -10,16 +10,16 @@ import { parseJsonSchemaDocument } from './json-document.ts';
 /** Throws InvalidSchema. The returned function throws ValueProblem for an invalid value. */
 export function createJsonSchemaValidator(text: string): (value: Json) => void {
   const schema = JSON.parse(printJson(parseJsonSchemaDocument(text))) as Schema | boolean;
-  const validator = asInvalidSchema(() => new Validator(schema, draftOf(schema), false));
+  const validator = asInvalidSchema(() => new Validator(schema, detectSchemaDraft(schema), false));
   return (value) => {
     const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(printJson(value))));
     if (valid) return;
     const worst = mostSpecificError(errors);
-    throw new ValueProblem(pathOf(worst?.instanceLocation ?? '#'), wordsOf(worst));
+    throw new ValueProblem(pathOf(worst?.instanceLocation ?? '#'), describeError(worst));
   };
 }
 
-export function draftOf(schema: Schema | boolean): SchemaDraft {
+export function detectSchemaDraft(schema: Schema | boolean): SchemaDraft {
   const name = typeof schema === 'object' ? String(schema.$schema ?? '') : '';
   if (name.includes('draft-04')) return '4';
   if (name.includes('2019-09')) return '2019-09';
@@ -59,7 +59,7 @@ function pathOf(location: string): ValuePath {
 }
 
 /** Rewrites the validator's messages in plainer terms. */
-const plainer: readonly (readonly [theirs: RegExp, ours: string])[] = [
+const messageRewrites: readonly (readonly [libraryMessage: RegExp, ours: string])[] = [
   [/^Instance type "(.*?)" is invalid. Expected "(.*)"\.$/, '"$2" is needed, not "$1"'],
   [/^Instance does not have required property (".*")\.$/, '$1 is missing'],
   [/^Instance does not match any of \[(.*)\]\.$/, 'one of $1 is needed'],
@@ -70,8 +70,8 @@ const plainer: readonly (readonly [theirs: RegExp, ours: string])[] = [
   [/^False boolean schema\.$/, 'the schema does not allow this'],
 ];
 
-function wordsOf(error: OutputUnit | undefined): string {
-  const theirs = error?.error ?? 'the value does not fit the schema';
-  const [pattern, ours] = plainer.find(([each]) => each.test(theirs)) ?? [/\.$/, ''];
-  return theirs.replace(pattern, ours);
+function describeError(error: OutputUnit | undefined): string {
+  const libraryMessage = error?.error ?? 'the value does not fit the schema';
+  const [pattern, ours] = messageRewrites.find(([each]) => each.test(libraryMessage)) ?? [/\.$/, ''];
+  return libraryMessage.replace(pattern, ours);
 }

@@ -18,7 +18,7 @@ const depthMax = 100;
 export class JsonSchemaRefResolver {
   readonly root: JsonLocation;
   /** Keyed by URI, which includes a fragment only for anchors. */
-  readonly #places = new Map<string, JsonLocation>();
+  readonly #locations = new Map<string, JsonLocation>();
   /**
    * The referenced schemas by reference name. A name can be used in every document, whatever the document's base URI.
    */
@@ -30,8 +30,8 @@ export class JsonSchemaRefResolver {
       const json = parseJson(schema);
       const address = resolved(name, this.root.base);
       const location = this.#add(json, address);
-      this.#places.set(address, location);
-      this.#places.set(resolved(name, noBase), location);
+      this.#locations.set(address, location);
+      this.#locations.set(resolved(name, noBase), location);
       this.#named.set(name.split('#')[0] ?? name, location);
     }
   }
@@ -42,12 +42,13 @@ export class JsonSchemaRefResolver {
     if (metaSchema.test(address)) return { json: true, document: true, base: address };
     const document = reference.startsWith('#')
       ? { ...from, json: from.document }
-      : (this.#places.get(address) ?? this.#named.get(reference.split('#')[0] ?? ''));
+      : (this.#locations.get(address) ?? this.#named.get(reference.split('#')[0] ?? ''));
     const pointer = decoded(fragment);
     if (document !== undefined && pointer === '') return document;
     const found = pointer.startsWith('/')
       ? document && follow(document, pointer)
-      : (this.#places.get(`${address}#${pointer}`) ?? this.#places.get(`${document?.base.split('#')[0]}#${pointer}`));
+      : (this.#locations.get(`${address}#${pointer}`) ??
+        this.#locations.get(`${document?.base.split('#')[0]}#${pointer}`));
     if (found) return found;
     const hint = reference.startsWith('#')
       ? ''
@@ -57,23 +58,27 @@ export class JsonSchemaRefResolver {
 
   /** Indexes every subschema of a document that has an `$id` or an anchor. */
   #add(document: Json, base: string): JsonLocation {
-    const note = (json: Json, around: string, depth: number): string => {
-      if (depth > depthMax || typeof json !== 'object' || json === null) return around;
+    const note = (json: Json, parentBase: string, depth: number): string => {
+      if (depth > depthMax || typeof json !== 'object' || json === null) return parentBase;
       if (isArray(json)) {
-        for (const item of json) note(item, around, depth + 1);
-        return around;
+        for (const item of json) note(item, parentBase, depth + 1);
+        return parentBase;
       }
-      if (!isObject(json)) return around;
+      if (!isObject(json)) return parentBase;
       const id = json.get('$id') ?? json.get('id');
-      const own = typeof id === 'string' ? resolved(id, around) : around;
-      if (own !== around)
-        this.#places.set(own.replace(/#$/, ''), { json, document: own.includes('#/') ? document : json, base: own });
+      const ownBase = typeof id === 'string' ? resolved(id, parentBase) : parentBase;
+      if (ownBase !== parentBase)
+        this.#locations.set(ownBase.replace(/#$/, ''), {
+          json,
+          document: ownBase.includes('#/') ? document : json,
+          base: ownBase,
+        });
       for (const anchor of [json.get('$anchor'), json.get('$dynamicAnchor')]) {
         if (typeof anchor === 'string')
-          this.#places.set(`${own.split('#')[0]}#${anchor}`, { json, document, base: own });
+          this.#locations.set(`${ownBase.split('#')[0]}#${anchor}`, { json, document, base: ownBase });
       }
-      for (const [key, value] of json) if (key !== 'enum' && key !== 'const') note(value, own, depth + 1);
-      return own;
+      for (const [key, value] of json) if (key !== 'enum' && key !== 'const') note(value, ownBase, depth + 1);
+      return ownBase;
     };
     return { json: document, document, base: note(document, base, 0) };
   }

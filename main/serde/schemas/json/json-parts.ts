@@ -14,12 +14,12 @@ export function resolveReference(root: Json, reference: string): Json {
 
 /** Combines `properties` and `required`. For other keywords, the second schema wins. */
 export function mergeSchemas(first: JsonObject, second: JsonObject): JsonObject {
-  const whole = new Map([...first, ...second]);
+  const merged = new Map([...first, ...second]);
   const [a, b] = [first.get('properties'), second.get('properties')];
-  if (isObject(a) && isObject(b)) whole.set('properties', mergedProperties(a, b));
+  if (isObject(a) && isObject(b)) merged.set('properties', mergedProperties(a, b));
   const [needed, more] = [first.get('required'), second.get('required')];
-  if (isArray(needed) && isArray(more)) whole.set('required', [...needed, ...more]);
-  return whole;
+  if (isArray(needed) && isArray(more)) merged.set('required', [...needed, ...more]);
+  return merged;
 }
 
 /** A property that both schemas describe must satisfy both. */

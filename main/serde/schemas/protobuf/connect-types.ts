@@ -3,11 +3,11 @@
 
 import { JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { hexText } from '../byte-reader.ts';
-import { bytesOfHexText } from '../byte-text.ts';
-import { isoOfNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
-import { bytesOfInteger, parseDecimal, integerOfBytes } from '../decimals.ts';
+import { parseHexText } from '../byte-text.ts';
+import { formatEpochNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
+import { encodeTwosComplement, parseDecimal, decodeTwosComplement } from '../decimals.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
-import type { Members } from '../value-json.ts';
+import type { DecodedObject } from '../value-json.ts';
 import type { MessageType } from './message-types.ts';
 
 export type ConnectType = {
@@ -16,13 +16,13 @@ export type ConnectType = {
   /** A description of the text format in which a value is entered. */
   readonly words: string;
   /** Returns null if the fields have no text form, such as a date without a year. */
-  readonly read: (fields: Members) => DecimalValue | TimeValue | null;
+  readonly read: (fields: DecodedObject) => DecimalValue | TimeValue | null;
   /** Returns null if the text is invalid. */
   readonly write: (text: string) => JsonObject | null;
 };
 
 const perSecond = 1_000_000_000n;
-const padded = (fields: Members, name: string, digits = 2): string =>
+const padded = (fields: DecodedObject, name: string, digits = 2): string =>
   String(fields.get(name) ?? 0).padStart(digits, '0');
 
 function numberFields(fields: Readonly<Record<string, number | bigint>>): Map<string, Json> {
@@ -34,14 +34,17 @@ const decimal: ConnectType = {
   fields: ['value', 'precision', 'scale'],
   words: 'decimal, like 19.99',
   read: (fields) => {
-    const bytes = bytesOfHexText(String(fields.get('value') ?? '0x'));
-    return bytes && DecimalValue.of(integerOfBytes(bytes), Number(fields.get('scale') ?? 0));
+    const bytes = parseHexText(String(fields.get('value') ?? '0x'));
+    return bytes && DecimalValue.of(decodeTwosComplement(bytes), Number(fields.get('scale') ?? 0));
   },
   write: (text) => {
     const parsed = parseDecimal(text);
     if (parsed === null) return null;
     const precision = String(parsed.unscaled).replace('-', '').length;
-    return numberFields({ precision, scale: parsed.scale }).set('value', hexText(bytesOfInteger(parsed.unscaled)));
+    return numberFields({ precision, scale: parsed.scale }).set(
+      'value',
+      hexText(encodeTwosComplement(parsed.unscaled)),
+    );
   },
 };
 
@@ -67,7 +70,7 @@ const time: ConnectType = {
   read: (fields) => {
     const clock = ['hours', 'minutes', 'seconds'].map((name) => padded(fields, name)).join(':');
     const nanoseconds = parseTimeOfDay(`${clock}.${padded(fields, 'nanos', 9)}`);
-    const text = nanoseconds === null ? null : isoOfNanoseconds(nanoseconds, true);
+    const text = nanoseconds === null ? null : formatEpochNanoseconds(nanoseconds, true);
     return text === null ? null : new TimeValue(text.slice(text.indexOf('T') + 1));
   },
   write: (text) => {

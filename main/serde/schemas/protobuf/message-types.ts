@@ -3,8 +3,8 @@
 import { InvalidSchema } from '../invalid-schema.ts';
 import { extractSchemas, withReferenceHint } from '../schema-text.ts';
 import {
-  fieldOfGroup,
-  messagesOfGroups,
+  groupToField,
+  groupsToMessages,
   optionText,
   scalarTypes,
   type FieldDeclaration,
@@ -12,7 +12,7 @@ import {
   type ProtoEnum,
   type ProtoFile,
 } from './proto-file.ts';
-import { fileFeatures, applyFeatureOptions, type ProtoEditionFeatures } from './proto-features.ts';
+import { resolveFileFeatures, applyFeatureOptions, type ProtoEditionFeatures } from './proto-features.ts';
 import { isMapEntry, qualifyName, ProtoNameResolver } from './proto-names.ts';
 import { parseProtoFiles } from './proto-parser.ts';
 import { wellKnownProtoSource } from './well-known-files.ts';
@@ -73,7 +73,7 @@ export class MessageTypes {
   /** The full names of all message types, except the entry types that protoc generates for maps. */
   readonly names: readonly string[];
   /** The top-level messages of the main file, in declaration order. */
-  readonly #roots: readonly Placed[];
+  readonly #roots: readonly QualifiedMessage[];
   readonly #names: ProtoNameResolver;
   readonly #files: readonly ProtoFile[];
   /** Keyed by the message's full name. */
@@ -138,22 +138,22 @@ export class MessageTypes {
   /** Resolves message indexes: the first selects a top-level message, and each further one a nested message. */
   nameAt([first = 0, ...rest]: readonly number[]): string | null {
     let found = this.#roots[first];
-    for (const place of rest) found = found && nestedOf(found)[place];
+    for (const messageIndex of rest) found = found && nestedOf(found)[messageIndex];
     return found?.fullName ?? null;
   }
 
   /** Returns the message indexes, or null if the message is not in the main file. */
-  placesOf(fullName: string): readonly number[] | null {
+  messageIndexesOf(fullName: string): readonly number[] | null {
     let messages = this.#roots;
-    const places: number[] = [];
+    const messageIndexes: number[] = [];
     for (;;) {
-      const place = messages.findIndex(
+      const messageIndex = messages.findIndex(
         (each) => each.fullName === fullName || fullName.startsWith(`${each.fullName}.`),
       );
-      const found = messages[place];
+      const found = messages[messageIndex];
       if (found === undefined) return null;
-      places.push(place);
-      if (found.fullName === fullName) return places;
+      messageIndexes.push(messageIndex);
+      if (found.fullName === fullName) return messageIndexes;
       messages = nestedOf(found);
     }
   }
@@ -169,7 +169,7 @@ export class MessageTypes {
       { scope: file.packageName ?? '', extensions: file.extensions },
       ...messagesOf(file).map(({ fullName, message }) => ({ scope: fullName, extensions: message.extensions })),
     ];
-    const features = fileFeatures(file);
+    const features = resolveFileFeatures(file);
     for (const { scope, extensions } of scopes) {
       for (const { name, fields } of extensions) {
         const extended = this.#names.find(name, scope)?.fullName;
@@ -206,10 +206,10 @@ export class MessageTypes {
     const type = this.#names.find(`.${scope}`, '')?.type;
     const file = this.#fileOf.get(scope);
     if (type?.kind !== 'message' || file === undefined) return [];
-    const features = fileFeatures(file);
+    const features = resolveFileFeatures(file);
     const declaredIn = (own: Pick<MessageDeclaration, 'fields' | 'groups'>, oneof: string | null): Declared[] => [
       ...own.fields.map((field) => ({ field, scope, features, oneof, isGroup: false })),
-      ...own.groups.map((group) => ({ field: fieldOfGroup(group), scope, features, oneof, isGroup: true })),
+      ...own.groups.map((group) => ({ field: groupToField(group), scope, features, oneof, isGroup: true })),
     ];
     const declared = [...declaredIn(type, null), ...type.oneofs.flatMap((oneof) => declaredIn(oneof, oneof.name))];
     const fields = declared.map((each) => this.#field(each));
@@ -286,39 +286,39 @@ type Declared = {
   readonly isGroup: boolean;
 };
 
-type Placed = { readonly fullName: string; readonly message: MessageDeclaration };
+type QualifiedMessage = { readonly fullName: string; readonly message: MessageDeclaration };
 
-function rootsOf({ packageName, types }: ProtoFile): readonly Placed[] {
-  return placed(types, packageName ?? '');
+function rootsOf({ packageName, types }: ProtoFile): readonly QualifiedMessage[] {
+  return qualifyMessages(types, packageName ?? '');
 }
 
-function nestedOf({ fullName, message }: Placed): readonly Placed[] {
-  return placed(message.types, fullName);
+function nestedOf({ fullName, message }: QualifiedMessage): readonly QualifiedMessage[] {
+  return qualifyMessages(message.types, fullName);
 }
 
-function placed(types: ProtoFile['types'], around: string): readonly Placed[] {
+function qualifyMessages(types: ProtoFile['types'], scopeName: string): readonly QualifiedMessage[] {
   return types.flatMap((type) =>
-    type.kind === 'message' ? [{ fullName: qualifyName(around, type.name), message: type }] : [],
+    type.kind === 'message' ? [{ fullName: qualifyName(scopeName, type.name), message: type }] : [],
   );
 }
 
 /** Includes nested messages. */
-function messagesOf(file: ProtoFile): readonly Placed[] {
+function messagesOf(file: ProtoFile): readonly QualifiedMessage[] {
   return rootsOf(file).flatMap(withNested);
 }
 
-function withNested(message: Placed): readonly Placed[] {
+function withNested(message: QualifiedMessage): readonly QualifiedMessage[] {
   return [message, ...nestedOf(message).flatMap(withNested)];
 }
 
 /** Omits the entry types of maps. They occupy a message index, but are not meant to be written on their own. */
-function declaredNames(messages: readonly Placed[]): readonly string[] {
+function declaredNames(messages: readonly QualifiedMessage[]): readonly string[] {
   return messages.filter(({ message }) => !isMapEntry(message)).map(({ fullName }) => fullName);
 }
 
 /** Lists a message with its nested messages and those that its groups define. */
-function withGroups(outer: Placed): readonly Placed[] {
-  const nested = [...nestedOf(outer), ...placed(messagesOfGroups(outer.message), outer.fullName)];
+function withGroups(outer: QualifiedMessage): readonly QualifiedMessage[] {
+  const nested = [...nestedOf(outer), ...qualifyMessages(groupsToMessages(outer.message), outer.fullName)];
   return [outer, ...nested.flatMap(withGroups)];
 }
 

@@ -9,7 +9,7 @@ export type ProtoEditionFeatures = {
   readonly messageEncoding: string;
 };
 
-export function fileFeatures({ syntax, options }: ProtoFile): ProtoEditionFeatures {
+export function resolveFileFeatures({ syntax, options }: ProtoFile): ProtoEditionFeatures {
   const defaults: ProtoEditionFeatures = {
     presence: syntax === 'proto3' ? 'IMPLICIT' : 'EXPLICIT',
     repeatedEncoding: syntax === null || syntax === 'proto2' ? 'EXPANDED' : 'PACKED',
@@ -27,14 +27,14 @@ export function applyFeatureOptions(
   options: readonly ProtoOption[],
 ): ProtoEditionFeatures {
   return {
-    presence: featureOf(options, 'field_presence') ?? inherited.presence,
-    repeatedEncoding: featureOf(options, 'repeated_field_encoding') ?? inherited.repeatedEncoding,
-    messageEncoding: featureOf(options, 'message_encoding') ?? inherited.messageEncoding,
+    presence: findFeatureOption(options, 'field_presence') ?? inherited.presence,
+    repeatedEncoding: findFeatureOption(options, 'repeated_field_encoding') ?? inherited.repeatedEncoding,
+    messageEncoding: findFeatureOption(options, 'message_encoding') ?? inherited.messageEncoding,
   };
 }
 
 /** Accepts both `features.name = VALUE` and `features = { name: VALUE }`. */
-export function featureOf(options: readonly ProtoOption[], name: string): string | null {
+export function findFeatureOption(options: readonly ProtoOption[], name: string): string | null {
   const grouped = options.flatMap(({ name: option, value: group }) =>
     option === 'features' && group.kind === 'fields' ? group.fields.map(([key, value]) => ({ name: key, value })) : [],
   );

@@ -108,17 +108,17 @@ export const fieldNumberMax = 536_870_911;
 
 export type MapType = { readonly key: string; readonly value: string };
 
-export function mapTypeOf(type: string): MapType | null {
+export function parseMapType(type: string): MapType | null {
   const match = /^map<(\w+), (.+)>$/.exec(type);
   return match === null ? null : { key: match[1] ?? '', value: match[2] ?? '' };
 }
 
-export function fieldOfGroup({ label, name, number }: GroupDeclaration): FieldDeclaration {
+export function groupToField({ label, name, number }: GroupDeclaration): FieldDeclaration {
   return { label, type: name, name: name.toLowerCase(), number, options: [] };
 }
 
 /** Returns the nested message types that a message's groups define. */
-export function messagesOfGroups({ groups, oneofs }: MessageDeclaration): readonly MessageDeclaration[] {
+export function groupsToMessages({ groups, oneofs }: MessageDeclaration): readonly MessageDeclaration[] {
   return [...groups, ...oneofs.flatMap((oneof) => oneof.groups)].map(({ name, fields, groups: inside }) => ({
     kind: 'message',
     name,

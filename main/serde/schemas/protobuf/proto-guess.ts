@@ -3,7 +3,7 @@
 
 import { decodeUtf8 } from '../../../core/bytes.ts';
 import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
-import type { Members } from '../value-json.ts';
+import type { DecodedObject } from '../value-json.ts';
 
 const depthMax = 100;
 /** The wire types of the two tags that enclose a proto2 group. */
@@ -16,8 +16,8 @@ export function readWithoutSchema(bytes: Uint8Array, from: number): unknown {
 }
 
 /** Reads up to the end tag of `group`, or to the end of the input if `group` is null. */
-function readFields(reader: ByteReader, depth: number, group: number | null = null): Members {
-  const result: Members = new Map();
+function readFields(reader: ByteReader, depth: number, group: number | null = null): DecodedObject {
+  const result: DecodedObject = new Map();
   while (group !== null || reader.left > 0) {
     const [number, wire] = readTag(reader);
     if (wire === groupWireTypes.end && number === group) break;

@@ -2,8 +2,8 @@
 
 import { InvalidSchema } from '../invalid-schema.ts';
 import {
-  mapTypeOf,
-  messagesOfGroups,
+  parseMapType,
+  groupsToMessages,
   optionText,
   scalarTypes,
   type MapType,
@@ -47,9 +47,13 @@ export class ProtoNameResolver {
   /** Searches outwards from a scope (`package.Message`), as protoc does. Returns null if the name is not found. */
   find(name: string, scope: string): NamedType | null {
     if (name.startsWith('.')) return this.#get(name.slice(1));
-    for (let around = scope; ; around = around.slice(0, Math.max(0, around.lastIndexOf('.')))) {
-      const found = this.#get(around === '' ? name : `${around}.${name}`);
-      if (found !== null || around === '') return found;
+    for (
+      let enclosingScope = scope;
+      ;
+      enclosingScope = enclosingScope.slice(0, Math.max(0, enclosingScope.lastIndexOf('.')))
+    ) {
+      const found = this.#get(enclosingScope === '' ? name : `${enclosingScope}.${name}`);
+      if (found !== null || enclosingScope === '') return found;
     }
   }
 
@@ -63,7 +67,7 @@ export class ProtoNameResolver {
   /** Recognizes both `map<K, V>` and a map entry message, which is how descriptors represent maps. */
   mapType(type: string, scope: string): MapType | null {
     if (scalarTypes.has(type)) return null;
-    const found = mapTypeOf(type) ?? this.find(type, scope)?.type ?? null;
+    const found = parseMapType(type) ?? this.find(type, scope)?.type ?? null;
     if (found === null || 'value' in found) return found;
     if (!isMapEntry(found) || found.kind !== 'message') return null;
     const typeOf = (number: number) => found.fields.find((field) => field.number === number)?.type ?? '';
@@ -74,13 +78,13 @@ export class ProtoNameResolver {
     return this.#types.get(fullName) ?? wellKnown.get(fullName) ?? null;
   }
 
-  #add(types: readonly ProtoType[], packageName: string, around: string, isForeign: boolean): void {
+  #add(types: readonly ProtoType[], packageName: string, enclosingScope: string, isForeign: boolean): void {
     for (const type of types) {
-      const localName = `${around}${type.name}`;
+      const localName = `${enclosingScope}${type.name}`;
       const fullName = packageName === '' ? localName : `${packageName}.${localName}`;
       this.#types.set(fullName, { fullName, localName, kind: type.kind, type, isForeign });
       if (type.kind !== 'message') continue;
-      this.#add([...type.types, ...messagesOfGroups(type)], packageName, `${localName}.`, isForeign);
+      this.#add([...type.types, ...groupsToMessages(type)], packageName, `${localName}.`, isForeign);
     }
   }
 }

@@ -223,13 +223,13 @@ class ProtoParser {
       this.#depth--;
       return { label, name, number, fields, groups };
     }
-    const whole = type === 'map' && tokens.peek() === '<' ? this.#mapType() : tokens.restOfName(type);
-    if (!/^(?:map<.*|\.?[A-Za-z_][\w.]*)$/.test(whole)) tokens.fail(`a field is expected instead of "${whole}"`);
+    const fullType = type === 'map' && tokens.peek() === '<' ? this.#mapType() : tokens.restOfName(type);
+    if (!/^(?:map<.*|\.?[A-Za-z_][\w.]*)$/.test(fullType)) tokens.fail(`a field is expected instead of "${fullType}"`);
     const name = tokens.name('the name of a field');
     const number = this.#number();
     const options = this.#optionList();
     tokens.expect(';');
-    return { label, type: whole, name, number, options: movePseudoOptionsLast(options) };
+    return { label, type: fullType, name, number, options: movePseudoOptionsLast(options) };
   }
 
   #mapType(): string {

@@ -1,10 +1,10 @@
 // Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. Pure.
 
 import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
-import { protobufBytes } from '../byte-text.ts';
-import { durationText, isoOfNanoseconds } from '../date-times.ts';
+import { parseProtobufBytes } from '../byte-text.ts';
+import { formatProtoDuration, formatEpochNanoseconds } from '../date-times.ts';
 import { DurationValue, MembersWithDefaults, TimeValue } from '../typed-values.ts';
-import type { Members } from '../value-json.ts';
+import type { DecodedObject } from '../value-json.ts';
 import { connectTypeOfMessage } from './connect-types.ts';
 import {
   scalarWireTypes,
@@ -39,7 +39,7 @@ const scalars: Readonly<Record<ScalarName, (reader: ByteReader) => unknown>> = {
 
 export class ProtoReader {
   readonly #types: MessageTypes;
-  readonly #defaults = new Map<MessageType, Members>();
+  readonly #defaults = new Map<MessageType, DecodedObject>();
 
   constructor(types: MessageTypes) {
     this.#types = types;
@@ -67,15 +67,15 @@ export class ProtoReader {
     return this.#plain(type.fullName, result);
   }
 
-  #field(reader: ByteReader, field: MessageField, wire: number, result: Members): void {
+  #field(reader: ByteReader, field: MessageField, wire: number, result: DecodedObject): void {
     const { name, type, mapKey, isRepeated } = field;
     if (mapKey !== null) {
       const entry = this.#entry(reader, mapKey, type, wire);
       const known = result.get(name);
-      result.set(name, (known instanceof Map ? (known as Members) : new Map<string, unknown>()).set(...entry));
+      result.set(name, (known instanceof Map ? (known as DecodedObject) : new Map<string, unknown>()).set(...entry));
       return;
     }
-    if (isRepeated && wire === 2 && wireOf(type) !== 2) {
+    if (isRepeated && wire === 2 && wireTypeOf(type) !== 2) {
       // A packed field holds consecutive values without tags.
       const inner = new ByteReader(readLengthDelimited(reader));
       while (inner.left > 0) append(result, name, this.#value(inner, type));
@@ -135,10 +135,10 @@ export class ProtoReader {
    * Returns the default values of a message's fields, which apply when a field is absent. A field that tracks presence
    * has no default.
    */
-  #defaultsOf(type: MessageType): Members {
+  #defaultsOf(type: MessageType): DecodedObject {
     const known = this.#defaults.get(type);
     if (known !== undefined) return known;
-    const defaults: Members = new Map();
+    const defaults: DecodedObject = new Map();
     for (const field of type.fields.values()) {
       if (field.mapKey !== null) defaults.set(field.name, new Map());
       else if (field.isRepeated) defaults.set(field.name, []);
@@ -155,20 +155,20 @@ export class ProtoReader {
   }
 
   /** Converts well-known messages to their JSON representation. */
-  #plain(name: string, fields: Members): unknown {
+  #plain(name: string, fields: DecodedObject): unknown {
     if (!name.startsWith('google.protobuf.')) return fields;
-    const whole = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
-    const nanoseconds = (): bigint => whole('seconds') * 1_000_000_000n + whole('nanos');
+    const integerField = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
+    const nanoseconds = (): bigint => integerField('seconds') * 1_000_000_000n + integerField('nanos');
     const wrapped = scalarOfWrapperType(name);
     // A wrapper of a default value is an empty message, which means false, 0 or "".
     if (wrapped !== null) return fields.get('value') ?? scalarDefault(wrapped);
     switch (name) {
       case 'google.protobuf.Timestamp': {
-        const text = isoOfNanoseconds(nanoseconds());
+        const text = formatEpochNanoseconds(nanoseconds());
         return text === null ? fields : new TimeValue(text);
       }
       case 'google.protobuf.Duration':
-        return new DurationValue(durationText(nanoseconds()));
+        return new DurationValue(formatProtoDuration(nanoseconds()));
       case 'google.protobuf.Struct':
         return fields.get('fields') ?? new Map();
       case 'google.protobuf.ListValue':
@@ -185,15 +185,15 @@ export class ProtoReader {
   }
 
   /** Unpacks the embedded message if the schema defines its type. */
-  #any(fields: Members): unknown {
+  #any(fields: DecodedObject): unknown {
     const url = String(fields.get('type_url') ?? '');
     const type = this.#types.known(url.slice(url.lastIndexOf('/') + 1));
-    const bytes = protobufBytes(String(fields.get('value') ?? '0x'));
+    const bytes = parseProtobufBytes(String(fields.get('value') ?? '0x'));
     if (type === null || bytes === null) return fields;
     try {
       const value = this.read(bytes, 0, type);
       const members =
-        value instanceof Map && !hasSpecialJsonForm(type) ? (value as Members) : new Map([['value', value]]);
+        value instanceof Map && !hasSpecialJsonForm(type) ? (value as DecodedObject) : new Map([['value', value]]);
       const unpacked = new MembersWithDefaults(members instanceof MembersWithDefaults ? members.defaults : new Map());
       unpacked.set('@type', url);
       for (const [name, member] of members) unpacked.set(name, member);
@@ -205,7 +205,7 @@ export class ProtoReader {
   }
 }
 
-function append(result: Members, name: string, value: unknown): void {
+function append(result: DecodedObject, name: string, value: unknown): void {
   const known = result.get(name);
   if (Array.isArray(known)) known.push(value);
   else result.set(name, [value]);
@@ -229,12 +229,12 @@ function scalarDefault(name: ScalarName): unknown {
   return name === 'bytes' ? hexText(new Uint8Array()) : 0;
 }
 
-export function wireOf(type: ValueType): number {
+export function wireTypeOf(type: ValueType): number {
   return type.kind === 'scalar' ? scalarWireTypes[type.name] : type.kind === 'enum' ? 0 : 2;
 }
 
 function expectWire(reader: ByteReader, type: ValueType, found: number): void {
-  const wanted = wireOf(type);
+  const wanted = wireTypeOf(type);
   if (wanted === found) return;
   const name = type.kind === 'scalar' ? type.name : type.fullName;
   reader.fail(`${name} is written as ${wireNames[wanted]}, here is ${wireNames[found] ?? `wire type ${found}`}`);

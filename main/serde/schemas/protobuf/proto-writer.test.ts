@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../runtime/simulated/seeded-random.ts';
 import { parseJson } from '../../json/json-tree.ts';
-import { jsonOfValue } from '../value-json.ts';
+import { printDecodedValue } from '../value-json.ts';
 import { MessageTypes } from './message-types.ts';
-import { randomProto } from './proto.test-data.ts';
+import { randomProtoSchemaAndValue } from './proto.test-data.ts';
 import { ProtoReader } from './proto-reader.ts';
 import { createProtoWriter } from './proto-writer.ts';
 
@@ -16,12 +16,12 @@ const hexOf = (fields: string, json: string): string =>
   Buffer.from(write(`${head} message M { ${fields} }`, json)).toString('hex');
 const readBack = (text: string, json: string): string => {
   const types = new MessageTypes(text, { isMainFirst: true });
-  return jsonOfValue(new ProtoReader(types).read(write(text, json), 0, types.find(null)));
+  return printDecodedValue(new ProtoReader(types).read(write(text, json), 0, types.find(null)));
 };
 
 test('round-trips random values of random schemas', () => {
   for (let seed = 1; seed <= 400; seed++) {
-    const { text, json } = randomProto(seededRandom('protobuf', seed));
+    const { text, json } = randomProtoSchemaAndValue(seededRandom('protobuf', seed));
     expect(readBack(text, json), `seed ${seed}: ${text}`).toBe(json);
   }
 });
@@ -117,7 +117,8 @@ test('round-trips proto2 groups between start and end tags', () => {
 
 test('shows an unknown group by number and rejects a truncated one', () => {
   const types = new MessageTypes('message M { optional int32 n = 1; }');
-  const read = (hex: string) => jsonOfValue(new ProtoReader(types).read(Buffer.from(hex, 'hex'), 0, types.find(null)));
+  const read = (hex: string) =>
+    printDecodedValue(new ProtoReader(types).read(Buffer.from(hex, 'hex'), 0, types.find(null)));
   expect(read('1b08051c0807')).toBe('{"unknown 3":[{"1":5}],"n":7}');
   expect(() => read('1b0805')).toThrow('a tag');
   expect(() => read('1b080524')).toThrow('wire type 4');
@@ -130,8 +131,8 @@ test('does not mistake an unused import for the main file', () => {
   });
   expect(types.find(null).fullName).toBe('a.M');
   expect(types.ownNames).toEqual(['a.M', 'a.M.In', 'a.M.In.Deep']);
-  expect(types.placesOf('a.M.In.Deep')).toEqual([0, 0, 0]);
-  expect(types.placesOf('b.Unused')).toBeNull();
+  expect(types.messageIndexesOf('a.M.In.Deep')).toEqual([0, 0, 0]);
+  expect(types.messageIndexesOf('b.Unused')).toBeNull();
 });
 
 test('does not list map entry types, which still count in message indexes', () => {
@@ -139,6 +140,6 @@ test('does not list map entry types, which still count in message indexes', () =
   const types = new MessageTypes(`${head} message Acct { repeated MEntry m = 1; ${entry} message In { } }`);
   expect(types.names).toEqual(['a.Acct', 'a.Acct.In']);
   expect(types.ownNames).toEqual(['a.Acct', 'a.Acct.In']);
-  expect(types.placesOf('a.Acct.In')).toEqual([0, 1]);
+  expect(types.messageIndexesOf('a.Acct.In')).toEqual([0, 1]);
   expect(types.nameAt([0, 1])).toBe('a.Acct.In');
 });

@@ -3,11 +3,11 @@
 
 import { encodeUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
-import { protobufBytes } from '../byte-text.ts';
+import { parseProtobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
 import { parseDuration, parseDateTime } from '../date-times.ts';
-import { valuePreview, PathTracker } from '../value-problem.ts';
+import { formatValuePreview, PathTracker } from '../value-problem.ts';
 import { connectTypeOfMessage } from './connect-types.ts';
 import {
   scalarWireTypes,
@@ -44,7 +44,7 @@ const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
 
 class ProtoWriter {
   readonly #types: MessageTypes;
-  readonly #place = new PathTracker();
+  readonly #tracker = new PathTracker();
 
   constructor(types: MessageTypes) {
     this.#types = types;
@@ -60,18 +60,18 @@ class ProtoWriter {
       const one = given.get(field);
       const write = (): void => {
         if (one !== undefined) this.#field(out, field, one.value);
-        else if (field.isRequired) this.#place.fail('this field is required');
+        else if (field.isRequired) this.#tracker.fail('this field is required');
       };
       // Keep the internal fields of a well-known type out of error paths, since the user wrote a single value such as
       // "1.5s", not those fields.
-      if (wellKnown === null) this.#place.within(one?.name ?? field.name, write);
+      if (wellKnown === null) this.#tracker.within(one?.name ?? field.name, write);
       else write();
     }
     return out.written();
   }
 
   #fail(wanted: string, value: Json): never {
-    return this.#place.fail(`${wanted} is needed, not ${valuePreview(value)}`);
+    return this.#tracker.fail(`${wanted} is needed, not ${formatValuePreview(value)}`);
   }
 
   /** Matches members to fields by original or JSON name. Null means unset, except for Value and NullValue fields. */
@@ -86,12 +86,12 @@ class ProtoWriter {
       const field = fields.find((one) => one.name === name || one.jsonName === name);
       if (field === undefined) {
         const names = fields.map((one) => one.name).join(', ');
-        return this.#place.fail(`${type.fullName} has no field "${name}". It has ${names || 'none'}`);
+        return this.#tracker.fail(`${type.fullName} has no field "${name}". It has ${names || 'none'}`);
       }
-      if (given.has(field)) this.#place.fail(`${field.name} is there twice`);
+      if (given.has(field)) this.#tracker.fail(`${field.name} is there twice`);
       if (each === null && !takesNull(field)) continue;
       const other = field.oneof === null ? undefined : oneofs.get(field.oneof);
-      if (other !== undefined) this.#place.fail(`only one of ${other} and ${name} can be set: they are a oneof`);
+      if (other !== undefined) this.#tracker.fail(`only one of ${other} and ${name} can be set: they are a oneof`);
       if (field.oneof !== null) oneofs.set(field.oneof, name);
       given.set(field, { name, value: each });
     }
@@ -103,7 +103,7 @@ class ProtoWriter {
     if (mapKey !== null) {
       if (!isObject(value)) return this.#fail('an object', value);
       for (const [key, each] of value) {
-        this.#place.within(key, () => {
+        this.#tracker.within(key, () => {
           const entry = new ByteWriter();
           this.#tagged(entry, 1, { kind: 'scalar', name: mapKey }, keyOf(mapKey, key));
           this.#tagged(entry, 2, type, each);
@@ -121,7 +121,7 @@ class ProtoWriter {
     if (!isArray(value)) return this.#fail('a list', value);
     const packed = new ByteWriter();
     for (const [index, item] of value.entries()) {
-      this.#place.within(index, () => {
+      this.#tracker.within(index, () => {
         if (field.isPacked) this.#value(packed, type, item);
         else this.#single(out, field, item);
       });
@@ -159,7 +159,7 @@ class ProtoWriter {
         if (typeof value !== 'string') return this.#fail('a string', value);
         return writeLengthAndBytes(out, encodeUtf8(value));
       case 'bytes': {
-        const bytes = typeof value === 'string' ? protobufBytes(value) : null;
+        const bytes = typeof value === 'string' ? parseProtobufBytes(value) : null;
         return writeLengthAndBytes(out, bytes ?? this.#fail('Base64, or 0x and pairs of hex digits,', value));
       }
       case 'bool':
@@ -185,10 +185,10 @@ class ProtoWriter {
   /** The JSON mapping quotes 64-bit integers. Both forms are accepted for every integer type. */
   #integer(name: ScalarName, value: Json): bigint {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
-    const whole = parseInteger(text) ?? this.#fail('a whole number', value);
+    const integer = parseInteger(text) ?? this.#fail('a whole number', value);
     const [bits = 64, isSigned = true] = integerBits.get(name) ?? [];
-    const fits = (isSigned ? BigInt.asIntN(bits, whole) : BigInt.asUintN(bits, whole)) === whole;
-    return fits ? whole : this.#place.fail(`${whole} does not fit into ${name}`);
+    const fits = (isSigned ? BigInt.asIntN(bits, integer) : BigInt.asUintN(bits, integer)) === integer;
+    return fits ? integer : this.#tracker.fail(`${integer} does not fit into ${name}`);
   }
 
   #number(value: Json, rounded = (number: number) => number): number {
@@ -196,7 +196,7 @@ class ProtoWriter {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' && value !== '' ? value : 'x';
     const number = Number(text);
     if (Number.isNaN(number)) return this.#fail('a number', value);
-    return Number.isFinite(rounded(number)) ? number : this.#place.fail(`${text} is too large`);
+    return Number.isFinite(rounded(number)) ? number : this.#tracker.fail(`${text} is too large`);
   }
 
   #enumNumber({ fullName, numbers }: EnumType, value: Json): bigint {
@@ -240,17 +240,17 @@ class ProtoWriter {
   }
 
   #timestamp(text: string): JsonObject {
-    const moment = parseDateTime(text);
-    if (moment === null || moment.zone === null) return this.#fail('a time like "2026-01-31T12:30:00Z"', text);
-    const seconds = moment.nanoseconds / perSecond;
-    if (seconds < timestampMin || seconds > timestampMax) this.#place.fail('only years 1 to 9999 can be written');
-    return secondsAndNanos(moment.nanoseconds, true);
+    const time = parseDateTime(text);
+    if (time === null || time.zone === null) return this.#fail('a time like "2026-01-31T12:30:00Z"', text);
+    const seconds = time.nanoseconds / perSecond;
+    if (seconds < timestampMin || seconds > timestampMax) this.#tracker.fail('only years 1 to 9999 can be written');
+    return secondsAndNanos(time.nanoseconds, true);
   }
 
   #any(value: JsonObject): JsonObject {
     const url = value.get('@type');
     const name = typeof url === 'string' ? url.slice(url.lastIndexOf('/') + 1) : '';
-    const type = this.#types.known(name) ?? this.#place.fail(`the schema has no message "${name}"`);
+    const type = this.#types.known(name) ?? this.#tracker.fail(`the schema has no message "${name}"`);
     const inner = hasSpecialJsonForm(type)
       ? (value.get('value') ?? null)
       : new Map([...value].filter(([key]) => key !== '@type'));

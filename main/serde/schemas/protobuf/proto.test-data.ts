@@ -4,9 +4,9 @@ import { encodeHex } from '../../../core/bytes.ts';
 
 type Random = { below(limit: number): number; bytes(count: number): Uint8Array };
 /** A type name and a function that generates non-default values of that type. */
-type Made = { readonly type: string; readonly value: () => string };
+type RandomType = { readonly type: string; readonly value: () => string };
 
-export function randomProto(random: Random): { readonly text: string; readonly json: string } {
+export function randomProtoSchemaAndValue(random: Random): { readonly text: string; readonly json: string } {
   const maker = new Maker(random);
   const { value } = maker.message(0);
   const json = value();
@@ -22,7 +22,7 @@ class Maker {
     this.#random = random;
   }
 
-  message(depth: number): Made {
+  message(depth: number): RandomType {
     const name = `M${++this.#names}`;
     const fields = Array.from({ length: 1 + this.#random.below(6) }, (_, index) => this.#field(index, depth));
     this.definitions.push(`message ${name} { ${fields.map(({ line }) => line).join(' ')} }`);
@@ -56,12 +56,12 @@ class Maker {
     }
   }
 
-  #simple(): Made {
-    const integers = (type: string, bits: number, isSigned: boolean): Made => ({
+  #simple(): RandomType {
+    const integers = (type: string, bits: number, isSigned: boolean): RandomType => ({
       type,
       value: () => this.#integer(bits, isSigned).toString(),
     });
-    return this.#pick<() => Made>([
+    return this.#pick<() => RandomType>([
       () => integers(this.#pick(['int32', 'sint32', 'sfixed32']), 32, true),
       () => integers(this.#pick(['int64', 'sint64', 'sfixed64']), 64, true),
       () => integers(this.#pick(['uint32', 'fixed32']), 32, false),

@@ -2,15 +2,15 @@
 <script lang="ts">
   import Field from '../../../ui/Field.svelte';
   import { fileEncodings, type FileEncoding } from '../../../../main/serde/import/decode-file.ts';
-  import type { FormatKind } from '../../../../main/serde/import/import-format.ts';
+  import type { ImportFormatKind } from '../../../../main/serde/import/import-format.ts';
   import type { ScanResult } from '../../../../main/serde/import/import-job.ts';
-  import type { FileChoices } from '../../../../main/serde/import/read-file.ts';
+  import type { FileImportChoices } from '../../../../main/serde/import/read-file.ts';
 
-  type Props = { found: ScanResult; isFile: boolean; onchange: (choices: FileChoices) => void };
+  type Props = { found: ScanResult; isFile: boolean; onchange: (choices: FileImportChoices) => void };
   const { found, isFile, onchange }: Props = $props();
   const { form, mapping, columns, encoding, packaging } = $derived(found.view);
 
-  const kinds: Readonly<Record<FormatKind, string>> = {
+  const kinds: Readonly<Record<ImportFormatKind, string>> = {
     json: 'JSON',
     table: 'Table (CSV)',
     keyed: 'Key, then value',
@@ -31,7 +31,7 @@
       <select
         {...props}
         value={form.kind}
-        onchange={(event) => onchange({ kind: event.currentTarget.value as FormatKind })}
+        onchange={(event) => onchange({ kind: event.currentTarget.value as ImportFormatKind })}
       >
         {#each Object.entries(kinds) as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
       </select>

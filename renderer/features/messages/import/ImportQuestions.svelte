@@ -2,9 +2,9 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import type { ScanResult } from '../../../../main/serde/import/import-job.ts';
-  import type { FileChoices } from '../../../../main/serde/import/read-file.ts';
+  import type { FileImportChoices } from '../../../../main/serde/import/read-file.ts';
 
-  type Props = { found: ScanResult; onanswer: (choices: FileChoices) => void };
+  type Props = { found: ScanResult; onanswer: (choices: FileImportChoices) => void };
   const { found, onanswer }: Props = $props();
   const { questions, firstLine } = $derived(found.view);
 </script>

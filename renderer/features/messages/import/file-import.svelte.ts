@@ -13,7 +13,7 @@ import {
 } from '../../../../main/serde/import/import-job.ts';
 import { createBatchSchemaCheck } from './batch-schema-check.ts';
 import type { FromWorker, ToWorker } from './import-worker.ts';
-import type { FileChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
+import type { FileImportChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
 import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-batch.ts';
 
 const refusedShownMax = 500;
@@ -31,7 +31,7 @@ export type WriteState =
 
 export class FileImport {
   source = $state.raw<ImportSource | null>(null);
-  choices = $state.raw<FileChoices>({});
+  choices = $state.raw<FileImportChoices>({});
   found = $state.raw<ScanResult | null>(null);
   /** Whether the scan result in `found` is still incomplete or reflects earlier choices. */
   isReading = $state(false);
@@ -71,7 +71,7 @@ export class FileImport {
     this.#examine(source);
   }
 
-  choose(choices: FileChoices): void {
+  choose(choices: FileImportChoices): void {
     this.choices = { ...this.choices, ...choices };
     this.#examine(this.source);
   }

@@ -8,18 +8,23 @@ import {
   type ScanCounts,
   type ScanResult,
   type ImportBatch,
-  type BatchPlan,
+  type ImportBatchOptions,
 } from '../../../../main/serde/import/import-job.ts';
-import type { FileChoices, InspectedFile, ImportSource } from '../../../../main/serde/import/read-file.ts';
+import type { FileImportChoices, InspectedFile, ImportSource } from '../../../../main/serde/import/read-file.ts';
 
 export type ToWorker =
-  | { readonly kind: 'examine'; readonly job: number; readonly source: ImportSource; readonly choices: FileChoices }
+  | {
+      readonly kind: 'examine';
+      readonly job: number;
+      readonly source: ImportSource;
+      readonly choices: FileImportChoices;
+    }
   | {
       readonly kind: 'write';
       readonly job: number;
       readonly source: ImportSource;
       readonly view: InspectedFile;
-      readonly plan: BatchPlan;
+      readonly plan: ImportBatchOptions;
     }
   | { readonly kind: 'next'; readonly job: number }
   | { readonly kind: 'end' };

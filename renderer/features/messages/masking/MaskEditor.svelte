@@ -1,6 +1,6 @@
 <!-- Chooses the fields to mask in a copy of a cluster's records, and previews the result. -->
 <script lang="ts">
-  import type { Position } from '../../../../main/contract/endpoints/messages.ts';
+  import type { PartitionOffset } from '../../../../main/contract/endpoints/messages.ts';
   import { encodeHex } from '../../../../main/core/bytes.ts';
   import {
     maskRulesProblem,
@@ -18,7 +18,7 @@
     /** The topics that can be previewed. */
     topics: readonly string[];
     /** The records to preview. By default, the preview has the topic's newest records. */
-    places?: readonly Position[] | null;
+    places?: readonly PartitionOffset[] | null;
     /** Receives null for no masking. While `isValid` is false, the form must not be submitted. */
     onchange: (masking: Masking | null, isValid: boolean) => void;
   };

@@ -1,7 +1,7 @@
 <!-- Shows sample records before and after masking, the paths that match nothing, and fields that look personal. -->
 <script lang="ts">
   import type { MaskPreview, PreviewedRecord } from '../../../../main/contract/endpoints/copy.ts';
-  import { copiedRecordsMax, type Position } from '../../../../main/contract/endpoints/messages.ts';
+  import { copiedRecordsMax, type PartitionOffset } from '../../../../main/contract/endpoints/messages.ts';
   import { indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
   import type { MaskRules } from '../../../../main/serde/masking/mask-rules.ts';
   import { linkForWorkspace } from '../../../engine/scoped-link.ts';
@@ -16,7 +16,7 @@
   type Props = {
     workspace: string | null;
     topics: readonly string[];
-    places: readonly Position[] | null;
+    places: readonly PartitionOffset[] | null;
     /** Null while there are no valid rules. The preview then shows only the originals and the suggestions. */
     rules: MaskRules | null;
     /** Null if a suggested field cannot be added to the rules. */

@@ -3,12 +3,12 @@
 import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import { findValueRange, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
-import type { Random } from '../../../../main/serde/generator/field-values.ts';
+import type { RandomSource } from '../../../../main/serde/generator/field-values.ts';
 import type { FormType } from '../../../../main/serde/schemas/forms/form-type.ts';
 import type { MessageWriter } from '../../../../main/serde/schemas/message-writer.ts';
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
-import { framingBytes, prettyPrintIfJson, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
+import { confluentFramingBytes, prettyPrintIfJson, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import { decodeWithSchema } from '../../../../main/serde/decoders/registry-decoder.ts';
 import { withHeaderFraming } from '../../../../main/serde/decoders/schema-reference.ts';
 import {
@@ -95,7 +95,7 @@ export class SchemaWriter {
 
   /** Encodes the JSON without framing. Throws if it does not match the schema. */
   payloadOf(json: string, message: string | null): Uint8Array<ArrayBuffer> {
-    return this.#modules.writing.writeJson(this.#writer.writing(message), json);
+    return this.#modules.writing.encodeJsonText(this.#writer.writing(message), json);
   }
 
   /**
@@ -103,12 +103,12 @@ export class SchemaWriter {
    * no GUID.
    */
   named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedPart {
-    const { places } = this.#writer.writing(message);
+    const { messageIndexes } = this.#writer.writing(message);
     const { id, guid } = this.schema;
     const { addConfluentFraming, encodeSchemaHeader } = this.#modules.framing;
-    if (naming === 'header' && guid) return { bytes: payload, header: encodeSchemaHeader(guid, places) };
+    if (naming === 'header' && guid) return { bytes: payload, header: encodeSchemaHeader(guid, messageIndexes) };
     if (id === null) return { bytes: payload, header: null };
-    return { bytes: addConfluentFraming(id, places, payload), header: null };
+    return { bytes: addConfluentFraming(id, messageIndexes, payload), header: null };
   }
 
   /** Returns the validation error and its range in the text, or null if the JSON can be encoded. */
@@ -162,10 +162,10 @@ export class SchemaWriter {
 
   /** Returns the Protobuf message type and the offset at which the payload starts. */
   #startOf(named: Uint8Array): { readonly message: string | null; readonly from: number } {
-    const first = { message: null, from: framingBytes };
+    const first = { message: null, from: confluentFramingBytes };
     if (this.schema.kind !== 'PROTOBUF') return first;
-    const { from, places } = parseProtobufFraming(named, (indexes) => this.#writer.messageAt(indexes));
-    const message = places && this.#writer.messageAt(places);
+    const { from, messageIndexes } = parseProtobufFraming(named, (indexes) => this.#writer.messageAt(indexes));
+    const message = messageIndexes && this.#writer.messageAt(messageIndexes);
     return message === null ? first : { message, from };
   }
 }
@@ -179,7 +179,7 @@ function placeIn(text: string, message: string): number {
 }
 
 /** An unseeded random source. */
-export const unseededRandom: Random = {
+export const unseededRandom: RandomSource = {
   next: () => Math.random(),
   below: (limit) => Math.floor(Math.random() * limit),
   bytes: (count) => crypto.getRandomValues(new Uint8Array(count)),

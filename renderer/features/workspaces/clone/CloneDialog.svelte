@@ -2,7 +2,7 @@
 <script lang="ts">
   import { describeCloneContents } from '../../../../main/contract/clone-text.ts';
   import { defaultCloneMegabytesPerSecond, type CloneSummary } from '../../../../main/contract/clone-views.ts';
-  import type { Refusal } from '../../../../main/contract/contract.ts';
+  import type { ErrorResponse } from '../../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../../main/contract/workspace-views.ts';
   import type { Masking } from '../../../../main/serde/masking/mask-rules.ts';
   import { getPage } from '../../../state/context.ts';
@@ -41,7 +41,7 @@
   let megabytesPerSecond = $state<number | null>(defaultCloneMegabytesPerSecond);
   let masking = $state.raw<Masking | null>(null);
   let isMaskingValid = $state(true);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<ErrorResponse | null>(null);
 
   const settings = $derived(workspace.settings);
   const withRecords = $derived(slice !== 'none');

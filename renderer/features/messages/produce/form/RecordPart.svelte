@@ -5,8 +5,8 @@
   import {
     type FormField,
     needsWideLayout,
-    memberOf,
-    unknownMembers,
+    findFieldValue,
+    findUnknownMembers,
     type RecordForm,
     withFieldValue,
   } from '../../../../../main/serde/schemas/forms/form-type.ts';
@@ -25,7 +25,7 @@
   };
   const { type, value, label, problem, onchange, inner }: Props = $props();
   const fields = $derived(type.fields());
-  const odd = $derived(unknownMembers(value, fields));
+  const odd = $derived(findUnknownMembers(value, fields));
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withFieldValue(value, fields, field, next));
   const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
@@ -51,7 +51,7 @@
 
 <div class="fields">
   {#each fields as field (field.name)}
-    {@const member = memberOf(value, field)}
+    {@const member = findFieldValue(value, field)}
     {@const isWide = member !== undefined && needsWideLayout(field.type)}
     <div class="name" class:long={isWide}>
       <span class="mono">{field.name}</span>
