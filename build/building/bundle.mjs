@@ -42,8 +42,8 @@ const common = {
 
 /**
  * Builds every Node entry point and resolves with the paths of all bundled modules. `isPackage` omits the source maps
- * and the desktop app. If the desktop app were built, npm would always pack it, because package.json names it as `main`
- * for Electron.
+ * and the desktop app. The desktop app must not be built for the npm package: package.json names it as `main` for
+ * Electron, and npm always packs the `main` file.
  */
 export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   for (const name of ['cli', 'broker', 'electron', 'embed.js', 'embed.js.map', 'embed.cjs', 'embed.cjs.map'])
@@ -96,8 +96,9 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
 }
 
 /**
- * The launcher reads a bundle as Latin-1. esbuild escapes non-ASCII characters in strings but not in regular
- * expressions, which would then match other characters.
+ * Escapes the non-ASCII characters that remain in a bundle. The launcher reads bundles as Latin-1, and esbuild escapes
+ * such characters in strings but not in regular expressions, so an unescaped regular expression would match the wrong
+ * characters.
  * @param {string} path
  */
 function escapeNonAscii(path) {

@@ -1,5 +1,5 @@
-// Bundles the stage's replay into one script for HTML reports. The script is saved with its hash, because a report's
-// content security policy allows this script and no other.
+// Bundles the player that replays a run's cluster diagram into one script for HTML reports. The script is saved with
+// its hash, because a report's content security policy allows only the script with that hash.
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -20,7 +20,10 @@ const svelte = {
   },
 };
 
-/** Returns the app's tokens and base styles for a shadow root, whose host takes the place of the document's root. */
+/**
+ * Returns the app's design tokens and base styles, rewritten for use in a shadow root: rules for the document's root
+ * apply to the shadow host instead.
+ */
 function playerStyles() {
   return ['tokens.css', 'base.css']
     .map((file) => readFileSync(join(root, 'renderer/theme', file), 'utf8'))
@@ -48,7 +51,8 @@ export async function bundleReportPlayer(/** @type {string} */ directory) {
     plugins: [svelte],
     logLevel: 'warning',
   });
-  // An HTML parser treats `<!--` inside a script element specially. Svelte has it in string literals.
+  // Escape `<!--`, which Svelte has in string literals, because an HTML parser treats it specially inside a script
+  // element.
   const script = outputFiles.map(({ text }) => text.replaceAll('<!--', '\\x3c!--')).join('');
   const sha256 = createHash('sha256').update(script).digest('base64');
   writeFileSync(join(directory, 'report-player.json'), JSON.stringify({ script, sha256 }));

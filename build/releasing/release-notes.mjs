@@ -1,5 +1,5 @@
-// `node build/releasing/release-notes.mjs v0.2.0`: prints the changelog's section for a release. It fails unless the
-// tag matches the version in package.json and the changelog has a section for that version.
+// `node build/releasing/release-notes.mjs v0.2.0`: prints the changelog's section for a release. It fails if the tag
+// differs from the version in package.json, or if the changelog has no section for that version.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -13,7 +13,10 @@ function gitFiles(root, command, ...args) {
   return output.split('\0').filter((file) => file !== '' && existsSync(join(root, file)));
 }
 
-/** The commit where the current branch left its upstream or the remote's default branch; HEAD if there is neither. */
+/**
+ * Returns the commit at which the current branch diverged from its upstream or from the remote's default branch.
+ * Returns HEAD if neither exists.
+ */
 function branchPoint(root) {
   for (const branch of ['@{upstream}', 'origin/HEAD']) {
     const { status, stdout } = spawnSync('git', ['merge-base', 'HEAD', branch], { cwd: root, encoding: 'utf8' });

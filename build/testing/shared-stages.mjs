@@ -18,7 +18,8 @@ export const sharedStages = {
   // Check types with TypeScript 7, which is ten times faster. TypeScript 6 is installed only for tools that use its
   // API.
   types: () => runCheckCommand('types (tsc)', process.execPath, ['node_modules/@typescript/native/bin/tsc', '-p', '.']),
-  // svelte-check translates the Svelte files into .svelte-check/, where TypeScript 7 reads them.
+  // svelte-check translates the Svelte files to TypeScript in the .svelte-check/ directory, and TypeScript 7 checks the
+  // translated files.
   'renderer-types': () =>
     runCheckCommand('renderer types (svelte-check)', resolveDependencyExecutable('svelte-check'), [
       '--tsgo',

@@ -29,7 +29,7 @@ test.each([
     'Accept:text/plain|Authorization: Bearer [hidden]',
   ],
   ['options', '{"user":"ann","password":"s3cr3t-value"}', '{"user":"ann","password":"[hidden]"}'],
-])('%s=%s is masked, restored, and removed from text', (key, value, masked) => {
+])('%s=%s is masked in a config, restored from its mask, and redacted from other text', (key, value, masked) => {
   const config = { [key]: value };
   expect(maskConfigSecrets(config, hasSecretName)).toEqual({ [key]: masked });
   expect(restoreMaskedValues({ [key]: masked }, config)).toEqual(config);
@@ -49,18 +49,18 @@ test('placeholders and ordinary values stay readable', () => {
   expect(maskConfigSecrets(config, hasSecretName)).toEqual(config);
 });
 
-test('a value that was edited around its mask is rejected', () => {
+test('a value is rejected if its text was edited but still contains a mask', () => {
   const stored = { url: 'mongodb://ann:hush@db/shop' };
   expect(() => restoreMaskedValues({ url: 'mongodb://ann:[hidden]@other/shop' }, stored)).toThrow(
     'url contains a mask',
   );
 });
 
-test('a short password is removed only as a whole word', () => {
+test('a short password is redacted only where it appears as a whole word', () => {
   expect(createSecretRedactor({ password: 'ab' }, hasSecretName)('table rejects ab')).toBe('table rejects [hidden]');
 });
 
-test('a password in a source partition is masked, and restored when the offset is changed', () => {
+test("a password in a source connector's partition is masked, and is restored when that partition's offset is changed", () => {
   const current = [{ partition: '{"ns":"mongodb://ann:hush@db/shop"}', offset: '{"n":1}' }];
   const masked = maskOffsetSecrets(current);
   expect(masked[0]?.partition).not.toContain('hush');

@@ -1,5 +1,6 @@
-// Masks the secrets of a connector's config, and removes them from text that may quote it. Connect returns passwords
-// in clear text. A key is secret by its type or its name, and other values can embed a secret, as a JDBC URL does. Pure.
+// Masks the secrets in a connector's config, and redacts them from traces and error messages, because Connect returns
+// passwords in clear text. A setting is secret if its type is PASSWORD or its name suggests a secret. Other values,
+// such as a JDBC URL, can contain a secret, and only that part is masked. Pure.
 
 import type { ConnectorConfig } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -16,16 +17,24 @@ export const hasSecretName: SecretKeyPredicate = (key) => isSecretSetting(key) |
 
 const placeholder = /\$\{[^}:]+:[^}]*\}/;
 export const hasConfigProviderPlaceholder = (value: string): boolean => placeholder.test(value);
-/** A config provider's placeholder, such as `${env:DB_PASSWORD}`, only refers to a secret. */
+/**
+ * Whether the whole value is a config provider's placeholder, such as `${env:DB_PASSWORD}`. A placeholder only refers
+ * to a secret, so it need not be masked.
+ */
 const isPlaceholder = (value: string): boolean => placeholder.exec(value)?.[0] === value.trim();
 const unquote = (text: string): string => text.replaceAll(/^["']|["']$/g, '');
 
-/** Each pattern captures the text before a secret, and the secret. */
+/**
+ * Patterns for secrets inside a longer value. Each pattern has two groups: the text before the secret, and the secret
+ * itself.
+ */
 const embeddedSecrets = [
-  // A URL's password that contains an unescaped slash. A port, which is followed by a path or a list, is not one.
+  // Matches a password in a URL if the password contains an unescaped slash. The lookahead excludes a port number
+  // followed by `/`, `,` or `;`.
   /(:\/\/(?:\$\{[^}]*\}|(?!\$\{)[^\s/:@[])*:)(?!\d+[/,;])([^\s/?"']*(?<!:)\/(?:(?!:\/\/)[^\s?"',;&])*)(?=@)/g,
   /(:\/\/(?:\$\{[^}]*\}|(?!\$\{)[^\s/:@])*:)([^\s/]+)(?=@)/g,
-  // In a list that is separated by semicolons, as in SQL Server's URLs, a password can contain an ampersand.
+  // Matches a password in a semicolon-separated list, as in SQL Server's URLs. Such a password can contain an
+  // ampersand.
   /(;(?:password|pwd)=)(?!["'{]|\$\{)([^\s;"]+)/gi,
   /(jdbc:oracle:\w+:[^\s/@]+\/)(\S+)(?=@)/gi,
   /((?:password|passwd|pwd|secret|token|api[_-]?key|(?:access|account)[_-]?key|\bsig)=)(\$\{[^}]*\}|"[^"]*"|'[^']*'|\{[^}]*\}|[^\s&;"']+)/gi,
@@ -52,7 +61,10 @@ export function maskConfigSecrets(config: ConnectorConfig, isSecret: SecretKeyPr
   return Object.fromEntries(Object.entries(config).map(([key, value]) => [key, maskValue(key, value, isSecret)]));
 }
 
-/** A shorter secret is removed only where it is a whole word, because it also occurs inside ordinary words. */
+/**
+ * A secret shorter than this many characters is redacted only where it is a whole word, because it could also occur
+ * inside ordinary words.
+ */
 const distinctiveLengthMin = 6;
 
 /** Returns a function that removes the config's secrets from a trace or an error message. */
@@ -75,7 +87,10 @@ export function createSecretRedactor(config: ConnectorConfig, isSecret: SecretKe
   return (text) => maskEmbeddedSecrets(text.replaceAll(pattern, mask));
 }
 
-/** Replaces each unchanged mask with the stored value. Throws ClusterError if a mask remains. */
+/**
+ * Replaces each masked value that the user did not edit with the real value from `stored`. Throws ClusterError if any
+ * value still contains a mask.
+ */
 export function restoreMaskedValues(config: ConnectorConfig, stored: ConnectorConfig): ConnectorConfig {
   const restored = Object.entries(config).map(([key, value]): [string, string] => {
     const original = stored[key];
@@ -86,10 +101,13 @@ export function restoreMaskedValues(config: ConnectorConfig, stored: ConnectorCo
   return Object.fromEntries(restored);
 }
 
-/** Some vendors' workers and other tools mask passwords with a row of asterisks or bullets. */
+/** Matches a row of asterisks or bullets, which some vendors' workers and other tools show in place of a password. */
 const foreignMask = /^(?:\*{4,}|•{4,})$/;
 
-/** Throws ClusterError if a value is or contains a mask, which would replace the real password. */
+/**
+ * Throws ClusterError if a value is or contains a mask, because sending the mask to Connect would overwrite the real
+ * password.
+ */
 export function rejectMaskedValues(entries: readonly (readonly [key: string, value: string | null])[]): void {
   for (const [key, value] of entries) {
     if (value === null || !(value.includes(mask) || (hasSecretName(key) && foreignMask.test(value)))) continue;

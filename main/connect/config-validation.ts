@@ -1,7 +1,7 @@
-// Turns Connect's validation response into the fields of a form. Pure.
+// Converts Connect's validation response into the fields of a form. Pure.
 //
-// The response's values are never passed on: Connect resolves placeholders such as `${env:X}` before it validates, and
-// returns the resolved secret for every type except PASSWORD.
+// The config values in the response are never shown to the user: Connect resolves placeholders such as `${env:X}`
+// before it validates, and returns the resolved secret for every setting whose type is not PASSWORD.
 
 import type { ConfigField, ConfigValidation, ConnectorConfig } from '../contract/connect-views.ts';
 import { findClosestName } from '../core/closest-name.ts';
@@ -17,7 +17,11 @@ import type { ValidationResponse } from './responses.ts';
 const passThroughKeyPrefixes =
   /^(?:(?:key|value|header)\.converter|(?:producer|consumer|admin)\.override|topic\.creation)\./;
 
-/** `wasMasked` identifies values that the editor has only as masks, which the chosen plugin may not treat as secret. */
+/**
+ * Builds the form fields and their errors from a validation response, with secrets redacted. `wasMasked` selects the
+ * keys whose values were masked in the editor. Those values are redacted even if the chosen plugin does not define them
+ * as passwords.
+ */
 export function buildValidationForm(
   config: ConnectorConfig,
   { groups, configs }: ValidationResponse,
@@ -66,8 +70,9 @@ export function buildValidationForm(
 }
 
 /**
- * A value of the wrong type is parsed as null, which causes a second, misleading error. The first error quotes the
- * value after its placeholders were resolved, so the value as written replaces it.
+ * Cleans up the validation errors of one setting. Connect parses a value of the wrong type as null, and the misleading
+ * second error about that null is dropped. If the value contains a placeholder, an error that quotes the resolved value
+ * is replaced with one that quotes the placeholder.
  */
 function readableErrors(errors: readonly string[], written: string | undefined): readonly string[] {
   const relevant = errors.filter((error, index) => index === 0 || !error.startsWith('Invalid value null for '));

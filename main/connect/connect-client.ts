@@ -35,19 +35,25 @@ export type ConnectRequest = {
   readonly method: HttpRequest['method'];
   readonly path: string;
   readonly body?: string;
-  /** Whether the request changes something. Validation uses PUT, but does not. */
+  /**
+   * Whether the request modifies the Connect cluster. The HTTP method does not show this, because validation uses PUT
+   * but modifies nothing.
+   */
   readonly isChange: boolean;
   readonly deadlineMs: number;
 };
 
 /**
- * The time limit for one operation, including its retries. Connect itself gives up after 90 s, and the page after
- * 30 s. The limit is long enough for the workers to replace a dead leader, which takes 10 s by default.
+ * The time limit for one operation, including its retries. It is below the timeouts of Connect (90 s) and of
+ * Highwater's page (30 s), but long enough for the workers to replace a dead leader, which takes 10 s by default.
  */
 const operationMsMax = 25_000;
 /** The timeout of one GET request, which leaves time to try another worker. */
 const readTimeoutMs = 8000;
-/** A request is not started with less time than this, because its timeout would make a change's outcome unknown. */
+/**
+ * A request is not started if less than this much time remains before the deadline. It would probably time out, and
+ * after a timeout it is unknown whether a change was applied.
+ */
 const attemptMsMin = 2000;
 const retryDelayMs = { first: 100, max: 1500 };
 const responseBytesMax = 64 * 1024 * 1024;
@@ -56,11 +62,15 @@ export class ConnectClient {
   readonly clock: Clock;
   readonly endpoint: RegistryEndpoint;
   readonly #reads: PacedHttpClient;
-  /** Its connections are never reused, because `sendHttp` repeats a request if a reused connection is reset. */
+  /**
+   * The HTTP client for requests that modify the cluster. These requests send `Connection: close`, so no connection is
+   * reused. That matters because `sendHttp` repeats a request if a reused connection is reset, which could apply a
+   * change twice.
+   */
   readonly #changes: PacedHttpClient;
   #preferred: URL | null = null;
 
-  /** Throws ClusterError if the settings are invalid. */
+  /** Creates the client without sending a request. Throws ClusterError if the settings are invalid. */
   constructor({ settings, secrets, clusterTls, clock }: ConnectOptions) {
     this.clock = clock;
     this.endpoint = resolveRegistryEndpoint({
@@ -181,7 +191,7 @@ export class ConnectClient {
 
 export const workerAddress = (url: URL): string => url.href.replace(/\/$/, '');
 
-/** Throws ClusterError for a name that the REST API cannot address. */
+/** Returns the REST path of a connector. Throws ClusterError if the name cannot be used in a path. */
 export function connectorPath(name: string): string {
   const problem = validateConnectorName(name);
   if (problem === null) return `/connectors/${encodeURIComponent(name)}`;

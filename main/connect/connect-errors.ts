@@ -1,5 +1,5 @@
-// Classifies failed requests. Connect's HTTP status does not identify the kind of error: a 500 can be a rebalance, a
-// timeout or the caller's mistake, and a 409 can be a rebalance or a name that exists. Pure.
+// Classifies failed Connect requests. The HTTP status alone does not identify the error: a 500 can mean a rebalance, a
+// timeout or an invalid request, and a 409 can mean a rebalance or a connector name that is already taken. Pure.
 
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { systemErrorCode } from '../runtime/node/disk-errors.ts';
@@ -66,7 +66,10 @@ export function classifyErrorResponse(status: number, body: string, host: string
   return failure('final', code, withoutPluginList(message));
 }
 
-/** The error for an unknown class lists every installed plugin, which takes several kilobytes. */
+/**
+ * Removes the list of installed plugins, which is several kilobytes long, from Connect's error message for an unknown
+ * class.
+ */
 const withoutPluginList = (message: string): string =>
   message.replace(/, available connectors are:.*/s, '').replace(/^(org\.apache\.kafka\.[\w.]+Exception: )+/, '');
 

@@ -13,7 +13,10 @@ import type { Disk } from '../runtime/runtime.ts';
 
 const connectFilePath = (directory: string): string => `${directory}/highwater/connect.json`;
 
-/** Returns null if the cluster has no Connect address. Throws ClusterError if the file is damaged. */
+/**
+ * Reads a cluster's saved Connect settings and secrets. Returns null if the cluster has no Connect address. Throws
+ * ClusterError if the file is corrupted.
+ */
 export function readConnectAccess(disk: Disk, directory: string): ConnectAccess | null {
   const path = connectFilePath(directory);
   if (!disk.exists(path)) return null;
@@ -36,7 +39,10 @@ export function writeConnectAccess(disk: Disk, directory: string, access: Connec
   disk.writeFileAtomic(connectFilePath(directory), new TextEncoder().encode(JSON.stringify(access)));
 }
 
-/** Returns the certificates of a Kafka connection, which Connect uses unless it has its own. */
+/**
+ * Returns the TLS certificates and key of a Kafka connection. The Connect client uses them if the Connect settings
+ * contain no certificates.
+ */
 export function toHttpTlsSettings(settings: ExternalSettings, { privateKey }: ConnectionSecrets): HttpTls | null {
   const { protocol, authority, certificate } = settings;
   return usesTls(protocol) ? normalizeClientTls({ authority, certificate, privateKey }) : null;
@@ -44,7 +50,7 @@ export function toHttpTlsSettings(settings: ExternalSettings, { privateKey }: Co
 
 /**
  * Combines newly entered secrets with the saved ones. A saved secret is sent only to the addresses that it was saved
- * for, so this throws ClusterError if it must be entered again.
+ * for. If the addresses have changed, this function throws ClusterError, and the user must enter the secret again.
  */
 export function resolveConnectAccess(
   settings: ConnectSettings,

@@ -26,7 +26,7 @@ const describeConnector = (name: string) => open()['connect.describe']({ name })
 const source = { 'connector.class': 'demo.DemoSource', topic: 'rows' };
 
 describe('state', () => {
-  test('the list is sorted, and no connector is running merely because Connect says so', async () => {
+  test("the connector list is sorted by name, and each state is derived from the connector's tasks", async () => {
     const { connectors } = await open()['connect.list']({});
     expect(connectors.map(({ name, state }) => `${name}: ${state}`)).toEqual([
       'a/b c%ü: idle',
@@ -47,7 +47,7 @@ describe('state', () => {
     ['connector failed', 'failed', 'ConnectException: Connection refused'],
     ['a record that the converter cannot read', 'failed', "JsonParseException: Unrecognized token 'line'"],
     ['10 s after /health was 200 again: not yet settled', 'unassigned', 'No worker runs'],
-  ])('"%s" is %s, with its root cause', async (note, state, reason) => {
+  ])('the recorded status "%s" is shown as %s, with its root cause', async (note, state, reason) => {
     worker.connector('db').status = recorded<RecordedStatus>(note).body;
     worker.connector('db').info.tasks = [];
     const { connector } = await describeConnector('db');
@@ -55,14 +55,14 @@ describe('state', () => {
     expect(connector.reason?.slice(0, reason.length)).toBe(reason);
   });
 
-  test('RUNNING is unknown while no worker passes its health check', async () => {
+  test('a RUNNING connector is shown as unknown while no worker passes its health check', async () => {
     for (const each of [worker, other]) each.override('GET /health', recorded('Kafka is down', '/health'));
     const { connector, workers } = await describeConnector('fw');
     expect(connector.state).toBe('unknown');
     expect(workers[0]?.problem).toContain('flushing updates to the status topic');
   });
 
-  test('RUNNING is unknown for a task on a dead worker', async () => {
+  test('a RUNNING task on a dead worker is shown as unknown', async () => {
     for (const task of other.connector('fw').status.tasks) task.worker_id = new URL(worker.url).host;
     await worker.stop();
     const { connectors, workers } = await open()['connect.list']({});
@@ -70,13 +70,13 @@ describe('state', () => {
     expect(connectors.filter(({ state }) => state === 'unknown').map(({ name }) => name)).toEqual(['fw']);
   });
 
-  test('a worker without a health endpoint is trusted', async () => {
+  test('a RUNNING status is trusted if the worker has no health endpoint', async () => {
     worker.override('GET /health', recorded('removed in 4.0'));
     const { connector } = await open(accessTo({ url: worker.url }))['connect.describe']({ name: 'fw' });
     expect(connector.state).toBe('running');
   });
 
-  test('a starting worker is unhealthy, and reads and changes go to the next one', async () => {
+  test('a worker that is still starting is unhealthy, so requests go to the next worker', async () => {
     for (const route of ['GET /health', 'GET /connectors', 'PUT /connectors/fw/pause']) {
       worker.override(route, recorded('while the worker starts, accepting JSON'));
     }
@@ -85,13 +85,13 @@ describe('state', () => {
     expect(other.changes).toHaveLength(1);
   });
 
-  test('a connector without a status is starting rather than missing', async () => {
+  test('a connector that has no status yet is shown as starting, not as missing', async () => {
     worker.override('GET /connectors', { status: 200, body: ['new'] });
     expect((await describeConnector('new')).connector.state).toBe('starting');
     await expect(describeConnector('db')).rejects.toMatchObject({ code: 'UNKNOWN_CONNECTOR' });
   });
 
-  test('a failure to list is an error, not an empty list', async () => {
+  test('a failed list request throws instead of returning an empty list', async () => {
     worker.override('GET /connectors?expand=status&expand=info', { status: 200, body: '<html>' });
     await expect(open()['connect.list']({})).rejects.toMatchObject({ code: 'NOT_CONNECT' });
     await Promise.all([worker.stop(), other.stop()]);
@@ -108,13 +108,13 @@ describe('errors', () => {
     ['during rebalances', '/config'],
     ['forwarding switched off', ''],
     ['leader killed: a write', ''],
-  ])('a change is repeated after "%s" %s', async (note, path) => {
+  ])('a change is retried after the recorded response "%s" %s', async (note, path) => {
     worker.override(restartRoute, recorded(note, path), 1);
     expect(await open()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
     expect(worker.changes).toHaveLength(2);
   });
 
-  test('a change goes to the next worker if the first is starting or down', async () => {
+  test('a change is sent to the next worker if the first worker is starting or down', async () => {
     worker.override('PUT /connectors/fw/pause', recorded('while the worker starts'));
     await open()['connect.pause']({ name: 'fw' });
     await worker.stop();
@@ -137,7 +137,7 @@ describe('errors', () => {
     ['create: invalid', /Value must be at least 1/],
     ['create: unknown class', /^Failed to find any class .* Nope$/],
     ['validate: no class in the body', /contains no connector type/],
-  ])('"%s" is reported and not repeated', async (note, message) => {
+  ])('the recorded error "%s" is reported without a retry', async (note, message) => {
     worker.override('POST /connectors', recorded(note));
     await expect(create()).rejects.toThrow(message);
     expect([...worker.changes, ...other.changes]).toHaveLength(1);
@@ -184,7 +184,7 @@ describe('passwords', () => {
     await expect(open()['connect.update']({ name: 'db', changes: { topic: 'x' } })).rejects.toThrow('bad [hidden]');
   });
 
-  test('a key of type PASSWORD is hidden whatever its name, also in a transformation', async () => {
+  test("a setting of type PASSWORD is hidden regardless of its name, including a transformation's setting", async () => {
     const body = [{ name: 'pin', type: 'PASSWORD' }];
     for (const name of ['demo.DemoSource', 'Sign'])
       worker.override(`GET /connector-plugins/${name}/config`, { status: 200, body });
@@ -233,7 +233,7 @@ describe('passwords', () => {
     ]);
   });
 
-  test('an update keeps the password on a worker without PATCH', async () => {
+  test('an update keeps the stored password on a worker that does not support PATCH', async () => {
     worker.override('PATCH /connectors/db/config', recorded('wrong method'));
     await open()['connect.update']({ name: 'db', changes: { topic: 'orders' } });
     expect(worker.connector('db').info.config).toMatchObject({ topic: 'orders', 'db.password': recordedPassword });
@@ -266,7 +266,7 @@ describe('passwords', () => {
     ]);
   });
 
-  test('validation reports one error per wrong type, and misspelled keys', async () => {
+  test('validation reports a single error for a value of the wrong type, and reports misspelled keys', async () => {
     const recording = recorded('validate: wrong types, a password, an unknown key');
     worker.override(validateRoute, recording);
     const config = { ...recording.request.body, 'tasks.maxx': '1', 'value.converter.schemas.enable': 'false' };
@@ -299,7 +299,7 @@ describe('offsets', () => {
     expect(await open()['connect.offsets']({ name: 'snk' })).toEqual([]);
   });
 
-  test('deleting with offsets stops the connector first, and keeps it if its offsets remain', async () => {
+  test('deleting a connector with its offsets stops it first, and keeps the connector if removing the offsets fails', async () => {
     worker.override('DELETE /connectors/db/offsets', recorded('alter: the plugin refuses'), 1);
     const remove = () => open()['connect.delete']({ name: 'db', withOffsets: true });
     await expect(remove()).rejects.toThrow('db was stopped, but the next step failed');
@@ -309,7 +309,7 @@ describe('offsets', () => {
   });
 });
 
-test('a worker with TLS and a login needs both, and the test names what is missing', async () => {
+test('the connection test names the missing certificate authority or login of a secured worker', async () => {
   const { authority, broker } = await getTestCertificates();
   await worker.stop();
   worker = await RecordedWorker.start({ cert: broker.certificate, key: broker.privateKey });

@@ -22,11 +22,17 @@ export function parseConnectorOffsets(body: string): readonly ConnectorOffset[] 
     .toSorted((a, b) => a.partition.localeCompare(b.partition, 'en', { numeric: true }));
 }
 
-/** Some sources use their connection URL, including its password, as the partition. */
+/**
+ * Masks passwords in source partitions. Some source connectors use their connection URL, including its password, as the
+ * partition.
+ */
 export const maskOffsetSecrets = (offsets: readonly ConnectorOffset[]): readonly ConnectorOffset[] =>
   offsets.map(({ partition, offset }) => ({ partition: maskEmbeddedSecrets(partition), offset }));
 
-/** A masked partition is replaced with its original in `current`. Throws ClusterError. */
+/**
+ * Builds the request body for altering offsets. A source partition that contains a mask is replaced with the matching
+ * unmasked partition from `current`. Throws ClusterError if a mask remains or an offset is not a JSON object.
+ */
 export function serializeConnectorOffsets(
   offsets: readonly ConnectorOffset[],
   current: readonly ConnectorOffset[],

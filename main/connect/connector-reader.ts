@@ -1,5 +1,5 @@
-// Lists and describes connectors. It reads the expanded list even for one connector, because that is the only request
-// for a config that neither fails during a rebalance nor hangs while Kafka is down.
+// Lists and describes connectors. Even for a single connector it reads the expanded connector list, because every other
+// request for a config fails during a rebalance or hangs while Kafka is down.
 
 import type { ConnectOverview, ConnectorDetails, ConnectorPlugin, ConnectorView } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -25,7 +25,8 @@ export class ConnectorReader {
     const deadlineMs = this.#client.deadline();
     const { cluster, connectors } = await this.#read(deadlineMs);
     const views = Array.from(connectors, async ([name, connector]): Promise<ConnectorView> => {
-      // Only a trace can quote a secret, so healthy connectors need no plugin definitions.
+      // In the connector list, only stack traces can quote a secret. Skip reading the plugin definitions for a
+      // connector without a trace.
       const config = tracesOf(connector).length === 0 ? {} : (connector.info?.config ?? {});
       const { isSecret } = await this.#definitions.secretKeysOf(config, deadlineMs);
       return buildConnectorView(name, connector, cluster.workers, createSecretRedactor(config, isSecret));
@@ -59,7 +60,8 @@ export class ConnectorReader {
 
   async plugins(): Promise<readonly ConnectorPlugin[]> {
     const plugins = await this.#client.get('/connector-plugins', responseSchemas.plugins, this.#client.deadline());
-    // A worker lists each installed version of a class. The form's version field selects among them.
+    // Keep one entry per class, because a worker lists each installed version of a class separately. The user selects
+    // the version in the connector form.
     const byClass = new Map(
       plugins.map(({ class: className, type, version }) => [className, { className, type, version }]),
     );
@@ -70,10 +72,10 @@ export class ConnectorReader {
     const client = this.#client;
     const workers = await this.#health.check();
     const expanded = await client.get('/connectors?expand=status&expand=info', responseSchemas.expanded, deadlineMs);
-    // The expanded list omits a connector that has no status yet.
+    // Also fetch the plain list of names, because the expanded list omits connectors that have no status yet.
     const [names, root] = await Promise.all([
       client.get('/connectors', responseSchemas.names, deadlineMs),
-      // A proxy or an authorizer may allow only the connectors' paths.
+      // Tolerate a refusal of the root path, because a proxy or an authorizer may allow only the `/connectors` paths.
       client.get('/', responseSchemas.root, deadlineMs).catch(nullIfRefused),
     ]);
     const sorted = names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
@@ -83,7 +85,10 @@ export class ConnectorReader {
     };
   }
 
-  /** Returns null if Connect does not report them, for example with `topic.tracking.enable=false`. */
+  /**
+   * Returns the topics that the connector has used, or null if Connect does not report them, for example with
+   * `topic.tracking.enable=false`.
+   */
   async #usedTopics(name: string, deadlineMs: number): Promise<readonly string[] | null> {
     try {
       const used = await this.#client.get(`${connectorPath(name)}/topics`, responseSchemas.topics, deadlineMs);

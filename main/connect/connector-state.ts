@@ -1,5 +1,5 @@
-// Derives one state per connector. Connect reports RUNNING for a connector whose tasks have failed, which has no tasks,
-// or whose worker is dead. Pure.
+// Derives one overall state for each connector. Connect's own state is not enough: it stays RUNNING when the
+// connector's tasks have failed, when it has no tasks, and when its worker is dead. Pure.
 
 import type {
   ConnectorState,
@@ -12,7 +12,10 @@ import { isWorkerResponsive } from './worker-health.ts';
 
 const rootCauseLengthMax = 500;
 
-/** Returns the last `Caused by:` of a Java stack trace. The first line may only report that a tolerance was exceeded. */
+/**
+ * Returns the last `Caused by:` of a Java stack trace, because the first line often says only that the connector's
+ * error tolerance was exceeded.
+ */
 export function extractRootCause(trace: string): string {
   // Causes of suppressed exceptions are indented, and are therefore skipped.
   const cause = trace.split(/^Caused by: /m).at(-1) ?? '';
@@ -22,7 +25,10 @@ export function extractRootCause(trace: string): string {
   return short.length > rootCauseLengthMax ? `${short.slice(0, rootCauseLengthMax)}…` : short;
 }
 
-/** `redact` removes the connector's secrets from a trace. */
+/**
+ * Builds the view of one connector from its status and config. `redact` removes the connector's secrets from a stack
+ * trace.
+ */
 export function buildConnectorView(
   name: string,
   { status, info }: ExpandedConnector,
@@ -84,7 +90,8 @@ function deriveState(
   const all = [instance, ...tasks];
   const inState = (state: string) => all.filter((each) => each.state === state);
 
-  // A failure takes precedence, even under a pause: it lasts until a restart or a new config.
+  // Report a failure even if the connector is paused, because a failed task stays failed until it is restarted or
+  // reconfigured.
   const failed = inState('FAILED');
   if (failed.length > 0) {
     const isTotal = instance.state === 'FAILED' || failed.length === tasks.length;

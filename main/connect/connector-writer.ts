@@ -22,8 +22,9 @@ import { parseResponse, responseSchemas, tryParseResponse } from './responses.ts
 
 const stopPollIntervalMs = 250;
 /**
- * These errors never quote a config. They also prevent reading the plugin's definitions, so every value counts as a
- * secret, and redacting a value such as `1` would garble the worker's address.
+ * The codes of connection and login errors, whose messages are not redacted. They never quote a config. Redacting them
+ * would also do harm: without a connection the plugin's definitions cannot be read, so every value counts as a secret,
+ * and masking a value such as `1` would garble the worker's address.
  */
 const connectionErrorCodes = new Set(['CONNECT_UNREACHABLE', 'NOT_CONNECT', 'CONNECT_LOGIN', 'CONNECT_401']);
 
@@ -51,7 +52,7 @@ export class ConnectorWriter {
   }
 
   async create({ name: given, config, stopped }: InputOf<'connect.create'>): Promise<null> {
-    // Connect trims names.
+    // Trim the name, as Connect does.
     const name = given.trim();
     connectorPath(name);
     requireClass(config);
@@ -79,7 +80,8 @@ export class ConnectorWriter {
     try {
       await this.#send({ method: 'PATCH', path, body: JSON.stringify(changes), isChange: true, deadlineMs }, config);
     } catch (error) {
-      // Workers before Kafka 3.8 have no PATCH, so replace the whole config, unless the worker itself masked it.
+      // Workers before Kafka 3.8 do not support PATCH, so replace the whole config with PUT. Refuse if the worker
+      // returned masked values, because the masks would overwrite the real passwords.
       if (!hasClusterErrorCode(error, 'CONNECT_405')) throw error;
       rejectMaskedValues(Object.entries(config));
       await this.#send({ method: 'PUT', path, body: JSON.stringify(config), isChange: true, deadlineMs }, config);
@@ -106,7 +108,10 @@ export class ConnectorWriter {
     return { restarting: [status.connector, ...status.tasks].filter(({ state }) => state === 'RESTARTING').length };
   }
 
-  /** Offsets outlive their connector, and can be removed only while it exists and is stopped. */
+  /**
+   * Deletes a connector. With `withOffsets`, it first stops the connector and removes its offsets, because Connect
+   * keeps the offsets of a deleted connector and can remove them only while the connector exists and is stopped.
+   */
   async delete({ name, withOffsets }: InputOf<'connect.delete'>): Promise<null> {
     const deadlineMs = this.#client.deadline();
     const path = connectorPath(name);
@@ -142,7 +147,10 @@ export class ConnectorWriter {
     return this.#changeOffsets(name, 'DELETE', this.#client.deadline());
   }
 
-  /** A key that only its plugin marks as a password would be shown in clear text once that plugin is replaced. */
+  /**
+   * Throws ClusterError if the new config would reveal a stored password. That happens when a key is a password only
+   * according to the old plugin's definitions, and the plugin is replaced while the key keeps its value.
+   */
   async #rejectExposedPasswords(stored: ConnectorConfig, config: ConnectorConfig, deadlineMs: number): Promise<void> {
     const [before, after] = await Promise.all([
       this.#definitions.secretKeysOf(stored, deadlineMs),
@@ -157,14 +165,18 @@ export class ConnectorWriter {
     throw new ClusterError('EXPOSED_PASSWORD', message, 'remove it from the config');
   }
 
-  /** Connect accepts the restart of a stopped connector, but leaves it stopped. */
+  /**
+   * Throws ClusterError if the connector is stopped. Connect would accept a restart request for it, but leave it
+   * stopped.
+   */
   async #rejectStopped(name: string, deadlineMs: number): Promise<void> {
     try {
       const path = `${connectorPath(name)}/status`;
       const { connector } = await this.#client.get(path, responseSchemas.status, deadlineMs);
       if (connector.state !== 'STOPPED') return;
     } catch (error) {
-      // The restart request reports whether the connector is missing or only has no status yet.
+      // A 404 means that the connector is missing or has no status yet. Continue, because the restart request
+      // distinguishes the two cases.
       if (hasClusterErrorCode(error, 'CONNECT_404')) return;
       throw error;
     }
@@ -179,7 +191,8 @@ export class ConnectorWriter {
   async #changeOffsets(name: string, method: 'PATCH' | 'DELETE', deadlineMs: number, body?: string) {
     const path = `${connectorPath(name)}/offsets`;
     const request = { method, path, isChange: true, deadlineMs, ...(body === undefined ? {} : { body }) };
-    // The plugin takes part in the change, and its error can quote the config.
+    // Pass the stored config for redaction, because the plugin validates an offset change and its error can quote the
+    // config.
     return parseResponse(responseSchemas.message, await this.#send(request, await this.#stored(name, deadlineMs)));
   }
 
@@ -206,13 +219,14 @@ export class ConnectorWriter {
     config: ConnectorConfig,
     wasMasked: SecretKeyPredicate = () => false,
   ): Promise<string> {
-    // Read the definitions first, because a request that times out leaves no time for them.
+    // Read the plugin's definitions, which redaction needs, before sending the request. If the request timed out, no
+    // time would be left to read them.
     const { isSecret } = await this.#definitions.secretKeysOf(config, request.deadlineMs);
     try {
       return await this.#client.request(request);
     } catch (error) {
       if (!(error instanceof ClusterError) || connectionErrorCodes.has(error.code)) throw error;
-      // Connect quotes an invalid value after it has resolved its placeholders.
+      // Replace errors that quote the resolved value of a placeholder, because that value may be a secret.
       const message = error.message.replaceAll(
         /^Invalid value .* for configuration (\S+):.*$/gm,
         (line, key: string) =>

@@ -1,5 +1,6 @@
-// Finds out which keys of a config are secret. A plugin's definitions give the type PASSWORD to keys whose names do not
-// reveal it, and so do the definitions of its transformations, predicates and converters.
+// Finds the secret keys of a connector's config. Some secret keys have ordinary names and can be recognized only by the
+// type PASSWORD in their plugin's definitions. The definitions of the connector and of its transformations, predicates
+// and converters are all checked.
 
 import type { ConnectorConfig } from '../contract/connect-views.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
@@ -21,7 +22,7 @@ const frameworkKey =
 /** Matches a key that names a nested plugin, and captures the prefix of that plugin's own keys. */
 const nestedPluginKey = /^((?:transforms|predicates)\..+)\.type$|^((?:key|value|header)\.converter)$/;
 
-/** A plugin can be upgraded, so its definitions are read again after this time. */
+/** How long a plugin's definitions are cached. They expire because the plugin can be upgraded. */
 const definitionsTtlMs = 60_000;
 const cachedPluginsMax = 500;
 
@@ -37,8 +38,10 @@ export class PluginDefinitions {
     const plugins = Object.entries(config).flatMap(([key, className]) => {
       if (key === 'connector.class') return [{ prefix: '', className }];
       const [, transform, converter] = nestedPluginKey.exec(key) ?? [];
-      // A transformation can have a setting that ends in `.type`, such as `target.type`, so an alias with a dot must
-      // be listed. Other aliases need not be, because a disabled transformation keeps its passwords in the config.
+      // A key such as `transforms.a.target.type` can name the plugin of the alias `a.target`, or be the setting
+      // `target.type` of the alias `a`. Accept an alias with a dot only if it is listed in `transforms` or
+      // `predicates`. Accept any other alias even if it is not listed, because a disabled transformation keeps its
+      // passwords in the config.
       const [list = '', ...alias] = transform?.split('.') ?? [];
       const isListed = config[list]?.split(',').some((each) => each.trim() === alias.join('.')) === true;
       const prefix = isListed || alias.length === 1 ? transform : converter;

@@ -13,7 +13,7 @@ const status = v.object({
 });
 export type ConnectorStatus = v.InferOutput<typeof status>;
 
-/** Connect stores null values, which mean the same as an absent key. */
+/** A connector's config. Null values are dropped, because Connect stores them but treats them as absent keys. */
 const config = v.pipe(
   v.record(v.string(), v.nullable(v.string())),
   v.transform((all) =>
@@ -62,7 +62,8 @@ export type ValidationResponse = v.InferOutput<typeof validation>;
 export const responseSchemas = {
   root: v.object({ version: v.string(), kafka_cluster_id: text }),
   names: v.array(v.string()),
-  // valibot's records skip keys such as `constructor`, which are valid connector names.
+  // Parse the object into a Map instead of using `v.record`, which skips keys such as `constructor` that are valid
+  // connector names.
   expanded: v.pipe(
     v.custom<object>((value) => typeof value === 'object' && value !== null && !Array.isArray(value)),
     v.transform((all) => Object.entries(all)),
@@ -76,7 +77,7 @@ export const responseSchemas = {
   definitions: v.array(definition),
   validation,
   message: v.object({ message: v.string() }),
-  /** Jetty's own 404 page, in the form that it has for a request that accepts JSON. */
+  /** The JSON form of Jetty's own 404 page, which Jetty returns if the request accepts JSON. */
   jettyNotFound: v.object({ url: v.string(), status: v.literal('404') }),
 };
 
@@ -93,7 +94,10 @@ export function tryParseResponse<Schema extends v.GenericSchema>(
   }
 }
 
-/** Throws ClusterError without the parser's message, which could quote a password. */
+/**
+ * Parses a response body. If the body has an unexpected shape, throws ClusterError without the parser's message, which
+ * could quote a password.
+ */
 export function parseResponse<Schema extends v.GenericSchema>(schema: Schema, body: string): v.InferOutput<Schema> {
   const parsed = tryParseResponse(schema, body);
   if (parsed === null) throw unexpectedResponseError();

@@ -9,7 +9,10 @@ import { responseSchemas, tryParseResponse, unexpectedResponseError } from './re
 
 const timeoutMs = 8000;
 
-/** Throws ClusterError if the settings are invalid or no token can be obtained. */
+/**
+ * Checks each worker address and returns one result per address. Throws ClusterError if the settings are invalid or no
+ * OAuth token can be obtained.
+ */
 export function testConnectWorkers(options: ConnectOptions): Promise<readonly ConnectCheck[]> {
   const client = new ConnectClient(options);
   return Promise.all(client.endpoint.urls.map((url) => check(client, url)));

@@ -6,9 +6,12 @@ import { NetworkError } from '../runtime/runtime.ts';
 import { workerAddress, type ConnectClient } from './connect-client.ts';
 import { classifyErrorResponse, parseConnectErrorMessage } from './connect-errors.ts';
 
-/** An unhealthy worker takes 10 s to report it. */
+/** The timeout of a health request. It must exceed 10 s, because an unhealthy worker takes that long to respond. */
 const checkTimeoutMs = 12_000;
-/** How long a caller waits for a check. The check continues, and later callers get its result. */
+/**
+ * How long a caller waits for a health check. A slower check continues in the background, and later callers get its
+ * result.
+ */
 const waitMs = 3000;
 
 export const isWorkerResponsive = ({ health }: ConnectWorkerView): boolean =>

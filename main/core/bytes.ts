@@ -10,7 +10,9 @@ export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Newer browsers have a native encoder that is ten times faster. */
+/**
+ * Newer browsers give byte arrays a native `toBase64` method, which is ten times faster than encoding in JavaScript.
+ */
 type WithNativeBase64 = { toBase64?(): string };
 
 export function encodeBase64(bytes: Uint8Array & WithNativeBase64): string {

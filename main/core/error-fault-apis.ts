@@ -31,7 +31,7 @@ export const apisWithTopicErrors = [
   'OffsetDelete',
 ] as const;
 
-/** The APIs whose requests can only fail as a whole. */
+/** The APIs for which an `error` fault always fails the whole request and cannot be limited to one topic. */
 export const apisWithRequestErrorsOnly = [
   'FindCoordinator',
   'JoinGroup',

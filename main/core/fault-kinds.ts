@@ -24,7 +24,7 @@ export type NumericFaultParameter = ParameterBase<number | null> & {
   readonly unit: 'ms' | 'percent' | 'bytes' | 'count' | 'times';
   readonly least: number;
   readonly most: number;
-  /** How out-of-range errors name the parameter. */
+  /** The parameter's name in out-of-range error messages. */
   readonly name: string;
 };
 type TextAmount<T> = ParameterBase<T> & { readonly form: 'text'; readonly placeholder: string };
@@ -64,7 +64,7 @@ type FaultKindRow<F extends Fault> = {
   readonly amounts: {
     readonly [Name in keyof FaultParameters<F>]-?: AmountFor<Exclude<FaultParameters<F>[Name], undefined>>;
   };
-  /** Whether at least one of the fault's parameters must be given. */
+  /** Whether the fault needs at least one of its parameters, although each of them is optional. */
   readonly needsOne?: boolean;
   /**
    * Describes the active fault. The text is appended to the name of the broker or link, as in `broker 1 ↔ broker 2

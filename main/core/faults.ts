@@ -1,5 +1,6 @@
-// The JSON form of the faults that can be injected into a running broker. fault-kinds.ts defines their options and
-// descriptions. link-conditions.ts and main/cluster/faults/ turn them into instructions for each broker.
+// The JSON form of the faults that can be injected into a running broker. fault-kinds.ts defines the options and
+// descriptions of these faults. link-conditions.ts and main/cluster/faults/ convert the faults into instructions for
+// each broker.
 
 /** The other end of a broker's network fault: one broker, all other brokers, its clients, or all of these. */
 export type FaultPeer = number | 'brokers' | 'clients' | 'everyone';
@@ -48,7 +49,10 @@ export type ErrorFault = {
   readonly clientId?: string | null;
   /** The number of requests to fail, after which the fault is removed. By default, it lasts until it is cleared. */
   readonly count?: number | null;
-  /** With 'request', the default, the request has no effect. With 'response', it is carried out first. */
+  /**
+   * When the failure happens. With 'request', the default, the broker does not execute the request. With 'response',
+   * the broker executes the request and then returns the error.
+   */
   readonly fail?: 'request' | 'response';
 };
 
@@ -105,7 +109,7 @@ export type ActiveFault = {
   readonly id: string;
   readonly fault: Fault;
   readonly sinceWallMs: number;
-  /** On the machine's monotonic clock, which all brokers share. */
+  /** The time at which the fault was added, on the machine's monotonic clock, which all brokers share. */
   readonly sinceMonotonicMs: number;
   /** Set once a `hold` fault has caught a message. */
   readonly held?: HeldMessage;
@@ -115,6 +119,6 @@ export type ActiveFault = {
 
 /** How a power loss treats unsynced data. */
 export type PowerLossOptions = {
-  /** If true, only some of the unsynced pages are lost. If false, all of them are. */
+  /** If true, a random part of the unsynced pages is lost. If false, all unsynced pages are lost. */
   readonly torn: boolean;
 };

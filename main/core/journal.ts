@@ -6,7 +6,7 @@ import type { Fault, HeldMessage, MessageHold } from './faults.ts';
 /** A unique event id of the form `source:sequence`, such as `broker-1:42`. */
 export type EventId = string;
 
-/** `observer` is the client that polls an external cluster and reports changes. */
+/** The component that emitted an event. `observer` is the client that polls an external cluster and reports changes. */
 export type EventSource = `broker-${number}` | 'supervisor' | 'workload' | 'observer';
 
 /** The payload of an event. Ids, epochs and offsets are Kafka's own values. */
@@ -67,7 +67,7 @@ export type JournalEntry =
       readonly kind: 'partition.leaderElected';
       readonly topic: string;
       readonly partition: number;
-      /** −1 if the partition is offline. */
+      /** The partition's leader, or −1 if the partition is offline. */
       readonly leader: number;
       readonly previousLeader: number;
       readonly leaderEpoch: number;
@@ -203,8 +203,8 @@ export type JournalEntry =
       readonly startedWallMs: number;
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
       /**
-       * The number of commits by this transactional id that were omitted from the journal since its previous event,
-       * because they were too frequent.
+       * How many commits by this transactional id were left out of the journal since its previous event. Frequent
+       * commits are counted instead of being logged one by one.
        */
       readonly untold: number;
     }
@@ -274,7 +274,9 @@ export type JournalEvent = {
   /** Increases by one with each event of the source. */
   readonly sequence: number;
   readonly wallMs: number;
-  /** The machine's monotonic clock. All sources run on one machine, so their times are comparable. */
+  /**
+   * The event's time on the machine's monotonic clock. All sources run on one machine, so their times are comparable.
+   */
   readonly monotonicMs: number;
   /** The event, request or command that caused this event, or null. */
   readonly cause: EventId | string | null;

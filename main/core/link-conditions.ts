@@ -7,7 +7,10 @@ export type LinkEnd = number | 'clients';
 /** A link that alternates between cut and connected, starting with cut. */
 export type FlapSchedule = {
   readonly everyMs: number;
-  /** On the machine's monotonic clock, so that both ends of the link switch together. */
+  /**
+   * The time at which flapping began. It is on the machine's monotonic clock, so that both ends of the link switch
+   * together.
+   */
   readonly sinceMonotonicMs: number;
 };
 
@@ -18,7 +21,7 @@ export type LinkCondition = {
   readonly jitterMs: number;
   /** The fraction of segments lost, from 0 to 1. */
   readonly loss: number;
-  /** Null for no limit. */
+  /** The bandwidth limit, or null for no limit. */
   readonly bytesPerSecond: number | null;
   readonly flapping: readonly FlapSchedule[];
 };

@@ -20,7 +20,7 @@ export class Logger {
     this.#write = write;
   }
 
-  /** Check this before building an expensive log message. */
+  /** Whether messages of this level are logged. Call it before building an expensive log message. */
   isOn(level: LogLevel): boolean {
     return ranks[level] <= this.#limit;
   }

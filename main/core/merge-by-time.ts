@@ -3,8 +3,9 @@
 type TimedRecord = { readonly partition: number; readonly timestamp: number };
 
 /**
- * Orders records by timestamp without reordering any partition. Each partition's records must be given in offset order.
- * Timestamps can decrease within a partition, so a record is placed at the highest timestamp of its partition so far.
+ * Orders records by timestamp while keeping the offset order within each partition. The input must list each
+ * partition's records in offset order. Timestamps can decrease within a partition, so each record is sorted by the
+ * highest timestamp seen so far in its partition.
  */
 export function mergeRecordsByTimestamp<Item extends TimedRecord>(records: readonly Item[]): readonly Item[] {
   const highest = new Map<number, number>();

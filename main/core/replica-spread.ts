@@ -118,7 +118,8 @@ export function planBrokerAddition(
   const loads = new BrokerReplicaCounts(partitions);
   const brokers = [...others, joining];
   const moves: PartitionPlacement[] = [];
-  // Running totals carry the rounding remainder of one topic over to the next.
+  // Compute the new broker's share from running totals, so that the fraction lost to rounding in one topic is carried
+  // over to the next.
   const total = { replicas: 0, firsts: 0 };
   const given = { replicas: 0, firsts: 0 };
   for (const ofTopic of groupBy(partitions, ({ topic }) => topic).values()) {
@@ -171,7 +172,7 @@ function brokerOf(brokers: readonly BrokerWithRack[], id: number): BrokerWithRac
   return brokers.find((each) => each.id === id) ?? { id, rack: null };
 }
 
-/** Whether none of the replicas is in the broker's rack. Always false for a broker without a rack. */
+/** Whether the broker's rack holds none of the given replicas. Returns false for a broker without a rack. */
 export function isRackUnusedByReplicas(
   { rack }: BrokerWithRack,
   replicas: readonly number[],

@@ -12,7 +12,10 @@ export function readSnappyBlockHeader(block: Uint8Array): { readonly declared: n
   }
 }
 
-/** Fills and returns `output`, which the caller allocates after checking the declared length against its limit. */
+/**
+ * Decompresses a block into `output` and returns `output`. The caller must check the block's declared length against
+ * its own limit, and allocate `output` with that length.
+ */
 export function decodeSnappyBlock<Output extends Uint8Array>(block: Uint8Array, start: number, output: Output): Output {
   const declared = output.length;
   const end = block.length;

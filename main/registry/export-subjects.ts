@@ -1,4 +1,5 @@
-// Reads the subjects of a registry for `schemas.export`. The local and the remote registry each supply the reader.
+// Collects the subjects of a registry for `schemas.export`. The local and the remote registry each supply a function
+// that reads one subject.
 
 import type { ExportedSubject, SchemaOutputs } from '../contract/endpoints/schemas.ts';
 import { resolveReferencedSubject } from './subjects.ts';

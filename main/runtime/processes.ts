@@ -8,9 +8,9 @@ export type ChildProcess = {
   /** Sends one JSON-safe message. Returns false if the channel is closed. */
   send(message: unknown): boolean;
   onMessage(receive: (message: unknown) => void): void;
-  /** `receive` is called exactly once, even if the process has already exited. */
+  /** Registers an exit callback. It is called exactly once, even if the process has already exited. */
   onExit(receive: (status: ExitStatus) => void): void;
-  /** Returns false if the process has already exited. */
+  /** Sends a signal to the process. Returns false if the process has already exited. */
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
 };
 

@@ -23,13 +23,14 @@ export class RateLimiter {
     this.#burstMs = (burst - 1) * this.#intervalMs;
   }
 
-  /** The time left of the latest {@link block}, or 0. */
+  /** The time remaining until the latest {@link block} ends, or 0 if callers are not blocked. */
   get blockedForMs(): number {
     return Math.max(0, this.#blockedUntilMs - this.#clock.monotonicMs());
   }
 
   /**
-   * Resolves to true when the caller may proceed, or to false as soon as a block would last beyond `deadlineMs`.
+   * Waits for the caller's next slot and resolves to true. Resolves to false instead if a call to `block` has suspended
+   * the limiter until after `deadlineMs`.
    */
   async acquire(deadlineMs = Infinity): Promise<boolean> {
     do {

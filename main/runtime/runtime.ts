@@ -43,7 +43,10 @@ export type DiskErrorCode =
   | 'denied'
   | 'io'
   | 'busy'
-  /** Out of file descriptors (EMFILE, ENFILE). The disk is healthy, and open files keep working. */
+  /**
+   * The process or machine is out of file descriptors (EMFILE, ENFILE). The disk is healthy, and open files keep
+   * working.
+   */
   | 'exhausted';
 
 export class DiskError extends Error {
@@ -130,7 +133,7 @@ export type Disk = {
 export type Connection = {
   readonly remoteAddress: string;
   readonly remotePort: number;
-  /** On a TLS connection, this is set before the first bytes are delivered. */
+  /** The peer's TLS identity. On a TLS connection, it is set before the first bytes are delivered. */
   readonly tlsPeer?: TlsPeer | null;
   /**
    * Sets the callbacks that receive the connection's events. Call this method once, in the same event-loop callback
@@ -183,8 +186,8 @@ export type ConnectOptions = {
   /** The time limit for establishing the connection, including any TLS handshake. */
   readonly timeoutMs: number;
   /**
-   * Omit for plaintext. With TLS, `connect` resolves only after the handshake, or rejects with a 'handshake'
-   * NetworkError.
+   * The TLS context, or undefined for plaintext. With TLS, `connect` resolves only after the handshake, or rejects with
+   * a 'handshake' NetworkError.
    */
   readonly tls?: ClientTlsContext | null;
 };
@@ -210,8 +213,8 @@ export class NetworkError extends Error {
 
 export type Network = {
   /**
-   * Port 0 picks a free port. Rejects with an 'address-in-use' NetworkError that names the host and port if it is
-   * taken.
+   * Opens a port, or a free port if the port is 0. If the port is taken, rejects with an 'address-in-use' NetworkError
+   * that names the host and port.
    */
   listen(options: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener>;
   connect(options: ConnectOptions): Promise<Connection>;

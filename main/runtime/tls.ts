@@ -6,7 +6,7 @@ export type TlsIdentity = {
   readonly certificateChain: string;
   /** The key in PKCS #8 format. */
   readonly privateKey: string;
-  /** Null if the key is not encrypted. */
+  /** The private key's password, or null if the key is not encrypted. */
   readonly keyPassword: string | null;
 };
 

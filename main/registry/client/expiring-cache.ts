@@ -6,7 +6,7 @@ export class ExpiringCache<Value> {
   readonly #clock: Clock;
   readonly #ttlMs: number;
   readonly #entriesMax: number;
-  /** In insertion order, so the first entry is the one to evict. */
+  /** The entries in insertion order, so the first entry is the next one to evict. */
   readonly #entries = new Map<string, { readonly value: Value; readonly storedWallMs: number }>();
 
   constructor(clock: Clock, { ttlMs, entriesMax }: { readonly ttlMs: number; readonly entriesMax: number }) {

@@ -13,7 +13,10 @@ export type { FailureExplanation } from '../../cluster/external/causes.ts';
 
 const timeoutMs = 4000;
 
-/** `server` is the noun for the server in the advice. */
+/**
+ * Explains a network error and suggests a fix. `server` is the word that the advice uses for the server, such as
+ * "registry" or "worker".
+ */
 export async function explainUnreachable(
   url: URL,
   tls: HttpTls,

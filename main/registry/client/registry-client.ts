@@ -51,8 +51,8 @@ export class RegistryClient {
   }
 
   /**
-   * `path` must start with a slash. Throws RemoteRegistryError for an error response, or ClusterError if no address
-   * responds.
+   * Sends a request and returns its JSON response. `path` must start with a slash. Throws RemoteRegistryError for an
+   * error response, or ClusterError if no address responds.
    */
   async request(method: Method, path: string, body?: Json): Promise<Json> {
     const { urls, clock } = this.#endpoint;

@@ -11,14 +11,17 @@ import { OAuthTokenProvider } from '../../cluster/external/login/token-endpoint.
 export type HttpAuthorization = {
   /** The value of the `HttpAuthorization` header. */
   readonly header: string;
-  /** Call this after a 401 response. Returns true if a new authorization may succeed. */
+  /** Discards the cached token after a 401 response. Returns true if a retry with a new token may succeed. */
   readonly discard: () => boolean;
 };
 
 export type RegistryEndpoint = {
   readonly clock: Clock;
   readonly urls: readonly URL[];
-  /** Throws LoginError if no token can be obtained. Null without authentication. */
+  /**
+   * Returns the credentials for a request, and throws LoginError if no OAuth token can be obtained. This field is null
+   * if the registry needs no login.
+   */
   readonly authorization: (() => Promise<HttpAuthorization>) | null;
   readonly headers: Readonly<Record<string, string>>;
   readonly tls: HttpTls;
@@ -30,15 +33,18 @@ export type RegistryAccess = {
   /** The TLS settings of the cluster connection, or null if it does not use TLS. */
   readonly clusterTls: HttpTls | null;
   readonly clock: Clock;
-  /** Defaults to the schema registry. */
+  /** The service that error messages name. Defaults to the schema registry. */
   readonly service?: HttpServiceName;
 };
 
-/** How errors refer to an HTTP service. Kafka Connect has the same addresses, logins and TLS settings as a registry. */
+/**
+ * The noun and the error code that error messages use for an HTTP service. They are configurable because the Kafka
+ * Connect client shares this module with the registry client.
+ */
 export type HttpServiceName = { readonly noun: string; readonly code: string };
 const schemaRegistry: HttpServiceName = { noun: 'schema registry', code: 'REGISTRY' };
 
-/** Throws ClusterError if the settings are invalid. */
+/** Resolves registry settings to URLs, credentials and TLS options. Throws ClusterError if the settings are invalid. */
 export function resolveRegistryEndpoint(access: RegistryAccess): RegistryEndpoint {
   const { settings, secrets, clusterTls } = access;
   const urls = parseRegistryUrls(settings.url, access.service);
@@ -121,7 +127,10 @@ function addressOf(text: string, { noun, code }: HttpServiceName): URL {
   return url;
 }
 
-/** Hides the login in an invalid address. A password with a slash makes a URL invalid, and must not be displayed. */
+/**
+ * Removes the user and password from an invalid URL before it is shown in an error. A slash in the password is enough
+ * to make a URL invalid.
+ */
 export function redactUrlCredentials(text: string): string {
   return text.replace(/^(\w+:\/\/)?.*@/s, '$1…@');
 }

@@ -32,7 +32,7 @@ async function readSubject({ client, ownLevelOf }: RemoteExportSource, subject: 
   const numbers = async (query: string) =>
     arrayOrEmpty(await client.request('GET', `${path}${query}`)).filter((each) => typeof each === 'number');
   const all = await numbers('?deleted=true');
-  // A subject whose versions are all soft-deleted is reported as not found.
+  // The registry returns 404 for a subject whose versions are all soft-deleted. Treat that as having no live versions.
   const live = await numbers('').catch((error: unknown): number[] => {
     if (hasStatus(error, /^404/)) return [];
     throw error;
@@ -60,7 +60,10 @@ function hasStatus(error: unknown, status: RegExp): error is RemoteRegistryError
   return error instanceof RemoteRegistryError && status.test(String(error.errorCode));
 }
 
-/** A subject that is denied or was just deleted is reported. Any other failure ends the export. */
+/**
+ * Converts a 401, 403 or 404 error into the reason why one subject could not be exported. Any other error is rethrown
+ * and ends the export.
+ */
 function toReason(error: unknown): { readonly reason: string } {
   if (hasStatus(error, /^40[134]/)) return { reason: error.message };
   throw error;

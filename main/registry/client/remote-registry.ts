@@ -29,9 +29,15 @@ const pageSize = 1000;
 const pagesMax = 100;
 /** Opening a subject loads this many of its newest versions. An older version is loaded when it is selected. */
 const eagerVersions = 3;
-/** A transitive compatibility check that needs one request per version covers this many of the newest. */
+/**
+ * On registries that check compatibility against one version per request, a transitive check covers at most this many
+ * of the newest versions.
+ */
 const checkedVersionsMax = 100;
-/** Each schema that references a version costs a request to name. Any beyond this many are listed by id. */
+/**
+ * The maximum number of referencing schemas that are shown by subject and version. Each costs one request, so any
+ * further ones are shown only by id.
+ */
 const namedReferrersMax = 20;
 const concurrentRequestsMax = 8;
 /**
@@ -134,7 +140,8 @@ export class RemoteRegistry {
         for (const each of response) {
           const schema = parseRemoteSchema(each);
           const known = found.get(schema?.subject ?? '');
-          // Some registries ignore `latestOnly`, and some ignore paging and repeat the same page.
+          // Keep the highest version of each subject, because some registries ignore `latestOnly`. Others ignore paging
+          // and repeat the same page, so the loop stops when a page adds no subject.
           if (schema?.subject && (known?.version ?? 0) < (schema.version ?? 0)) found.set(schema.subject, schema);
         }
         if (response.length < pageSize || found.size === before) break;
@@ -166,7 +173,7 @@ export class RemoteRegistry {
     }
   }
 
-  /** Returns null if the subject no longer exists. */
+  /** Loads one subject's row for the subject list. Returns null if the subject no longer exists. */
   async #row(subject: string): Promise<SubjectView | null> {
     const [latest, levels] = await Promise.all([
       this.#version(subject, 'latest').catch(nullIfNotFound),
@@ -176,7 +183,8 @@ export class RemoteRegistry {
   }
 
   async #subject(subject: string, selected: number | undefined): Promise<SchemaOutputs['schemas.subject']> {
-    // Another client may have deleted the subject permanently and registered different schemas under the same numbers.
+    // Clear the caches, because another client may have permanently deleted the subject and registered different
+    // schemas under the same version numbers.
     this.#clearCaches();
     const numbers = (await this.#versions(subject)).toReversed();
     const wanted = numbers.filter((number, index) => index < eagerVersions || number === selected);
@@ -191,7 +199,7 @@ export class RemoteRegistry {
   }
 
   async #versionView(subject: string, version: number, previous: number | undefined): Promise<SchemaVersionView> {
-    // The text can be shown even if the credentials may not read the subjects that it references.
+    // Tolerate a denied read of a referenced subject, because the schema's text can be shown without parsing it.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
       this.#parsed(subject, await this.#version(subject, number)).catch((error: unknown) =>
         isDenied(error) ? null : nullIfInvalid(error),
@@ -334,7 +342,7 @@ export class RemoteRegistry {
     return schema;
   }
 
-  /** Returns null if the registry does not reveal which schemas reference the version. */
+  /** Returns the schemas that reference this version, or null if the registry does not reveal them. */
   async #usedBy(subject: string, version: number): Promise<readonly string[] | null> {
     const path = `${pathOf(subject)}/versions/${version}/referencedby`;
     const ids = await this.#client.request('GET', path).catch(nullIfRejected);
@@ -373,7 +381,7 @@ export class RemoteRegistry {
     return { ...place, kind: schema.kind, text: parsed.standalone(), fields: listSchemaFields(parsed) };
   }
 
-  /** Returns null if the GUID is unknown or GUIDs are not supported. */
+  /** Fetches a schema by GUID. Returns null if the GUID is unknown or the registry does not support GUIDs. */
   async #byGuid(guid: string): Promise<SchemaForReading | null> {
     const response = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(nullIfNotFound);
     const subjectVersions = arrayOrEmpty(response ?? []).filter(isJsonObject);

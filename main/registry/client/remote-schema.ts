@@ -5,11 +5,11 @@ import type { SchemaKind, SchemaReferenceView } from '../../contract/endpoints/s
 import { isJsonObject, type Json } from './registry-client.ts';
 
 export type RemoteSchema = {
-  /** Null if the response omits it, as in a lookup by id. */
+  /** The schema's subject, or null if the response omits it, as in a lookup by id. */
   readonly subject: string | null;
   readonly version: number | null;
   readonly id: number | null;
-  /** Available since Confluent Schema Registry 8.0. */
+  /** The schema's GUID, or null if the response omits it. Confluent Schema Registry returns GUIDs since version 8.0. */
   readonly guid: string | null;
   readonly kind: SchemaKind;
   readonly text: string;
@@ -17,7 +17,7 @@ export type RemoteSchema = {
   readonly registeredMs: number | null;
 };
 
-/** Returns null if the value is not a schema response. */
+/** Parses a registry's JSON response for one schema. Returns null if the value does not have that shape. */
 export function parseRemoteSchema(value: Json): RemoteSchema | null {
   if (!isJsonObject(value) || typeof value['schema'] !== 'string') return null;
   const { subject, version, id, guid, schema: text, schemaType, references, ts } = value;

@@ -18,7 +18,7 @@ function record(subject: string, fieldCount: number, name = 'Order') {
   return { subject, kind: 'AVRO' as const, text: JSON.stringify({ type: 'record', name, fields }), references: [] };
 }
 
-test('lists, opens and decodes schemas with rights on subjects only', async () => {
+test('lists, opens and decodes schemas with credentials that may read only subjects', async () => {
   const { url } = await startTestRegistry({
     secret: /^\/(config|mode|contexts|schemas\?)|referencedby|\/ids\/\d+\/versions/,
   });
@@ -45,7 +45,7 @@ test('opens a subject with 45 versions in ten requests, and loads an old version
   expect(old.versions.at(-1)).toMatchObject({ version: 7, changes: [{ text: expect.stringContaining('f6') }] });
 });
 
-test('shows the new version 1 after another client deleted the subject permanently', async () => {
+test('shows the new schema after another client permanently deleted a subject and registered version 1 again', async () => {
   const { url } = await startTestRegistry();
   const { handlers } = open(url);
   await handlers['schemas.register'](record('orders-value', 1, 'Old'));

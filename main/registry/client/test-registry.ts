@@ -19,7 +19,10 @@ import {
 
 type StepListener = (step: ConnectionStep) => void;
 
-/** Reports registry failures as steps instead of throwing. */
+/**
+ * Tests the connection to the registry and reports each step to `onStep`. A failure is reported as a failed step
+ * instead of being thrown.
+ */
 export async function testRegistryConnection(access: RegistryAccess, onStep: StepListener): Promise<void> {
   const { settings, clock } = access;
   let startedMs = clock.monotonicMs();

@@ -7,7 +7,7 @@ import { parseJsonSchema } from './json-schema/json-schema.ts';
 import { parseProtobuf } from './protobuf/protobuf-schema.ts';
 import { InvalidSchema, type ParsedSchema, type ParseOptions, type SchemaType } from './parsed-schema.ts';
 
-/** Throws InvalidSchema. */
+/** Parses a schema of the given type. Throws InvalidSchema if the text is not a valid schema. */
 export function parseSchema(type: SchemaType, text: string, options: ParseOptions): ParsedSchema {
   try {
     return guarded(rejectOnStackOverflow(() => parsers[type](text, options)));

@@ -9,10 +9,15 @@ import { defaultContext, subjectContext } from '../subjects.ts';
 import { LogBackedRegistry } from './log-backed-registry.ts';
 import { readMetadata, serializeRegistryRecord, type RegistryRecord } from './state/records.ts';
 
-/** Keeps each write far below the default size limit of a record batch. */
+/**
+ * The maximum number of characters in one write, which keeps each record batch far below Kafka's default size limit.
+ */
 const batchCharactersMax = 200_000;
 
-/** The cluster's registry must not run, because the topic can have only one writer. The import can be repeated. */
+/**
+ * Writes exported schemas to the cluster's `_schemas` topic. The cluster's own registry must be stopped, because the
+ * topic can have only one writer. Repeating an import is safe.
+ */
 export async function importSchemas(
   client: ClusterClient,
   clock: Clock,

@@ -81,7 +81,8 @@ test('does not replay the log while its new leader still has an old high waterma
   const first = await world.settle(openRegistry(cluster), 30_000);
   await world.settle(register(first, 'a', 1), 10_000);
 
-  // For one second, the leader responds as it does before its followers have fetched.
+  // For one second, make the leader return an outdated high watermark, as a new leader does before its followers have
+  // fetched.
   const { clock } = world.runtimeFor(99);
   const currentAtMs = clock.monotonicMs() + 1000;
   const stale: Record<string, object> = {

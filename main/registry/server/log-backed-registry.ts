@@ -34,7 +34,10 @@ export class LogBackedRegistry {
     return this.#log.open();
   }
 
-  /** Throws RegistryError if the request is rejected or the cluster does not confirm the write in time. */
+  /**
+   * Runs `decide` after all earlier writes, appends its records to the topic, and resolves with its result. Throws
+   * RegistryError if the request is rejected or the cluster does not confirm the write in time.
+   */
   write<Result>(decide: () => WriteDecision<Result>): Promise<Result> {
     let isLate = false;
     const written = this.#last.then(async () => {

@@ -67,7 +67,7 @@ export class SchemaRegistry {
     );
   }
 
-  /** Can be called during `start`, which then rejects. */
+  /** Stops the registry. If `start` is still in progress, it rejects. */
   async close(): Promise<void> {
     const closed = this.#logged.close();
     await Promise.all(this.#servers.map((server) => server.close()));

@@ -54,7 +54,10 @@ export type BrokerErrorFault = {
   readonly isCarriedOut: boolean;
   /** The number of requests to fail, or null for no limit. */
   readonly count: number | null;
-  /** The number of failed requests that the supervisor knows of. */
+  /**
+   * How many requests this fault has already failed, according to the supervisor. A restarted broker continues counting
+   * from this number.
+   */
   readonly failed: number;
 };
 

@@ -29,7 +29,7 @@ export class FaultyConnection implements Connection {
   #isPaused = false;
   #isBasePaused = false;
   #isDrainAwaited = false;
-  /** The owner has destroyed the connection, so only the close event is still delivered. */
+  /** True once the owner has destroyed the connection. After that, only the close event is delivered. */
   #isAbandoned = false;
   #isCloseReported = false;
   #endWatch: () => void = () => undefined;

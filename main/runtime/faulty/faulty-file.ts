@@ -32,7 +32,7 @@ export class FaultyFile implements File {
     return bytes.subarray(0, count);
   };
 
-  /** `unsynced` is null for a read-only file. */
+  /** `unsynced` tracks the changes that a power loss would undo. It is null for a read-only file. */
   constructor(base: File, unsynced: UnsyncedFile | null, host: FaultyFileDependencies) {
     this.path = base.path;
     this.#base = base;

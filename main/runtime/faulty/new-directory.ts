@@ -26,7 +26,7 @@ export class NewDirectoryCache {
     return name === null ? null : this.#names.has(name);
   }
 
-  /** Returns null unless the path is a direct child of the cached directory. */
+  /** Returns the last component of the path, or null if the path is not directly inside the cached directory. */
   #nameOf(path: string): string | null {
     if (this.#path === null || !path.startsWith(this.#path)) return null;
     const end = this.#path.length;

@@ -6,7 +6,9 @@ type Branch<T> = Map<string, Branch<T> | T>;
 /** File names repeat in every partition directory, so up to this many are interned. */
 const sharedNamesMax = 256;
 
-/** `T` must not be a Map, because a Map represents a directory. */
+/**
+ * Maps file paths to values of type `T`. `T` must not be a Map, because the tree uses Maps to represent directories.
+ */
 export class PathTree<T extends number | object> {
   readonly #root: Branch<T> = new Map();
   readonly #sharedNames = new Map<string, string>();

@@ -15,7 +15,10 @@ export class EventLoopMonitor {
   #longestMs = 0;
   #previousLongestMs = 0;
 
-  /** Call at the start of every socket or timer callback. */
+  /**
+   * Starts timing the current event-loop iteration, unless it is already being timed. Call it at the start of every
+   * socket or timer callback.
+   */
   begin(): void {
     if (this.#isOpen) return;
     this.#isOpen = true;

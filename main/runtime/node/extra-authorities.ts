@@ -6,7 +6,10 @@ import { readFileSync } from 'node:fs';
 
 const deferredVariable = 'HIGHWATER_EXTRA_CA_CERTS';
 
-/** Returns a child process's environment, in which `NODE_EXTRA_CA_CERTS` has the name that Node ignores. */
+/**
+ * Returns the environment for a child process, with `NODE_EXTRA_CA_CERTS` moved to another variable so that Node does
+ * not load the file at startup.
+ */
 export function deferExtraCaCertificates(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const { NODE_EXTRA_CA_CERTS: file, ...others } = environment;
   return file === undefined ? others : { ...others, [deferredVariable]: file };

@@ -5,7 +5,10 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 const checkIntervalMs = 3000;
-/** The fraction of one core below which the process counts as idle. Above it, a collection could delay real work. */
+/**
+ * The process counts as idle if it uses less than this fraction of one core. In a busier process, a forced garbage
+ * collection could delay real work.
+ */
 const idleCpuShare = 0.05;
 const growthBytesMin = 4 * 1024 * 1024;
 /**

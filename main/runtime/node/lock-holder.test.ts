@@ -53,14 +53,17 @@ test.each([
   ['a start time', `@${Date.now()}`],
   ['no start time', '-'],
   ['a guard file that was deleted', `@${Date.now()} guard=ab`],
-])('a lock with %s is respected while its pid is running, unless it was written before the last boot', (_, fields) => {
-  const { means } = windows();
-  writeFileSync(path, `${process.ppid} ${fields}\n`);
-  expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
-  utimesSync(path, 1000, 1000);
-  acquireLockFile(path, means).release();
-  expect(readdirSync(directory)).toEqual([]);
-});
+])(
+  'a lock with %s is respected while its pid is running, but is stale if it was written before the last boot',
+  (_, fields) => {
+    const { means } = windows();
+    writeFileSync(path, `${process.ppid} ${fields}\n`);
+    expect(() => acquireLockFile(path, means)).toThrow(`locked by process ${process.ppid}`);
+    utimesSync(path, 1000, 1000);
+    acquireLockFile(path, means).release();
+    expect(readdirSync(directory)).toEqual([]);
+  },
+);
 
 test('the pid and start time in a lock file stay readable by earlier Highwater versions', () => {
   const lock = acquireLockFile(path, windows().means);

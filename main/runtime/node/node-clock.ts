@@ -10,8 +10,8 @@ const timeoutMsMax = 0x7fffffff;
 const longFromMs = 50;
 
 /**
- * The number of samples taken to calibrate the clock's origin. The highest is used, because a sample is too low if the
- * process is descheduled between its two clock readings.
+ * The number of samples taken to calibrate the clock's origin. The highest sample is used, because a sample is too low
+ * if the process is descheduled between its two clock readings.
  */
 const originSamples = 5;
 

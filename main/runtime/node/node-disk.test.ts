@@ -75,7 +75,7 @@ function linkOf(path: string): string {
 }
 
 describe('files', () => {
-  it('store data at the given positions, and fail after being closed', async () => {
+  it('a file stores data at the given positions, and fails once it is closed', async () => {
     const path = join(directory, 'f');
     const file = disk.open(path, 'create');
     file.write(Buffer.from('hello'), 0);
@@ -94,7 +94,7 @@ describe('files', () => {
     expect(Buffer.from(disk.readFile(path)).toString()).toBe('hello');
   });
 
-  it('write more chunks than fit in one system call, in order', () => {
+  it('a file writes chunks in order even if they need several system calls', () => {
     const file = disk.open(join(directory, 'many'), 'create');
     const chunks = Array.from({ length: 3000 }, (_, index) => Buffer.from(`${index},`));
     file.writeAll(chunks, 0);
@@ -102,7 +102,7 @@ describe('files', () => {
     expect(Buffer.from(disk.readFile(join(directory, 'many'))).toString()).toBe(Buffer.concat(chunks).toString());
   });
 
-  it('must exist for the read and write modes, and are created by the create mode', () => {
+  it('the read and write modes require an existing file, and the create mode creates it', () => {
     const path = join(directory, 'f');
     expect(() => disk.open(path, 'read')).toThrow(code('not-found'));
     expect(() => disk.open(path, 'write')).toThrow(code('not-found'));
@@ -114,7 +114,7 @@ describe('files', () => {
 });
 
 describe('directories', () => {
-  it('are created with their parents, listed in sorted order, and removed recursively', () => {
+  it('directories are created with their parents, listed in sorted order, and removed recursively', () => {
     expect(disk.makeDirectory(join(directory, 'a/b/c'))).toBe(join(directory, 'a'));
     expect(disk.makeDirectory(join(directory, 'a/b'))).toBeNull();
     disk.remove(join(directory, 'a/b/c'));
@@ -140,11 +140,14 @@ describe('directories', () => {
     expect(readdirSync(directory)).toEqual(['f']);
   });
 
-  it.skipIf(process.platform !== 'linux')('cannot be created under a parent that allows no children', () => {
-    expect(() => disk.makeDirectory('/proc/highwater/certificates')).toThrow(code('not-found'));
-  });
+  it.skipIf(process.platform !== 'linux')(
+    'a directory cannot be created under a parent that allows no children',
+    () => {
+      expect(() => disk.makeDirectory('/proc/highwater/certificates')).toThrow(code('not-found'));
+    },
+  );
 
-  it('cannot be created in place of a file or below one', () => {
+  it('a directory cannot be created in place of a file or below one', () => {
     writeFileSync(join(directory, 'f'), '');
     expect(() => disk.makeDirectory(join(directory, 'f'))).toThrow(code('exists'));
     expect(() => disk.makeDirectory(join(directory, 'f/below'))).toThrow(DiskError);
@@ -163,7 +166,7 @@ describe('directories', () => {
 });
 
 describe('lock', () => {
-  it('is exclusive, identifies its holder, and is free after release', () => {
+  it('the lock is exclusive, identifies its holder, and is free after release', () => {
     const path = join(directory, 'node.lock');
     const lock = disk.lock(path);
     expect(readFileSync(path, 'utf8').split(' ')[0]).toBe(`${process.pid}`);
@@ -174,7 +177,7 @@ describe('lock', () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it('is respected while its holder is alive, and taken over once it is dead', async () => {
+  it('a lock is respected while its holder is alive, and taken over once the holder is dead', async () => {
     const path = join(directory, 'node.lock');
     const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
     writeFileSync(path, `${child.pid} -\n`);
@@ -186,7 +189,7 @@ describe('lock', () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it('is stale if its pid now belongs to another process', () => {
+  it('a lock is stale if its pid now belongs to another process', () => {
     const path = join(directory, 'node.lock');
     // A reused pid can be detected here only if /proc provides process start times.
     const isKnown = existsSync(`/proc/${process.pid}/stat`);
@@ -195,17 +198,20 @@ describe('lock', () => {
     else expect(() => disk.lock(path)).toThrow(code('busy'));
   });
 
-  it.skipIf(process.platform === 'win32')('is stale if the process with its pid started after the holder', () => {
-    const path = join(directory, 'node.lock');
-    // Write a lock file in the format used on Windows and macOS. It names the current process's pid, but a start time
-    // one minute before this process started.
-    writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin) - 60_000}\n`);
-    disk.lock(path).release();
-    writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin)}\n`);
-    expect(() => disk.lock(path)).toThrow(`locked by process ${process.pid}`);
-  });
+  it.skipIf(process.platform === 'win32')(
+    "a lock is stale if the process with its pid started later than the lock's holder",
+    () => {
+      const path = join(directory, 'node.lock');
+      // Write a lock file in the format used on Windows and macOS. It names the current process's pid, but a start time
+      // one minute before this process started.
+      writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin) - 60_000}\n`);
+      disk.lock(path).release();
+      writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin)}\n`);
+      expect(() => disk.lock(path)).toThrow(`locked by process ${process.pid}`);
+    },
+  );
 
-  it('is stale if its content is unreadable', () => {
+  it("a lock is stale if the lock file's content cannot be parsed", () => {
     const path = join(directory, 'node.lock');
     for (const content of ['', 'garbage', '-1 2', '99999999999999999999 -']) {
       writeFileSync(path, content);
@@ -215,7 +221,7 @@ describe('lock', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('the power-loss marker file', () => {
-  it('is valid until the machine reboots, but a copy of it is not', () => {
+  it('a marker file is valid until the machine reboots, but a copy of the file is invalid', () => {
     const path = join(directory, 'mark');
     expect(disk.hasKeptPower(path)).toBe(false);
     disk.markPower(path);
@@ -225,7 +231,7 @@ describe.skipIf(process.platform === 'win32')('the power-loss marker file', () =
     expect(disk.hasKeptPower(join(directory, 'copy'))).toBe(false);
   });
 
-  it('is invalid if it is from another boot or truncated', () => {
+  it('a marker file is invalid if it is truncated or was written during another boot', () => {
     const path = join(directory, 'mark');
     disk.markPower(path);
     const text = readFileSync(path, 'utf8');

@@ -41,7 +41,7 @@ const openFlags: Readonly<Record<OpenMode, number>> = {
 /** Node's built-in retry options for files that are in use on Windows. */
 const fileInUseRetries = { maxRetries: process.platform === 'win32' ? 8 : 0, retryDelay: 20 };
 
-/** Records, tokens and configs are accessible only to their owner. */
+/** The file mode that gives access only to the owner, because the files hold records, tokens and configs. */
 const privateFile = 0o600;
 const privateDirectory = 0o700;
 
@@ -146,7 +146,10 @@ async function settleDirectory(path: string): Promise<void> {
   }
 }
 
-/** Some network and container file systems cannot sync a directory. */
+/**
+ * Whether the error means that the file system cannot sync directories, which is true of some network and container
+ * file systems.
+ */
 function hasNoDirectorySync(error: unknown): boolean {
   return systemErrorCode(error) === 'EINVAL';
 }

@@ -16,7 +16,7 @@ import { toDiskError } from './disk-errors.ts';
 import { systemSyncBatcher } from './sync-batcher.ts';
 import { noteCompletedSync } from './sync-progress.ts';
 
-/** IOV_MAX on Linux and macOS. */
+/** The maximum number of buffers in one writev call (IOV_MAX on Linux and macOS). */
 const chunkCountMax = 1024;
 
 /**

@@ -47,14 +47,16 @@ const aliasLookupMsMax = 1000;
  */
 export class HttpConnectionPool {
   readonly #tls: HttpTls;
-  /** Keyed by protocol and proxy. */
+  /** The HTTP agents, keyed by protocol and proxy. */
   readonly #agents = new Map<string, HttpAgent>();
 
   constructor(tls: HttpTls = { trusted: null, certificateChain: null, privateKey: null }) {
     this.#tls = tls;
   }
 
-  /** Throws NetworkError if the certificate or key is unusable. */
+  /**
+   * Returns the agent for a URL's protocol and proxy. Throws NetworkError if the client certificate or key is unusable.
+   */
   agentFor({ protocol }: URL, proxy: URL | null): HttpAgent {
     const key = `${protocol} ${proxy?.href ?? ''}`;
     const agent = this.#agents.get(key) ?? this.#createAgent(protocol, proxy);
@@ -89,7 +91,10 @@ function contextOf({ trusted, certificateChain, privateKey }: HttpTls) {
   }
 }
 
-/** Resolves for any HTTP status. Rejects with NetworkError if there is no usable response. */
+/**
+ * Sends a request and resolves with its response, whatever the HTTP status. Rejects with NetworkError if there is no
+ * usable response.
+ */
 export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   const { protocol, hostname } = request.url;
   if (protocol !== 'https:' && protocol !== 'http:') {
@@ -133,7 +138,8 @@ function sendOnce(request: HttpRequest, proxy: URL | null): Promise<HttpResponse
             path: `${url.origin}${url.pathname}${url.search}`,
             headers: { ...headers, host: url.host },
           });
-    // Node reports an aborted request only once it has a socket, which may take longer while a tunnel is being opened.
+    // Reject on timeout directly instead of waiting for the request's error event. Node emits that event only once the
+    // request has a socket, which can be much later if a proxy tunnel is still being opened.
     signal.addEventListener('abort', () => reject(timedOut(url, timeoutMs)));
     outgoing.on('response', (response) => {
       const { statusCode: status = 0, headers: received } = response;
@@ -175,8 +181,9 @@ const checkedLookup: LookupFunction = (host, options, callback) => {
 };
 
 /**
- * A proxy resolves the host name itself, so the name is also checked here. Other lookup failures are expected: behind a
- * proxy, public names often do not resolve locally.
+ * Rejects if the host name resolves to a cloud metadata address. Requests through a proxy need this separate check,
+ * because the proxy resolves the name itself. A failed lookup is ignored, because public names often do not resolve
+ * behind a proxy.
  */
 function rejectMetadataAlias(host: string): Promise<void> {
   return new Promise((resolveCheck, reject) => {

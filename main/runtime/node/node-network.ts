@@ -25,8 +25,8 @@ const backlogMax = 511;
 type BufferSource = () => Buffer;
 
 function bufferSource(): BufferSource {
-  // Windows passes the buffer to the kernel before data arrives, so sockets cannot share one. Elsewhere, a read and its
-  // callback happen in one step.
+  // On Windows, give each socket its own buffer, because the buffer is passed to the kernel before data arrives. On
+  // other systems all sockets can share one buffer, because each read is followed immediately by its callback.
   if (process.platform === 'win32') return () => Buffer.allocUnsafeSlow(readBytesMax);
   const shared = Buffer.allocUnsafeSlow(readBytesMax);
   return () => shared;

@@ -27,7 +27,7 @@ function runScript(script: string) {
 }
 
 describe.runIf(process.platform === 'linux')('the processes of a program', { timeout: 60_000 }, () => {
-  test('are killed when the program exits', async () => {
+  test('leftover child processes are killed when the program exits', async () => {
     const { lines, exited } = runScript(leaveChildren);
     await exited;
     const pids = lines.join(' ').split(' ');
@@ -35,7 +35,7 @@ describe.runIf(process.platform === 'linux')('the processes of a program', { tim
     await expect.poll(() => pids.filter(isRunning), patience).toEqual([]);
   });
 
-  test('can finish their shutdown after SIGTERM has ended the start script', async () => {
+  test('child processes can finish their shutdown after SIGTERM has ended the start script', async () => {
     const service = `trap 'sleep 0.2; echo stopped; exit' TERM; echo ready; while :; do sleep 0.1; done`;
     const { program, lines, exited } = runScript(`sh -c "${service}" & wait`);
     await expect.poll(() => lines, patience).toContain('ready');
@@ -44,7 +44,7 @@ describe.runIf(process.platform === 'linux')('the processes of a program', { tim
     expect(lines).toContain('stopped');
   });
 
-  test('are killed when their owner receives SIGKILL', async () => {
+  test("a program's processes are killed when the process that started the program receives SIGKILL", async () => {
     const register = fileURLToPath(new URL('../../../build/typescript/register.mjs', import.meta.url));
     const command = JSON.stringify(['/bin/sh', '-c', `${leaveChildren} $$; wait`]);
     const script = `const { nodePrograms } = await import(${JSON.stringify(new URL('node-programs.ts', import.meta.url))});

@@ -71,7 +71,10 @@ class NodeProgram implements Program {
   readonly #family: ProcessFamily;
   #exit: ProgramExit | null = null;
   #isShuttingDown = false;
-  /** True once the group has been killed after the program's exit. Its id may then be reused. */
+  /**
+   * True once the program has exited and its process group has been killed. The group must not be signaled again,
+   * because its id may have been reused.
+   */
   #isSwept = false;
 
   constructor(child: ChildProcess, family: ProcessFamily) {
@@ -99,7 +102,8 @@ class NodeProgram implements Program {
   async #sweep(outputClosed: Promise<void>): Promise<void> {
     const { pid } = this.#child;
     if (pid !== undefined && !isWindows) {
-      // A start script exits on SIGTERM at once, while the service that it started is still shutting down.
+      // After SIGTERM, give the process group time to shut down before killing it. A start script exits immediately,
+      // while the service that it started may still be shutting down.
       let isOutputClosed = false;
       void outputClosed.then(() => (isOutputClosed = true));
       const isBusy = (): boolean => this.#isShuttingDown && !isOutputClosed && signalProcess(-pid, 0);
@@ -124,7 +128,9 @@ class NodeProgram implements Program {
     if (this.#exit !== null || this.#isSwept) return false;
     if (name === 'SIGTERM' || name === 'SIGKILL') this.#isShuttingDown = name === 'SIGTERM';
     const isSent = signalGroup(this.#child, name);
-    // SIGTERM is not repeated for the marked processes, because many programs abort their shutdown on a second one.
+    // Also signal the processes that carry the program's marker variable, which may have left its process group. Skip
+    // this for SIGTERM: group members would receive it twice, and many programs abort their shutdown on a second
+    // SIGTERM.
     if (name !== 'SIGTERM') this.#family.signalMarked(name);
     return isSent;
   }

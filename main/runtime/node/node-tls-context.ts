@@ -33,7 +33,7 @@ export class NodeTlsContext implements TlsContext {
   /** The trusted certificates, or null to use the platform's trust store. */
   readonly #trusted: readonly X509Certificate[] | null;
 
-  /** Throws TlsError if a key, certificate or cipher is unusable. */
+  /** Builds the server context. Throws TlsError if a key, certificate or cipher is unusable. */
   constructor(tls: ServerTls) {
     checkParts(tls);
     this.clientAuth = tls.clientAuth;
@@ -49,7 +49,7 @@ export class NodeTlsContext implements TlsContext {
       // TlsAcceptor verifies any presented certificate after the handshake.
       rejectUnauthorized: tls.clientAuth === 'required',
       ...versionsAndCiphers(tls),
-      // Kafka's SslTransportLayer does not support renegotiation either.
+      // Disable TLS renegotiation, which Kafka's SslTransportLayer does not support either.
       secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
     };
     secureContext(this.options, tls);
@@ -97,7 +97,7 @@ export class NodeClientTlsContext implements ClientTlsContext {
   readonly side = 'client';
   readonly options: ConnectionOptions;
 
-  /** Throws TlsError if a key, certificate or cipher is unusable. */
+  /** Builds the client context. Throws TlsError if a key, certificate or cipher is unusable. */
   constructor(tls: ClientTls) {
     checkParts(tls);
     const context = secureContext(

@@ -45,7 +45,10 @@ export class TlsAcceptor {
     return server;
   }
 
-  /** `onConnection` must call `handle` on the connection before it returns. */
+  /**
+   * Wraps an accepted TCP socket in a TLS connection and passes it to `onConnection`, which must call `handle` on the
+   * connection before it returns.
+   */
   accept(raw: Socket, onConnection: (connection: Connection) => void): void {
     const connection = new NodeTlsConnection(raw, {
       begin: () => this.#begin(raw, connection),

@@ -5,7 +5,10 @@ import { RateLimiter, type RateLimit } from '../rate-limiter.ts';
 import type { Clock } from '../runtime.ts';
 import { HttpConnectionPool, sendHttp, type HttpRequest, type HttpResponse, type HttpTls } from './node-http.ts';
 
-/** A third of the 75 reads per second that Confluent Cloud allows for all clients of a registry together. */
+/**
+ * The default limit of 25 requests per second is a third of the 75 reads per second that Confluent Cloud allows for all
+ * clients of a registry together.
+ */
 const defaultRateLimit: RateLimit = { perSecond: 25, burst: 25 };
 const attemptsMax = 4;
 /** The longest time that one request waits for a server that throttles it. */
@@ -39,7 +42,8 @@ export class PacedHttpClient {
     for (let attempt = 1; await limiter.acquire(deadlineMs); attempt++) {
       const response = await sendHttp({ ...request, connections: this.#connections });
       const retryAfterMs = parseRetryAfterMs(response.retryAfter, this.#clock.wallMs());
-      // A 429 means that the request was not processed, so even a write can be repeated. A 503 gives no such guarantee.
+      // Retry any request after a 429, which means that it was not processed. Retry after a 503 only for GET, because a
+      // write may already have been applied.
       const isBrieflyDown =
         response.status === 503 &&
         request.method === 'GET' &&

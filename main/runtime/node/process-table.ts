@@ -9,7 +9,10 @@ export type ProcessEntry = {
   readonly commandLine: string;
 };
 
-/** Whether /proc is available. Never used on Windows, because under Wine /proc could belong to the Linux host. */
+/**
+ * Whether /proc can be used to look up processes. Always false on Windows, because under Wine /proc could belong to the
+ * Linux host.
+ */
 const hasProcFileSystem = process.platform !== 'win32' && existsSync('/proc/self/stat');
 
 /** Whether a process with this pid exists. A killed process that its parent has not reaped does not count. */
@@ -38,7 +41,7 @@ function statFields(pid: number): string[] | null {
   return stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? null;
 }
 
-/** Null if there is no /proc, the process has ended, or /proc hides it. */
+/** Reads a file under /proc. Returns null if there is no /proc, the process has ended, or /proc hides the process. */
 function readProcFile(name: string): string | null {
   if (!hasProcFileSystem) return null;
   try {
@@ -48,7 +51,7 @@ function readProcFile(name: string): string | null {
   }
 }
 
-/** Returns null if there is no such process or the platform cannot look it up. */
+/** Looks up a process by pid. Returns null if there is no such process or the platform cannot look it up. */
 export function lookUpProcess(pid: number): ProcessEntry | null {
   return hasProcFileSystem ? entryInFiles(pid) : lookUpProcessWithPs(pid);
 }

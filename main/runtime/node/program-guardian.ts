@@ -1,13 +1,18 @@
-// Ends the processes that a user's program leaves behind. Most are in the program's process group. Those that left the
-// group, such as daemons, are recognized by an environment variable that they inherited. A small guardian process does
-// the same if this process is killed: its standard input then closes, which needs no cooperation from this process.
+// Kills the processes that a user's program leaves behind. Most are in the program's process group. Processes that left
+// the group, such as daemons, are recognized by a marker environment variable that they inherited.
+//
+// If Highwater itself is killed, a small guardian process kills the program's processes instead. The guardian notices
+// Highwater's death when its standard input closes.
 
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 
-/** Each input line lists all running process groups. `$1` is the name of the marker variable. */
+/**
+ * The guardian's shell script for POSIX systems. Each line on its standard input lists the process groups of all
+ * running programs. `$1` is the name of the marker variable.
+ */
 const posixGuardian = `
 trap '' HUP INT TERM
 while read -r line; do groups=$line; done
@@ -18,8 +23,9 @@ else marked=$(ps -axEww -o pid=,command= | awk -v name="$1" 'index($0, name "=")
 for pid in $marked; do kill -s KILL "$pid"; done`;
 
 /**
- * Windows has no process groups, but a process keeps the id of its parent after the parent has exited. An input line
- * `PID START` adds a program, and `PID START END` ends its descendants. The times guard against reused process ids.
+ * The guardian's PowerShell script. Windows has no process groups, so the script finds descendants by their parent id,
+ * which a process keeps after its parent has exited. The input line `PID START` registers a program, and `PID START
+ * END` kills its descendants. The start and end times guard against reused process ids.
  */
 const windowsGuardian = `
 function Stop-Descendants($all, [long]$parent, [long]$from, [long]$until) {
@@ -43,26 +49,35 @@ foreach ($id in $running.Keys) { Stop-Descendants $all $id $running[$id] ([long]
 
 const isWindows = process.platform === 'win32';
 
-/** The processes of one start of a program. */
+/** All processes that belong to one run of a program: the first process and its descendants. */
 export type ProcessFamily = {
   /** Variables that must be added to the program's environment. */
   readonly env: Readonly<Record<string, string>>;
   /** Registers the program's first process. */
   adopt(pid: number): void;
-  /** Signals the processes that carry the marker, whatever their process group. Does nothing on Windows. */
+  /**
+   * Signals every process that inherited this run's marker environment variable, regardless of its process group. Does
+   * nothing on Windows.
+   */
   signalMarked(name: NodeJS.Signals): void;
-  /** Call it after the program has exited or has failed to start. */
+  /** Unregisters the program from the guardian. Call it after the program has exited or has failed to start. */
   release(): void;
 };
 
 export class ProgramGuardian {
-  /** The token is in the name, so that the processes of a probe that runs inside another carry both markers. */
+  /**
+   * The name of the marker environment variable. The random part is in the name instead of the value, so that when one
+   * Highwater probe runs inside another, the inner program inherits both markers.
+   */
   readonly #variable = `HIGHWATER_RUN_${randomBytes(8).toString('hex').toUpperCase()}`;
   readonly #running = new Set<number>();
   #process: ChildProcess | null = null;
   #count = 0;
 
-  /** Call it immediately before the program is spawned. */
+  /**
+   * Prepares the tracking of one program's processes, and starts the guardian if it is not running. Call it immediately
+   * before spawning the program.
+   */
   createFamily(): ProcessFamily {
     this.#process ??= this.#spawn();
     const value = `${++this.#count}.`;
@@ -93,15 +108,17 @@ export class ProgramGuardian {
   }
 
   #spawn(): ChildProcess {
-    // On Windows, Node ends its direct children when it dies, but not their children. PowerShell therefore runs below
-    // cmd.exe. It cannot be detached instead, because it needs a console.
+    // On Windows, Node kills its direct children when it dies, but not its grandchildren. Start PowerShell through
+    // cmd.exe, so that the guardian is a grandchild and survives. Detaching PowerShell would not work, because it needs
+    // a console.
     const script = Buffer.from(windowsGuardian, 'utf16le').toString('base64');
     const [file, args] = isWindows
       ? ['cmd.exe', ['/d', '/c', 'powershell.exe', '-NoProfile', '-NonInteractive', '-EncodedCommand', script]]
       : ['/bin/sh', ['-c', posixGuardian, 'highwater-guardian', this.#variable]];
     const child = spawn(file, args, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows, windowsHide: true });
     child.on('error', (error) => process.emitWarning(`programs may outlive a killed probe: ${error.message}`));
-    // A write fails only if the guardian has ended. Programs are then still stopped by this process.
+    // Ignore write errors, which occur only if the guardian has exited. This process can still stop the programs
+    // without the guardian.
     child.stdin.on('error', () => undefined);
     child.unref();
     if (child.stdin instanceof Socket) child.stdin.unref();
@@ -122,7 +139,10 @@ function listLinuxProcesses(): readonly string[] {
   return process.platform === 'linux' ? readdirSync('/proc').filter((name) => /^\d+$/.test(name)) : [];
 }
 
-/** `older` lists the processes that existed before the program, which need not be inspected. */
+/**
+ * Returns the pids of the processes whose environment contains `marker`. On Linux, the pids in `older` are skipped,
+ * because those processes existed before the program started.
+ */
 function findMarked(marker: string, older: ReadonlySet<string>): readonly number[] {
   if (isWindows) return [];
   if (process.platform !== 'linux') {

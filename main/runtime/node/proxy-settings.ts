@@ -35,7 +35,10 @@ function isLoopback(host: string): boolean {
   return /^(?:(?:.+\.)?localhost|127\.\d+\.\d+\.\d+|::1|0\.0\.0\.0)$/.test(host);
 }
 
-/** An entry is `*`, a CIDR range, or an address or domain with an optional port. A domain includes its subdomains. */
+/**
+ * Whether a `NO_PROXY` entry matches the host and port. An entry is `*`, a CIDR range, or an address or domain with an
+ * optional port. A domain also matches its subdomains.
+ */
 function matchesException(entry: string, host: string, port: string): boolean {
   if (entry === '*') return true;
   if (entry.includes('/')) return isInRange(host, entry);

@@ -16,7 +16,10 @@ export type PortChecks = {
 
 const systemChecks: PortChecks = { platform: process.platform, isBound: isAddressBound };
 
-/** Call before listening on `host`. Throws 'address-in-use' if the port is held on a wildcard or loopback address. */
+/**
+ * Throws an 'address-in-use' NetworkError if another program holds the port on a wildcard or loopback address other
+ * than `host`. Call it before listening on `host`.
+ */
 export async function requirePortFreeOnOtherAddresses(
   host: string,
   port: number,

@@ -1,4 +1,5 @@
-// Announces each completed file or directory sync of this process, which distinguishes a slow disk from a hung one.
+// Notifies a listener whenever this process completes a file or directory sync, so that a slow disk can be
+// distinguished from a hung one.
 
 let listener: (() => void) | null = null;
 

@@ -17,7 +17,8 @@ const files = [
 /** Returns the authorities as PEM. They are read on every call, because the user may have just added one. */
 export function readTrustedCaCertificates(): string[] {
   const tls = loadTlsModule();
-  // Available since Node.js 22.15. It also reads the macOS keychain and the Windows certificate store.
+  // `getCACertificates` exists since Node.js 22.15. It can also read the macOS keychain and the Windows certificate
+  // store.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };
   return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? fromFile()), ...readExtraCaCertificates()];
 }

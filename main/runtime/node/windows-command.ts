@@ -5,7 +5,7 @@ type SearchEnvironment = {
   /** The values of `PATH` and `PATHEXT`. */
   readonly path: string;
   readonly extensions: string;
-  /** The program's working directory. */
+  /** The working directory in which the program will run. */
   readonly directory: string;
   exists(path: string): boolean;
 };

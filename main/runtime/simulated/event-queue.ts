@@ -3,7 +3,10 @@
 export type QueuedEvent = {
   timeMs: number;
   sequence: number;
-  /** Set to null once the event has run or was cancelled, so that its closure can be garbage collected. */
+  /**
+   * The event's callback. It is set to null once the event has run or was cancelled, so that the closure can be garbage
+   * collected.
+   */
   action: (() => void) | null;
   /**
    * The incarnation of the simulated node that scheduled the event. The event is dropped if that incarnation ends

@@ -109,7 +109,7 @@ export class SimulatedConnection implements Connection {
     this.#markClosed();
   }
 
-  /** Breaks the connection, and reports that at this end only. */
+  /** Breaks the connection and reports the error to this end. The peer is not notified. */
   breakNow(message: string): void {
     this.#close(new NetworkError('closed', message));
   }

@@ -23,7 +23,7 @@ export class SimulatedDirectory {
 
 type Entry = SimulatedFile | SimulatedDirectory;
 
-/** With `too-many-files`, opening fails (EMFILE) but open files keep working. */
+/** A fault of a simulated disk. With `too-many-files`, opening a file fails (EMFILE) but open files keep working. */
 export type DiskFault = 'no-space' | 'io' | 'denied' | 'too-many-files';
 
 export function splitPath(path: string): string[] {

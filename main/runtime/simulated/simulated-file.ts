@@ -3,7 +3,9 @@
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** In a torn power loss, each unsynced page that survives has a one in this many chance of having bits flipped. */
+/**
+ * In a torn power loss, the probability that a surviving unsynced page has flipped bits is 1 divided by this number.
+ */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -54,12 +56,12 @@ export class SimulatedFile {
   readonly kind = 'file';
   modifiedMs = 0;
   /**
-   * The buffer may be shorter than the file, in which case the rest is zeros. An index file is 10 MB long but holds
-   * only a few entries.
+   * The file's contents. The buffer may be shorter than the file, in which case the rest reads as zeros. This saves
+   * memory, because an index file is 10 MB long but holds only a few entries.
    */
   #bytes: Buffer = Buffer.alloc(0);
   #size = 0;
-  /** Everything from this position on is zeros. */
+  /** The position from which the rest of the file contains only zeros. */
   #filledSize = 0;
   /** The length of the durable prefix, as long as `#durable` is null. */
   #syncedSize = 0;

@@ -14,7 +14,7 @@ type BoundPort = { readonly life: NodeIncarnation; readonly onConnection: (conne
 
 const ephemeralPortFirst = 49152;
 const portMax = 65535;
-/** One in this many deliveries is split into two chunks at a random position. */
+/** On average, one of every `splitOneIn` deliveries is split into two chunks at a random position. */
 const splitOneIn = 8;
 
 function noTls(): never {

@@ -23,7 +23,10 @@ export type AdvertisedFeatures = {
 const softwarePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
 export function createApiVersionsHandler(deps: {
-  /** Returns `server.router.advertised`. It is a function because the router is built after the routes. */
+  /**
+   * Returns the version ranges that the listener advertises. This is a function because the router, which computes
+   * them, is built after the handlers.
+   */
   readonly advertised: () => readonly AdvertisedVersions[];
   readonly features: () => AdvertisedFeatures;
 }): Handler<ApiVersionsRequest, Writable<ApiVersionsResponse>> {

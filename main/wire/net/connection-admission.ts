@@ -43,7 +43,7 @@ export type AdmissionCallbacks = {
 
 export type AdmissionOptions = {
   readonly clock: Clock;
-  /** The limits can change at run time, so they are read on every use. */
+  /** The listener's connection limits. They can change at run time, so they are read on every use. */
   readonly limits: AdmissionLimits;
   readonly quotas: ConnectionQuotas;
   /** Exempts an inter-broker listener from the node's total count and rate, so clients cannot lock brokers out. */
@@ -153,7 +153,7 @@ export class ConnectionAdmission {
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       first.notBeforeMs ??= this.#clock.monotonicMs() + this.#waitMs();
       if (first.notBeforeMs > this.#clock.monotonicMs()) return this.#arm();
-      // Stop while the connection count is at its limit. Admission resumes when another connection closes.
+      // Stop admitting while the connection count is at its limit. Admission resumes when another connection closes.
       if (!this.#hasRoom()) return;
       this.#waiting.shift();
       this.#outcome.waiting(this.#waiting.length);

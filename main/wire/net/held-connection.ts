@@ -14,7 +14,10 @@ export class UnadmittedConnection implements Connection {
   #early: Buffer[] = [];
   #end: { readonly reason: Error | null } | null = null;
 
-  /** `onGone` is called if the connection closes before `handle` has been called. */
+  /**
+   * Wraps an accepted connection. `onGone` is called if the connection closes before it is admitted and `handle` is
+   * called.
+   */
   constructor(connection: Connection, onGone: () => void) {
     this.#connection = connection;
     this.remoteAddress = connection.remoteAddress;

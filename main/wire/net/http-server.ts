@@ -109,7 +109,7 @@ export class HttpServer {
 
 type RequestHead = { readonly method: string; readonly path: string; readonly host: string | null };
 
-/** Returns null if `head` is not an HTTP/1 request. */
+/** Parses the request line and headers. Returns null if `head` is not an HTTP/1 request. */
 function parseHead(head: string): RequestHead | null {
   const [requestLine = '', ...lines] = head.slice(0, head.indexOf('\r\n\r\n')).split('\r\n');
   const match = /^([A-Z]+) (\/[^ ?#]*)(?:\?[^ ]*)? HTTP\/1\.[01]$/.exec(requestLine);

@@ -2,9 +2,15 @@
 // increment, and quantiles are accurate to 6 %. It keeps two windows so that old samples expire.
 
 const bucketsPerDoubling = 12;
-/** Covers one microsecond to 36 minutes. Longer latencies go into the last bucket. */
+/**
+ * The number of buckets, which cover latencies from one microsecond to 36 minutes. Longer latencies go into the last
+ * bucket.
+ */
 const bucketCount = 31 * bucketsPerDoubling + 1;
-/** Kafka's reservoirs give almost no weight to samples older than five minutes. */
+/**
+ * The minimum length of a window. Five minutes approximates Kafka's histograms, which give almost no weight to older
+ * samples.
+ */
 const windowMs = 300_000;
 
 export class LatencyHistogram {

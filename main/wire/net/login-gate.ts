@@ -7,11 +7,19 @@ import type { LoginError } from './sasl/sasl-client.ts';
 
 /** A rejected login is not repeated for this long, because some clusters lock a user out after repeated failures. */
 export const rejectedLoginBackoffMs = 60_000;
-/** Amazon MSK's smallest brokers accept four new IAM connections per second, from all clients together. */
+/**
+ * The login rate limit per broker. Amazon MSK's smallest brokers accept only four new IAM connections per second from
+ * all clients together, so Highwater uses at most half of that.
+ */
 const loginsPerBroker: RateLimit = { perSecond: 2, burst: 2 };
-/** AWS recommends a reconnect backoff of at least one second after "Too many connects". */
+/**
+ * The backoff after a transient login failure. AWS recommends at least one second after its "Too many connects" error.
+ */
 const transientBackoffMs = 1000;
-/** Longer than the pause between two attempts, so that it covers a series of retries without gaps. */
+/**
+ * How long a transient login failure is remembered for callers that use `failsFast`. It exceeds the backoff between two
+ * attempts, so the failure stays remembered throughout a series of retries.
+ */
 const recentFailureMs = 3000;
 const addressesMax = 1000;
 
@@ -26,8 +34,9 @@ export class LoginGate {
   }
 
   /**
-   * Resolves when a connection to `address` may be opened. Throws the LoginError of a recently rejected login. With
-   * `failsFast`, it also throws that of a recent transient failure, instead of waiting behind other clients' retries.
+   * Resolves when a connection to `address` may be opened. If the credentials were recently rejected, throws that
+   * LoginError. With `failsFast`, a recent transient failure at this address is thrown too, so that the caller does not
+   * wait behind other clients' retries.
    */
   async admit(address: string, { failsFast = false } = {}): Promise<void> {
     this.#requireNoRefusal();

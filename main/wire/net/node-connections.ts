@@ -77,8 +77,9 @@ export class NodeConnections {
       let client = await this.#connected(nodeId, state);
       const renewal = this.#options.loginGate === undefined ? null : client.renewLoginIfDue();
       if (renewal !== null) {
-        // A failed re-authentication closes the connection before the request is sent. A new login either succeeds or
-        // reports the reason, whereas the closed connection would look like an unreachable broker.
+        // If re-authentication fails, it closes the connection before this request is sent. Reconnect without a backoff
+        // in that case: the new login either succeeds or reports why it failed, whereas the closed connection would
+        // look like an unreachable broker.
         await renewal;
         if (!client.isOpen) state.blockedUntilMs = 0;
         client = await this.#connected(nodeId, state);
@@ -182,7 +183,8 @@ export class NodeConnections {
         if (failure !== null) gate.noteFailure(address, failure);
         if (failure?.code === 'transient' && attempt < (this.#options.loginAttempts ?? 1)) continue;
         this.#noteFailedConnect(nodeId, state, error);
-        // The gate delays the next login, and a backoff here would hide the reason behind a network error.
+        // Skip the reconnect backoff after a failed login. The login gate already delays the next attempt, and during a
+        // backoff callers would get a network error instead of the login error.
         if (failure !== null || error instanceof LoginError) state.blockedUntilMs = 0;
         throw failure ?? error;
       }

@@ -7,7 +7,10 @@ import type { ClientTlsContext } from '../../runtime/tls.ts';
 export type LoginChannel = { send<Q, P>(api: Api<Q, P>, body: Writable<Q>): Promise<P> };
 
 export type PeerSecurity = {
-  /** Returns null for plaintext. Called for every connection, because certificates can be renewed. */
+  /**
+   * Returns the TLS context for a new connection, or null for plaintext. It is called for every connection, because
+   * certificates can be renewed.
+   */
   tls(): ClientTlsContext | null;
   /**
    * Logs in and resolves to the session lifetime in milliseconds (0 means unlimited), or throws LoginError. Null if the

@@ -3,7 +3,7 @@
 // is released.
 
 export class RequestMemoryLimiter {
-  /** −1 means unlimited. */
+  /** The memory limit in bytes, or −1 for no limit. */
   #bytesMax = -1;
   #usedBytes = 0;
   readonly #waiting = new Set<() => void>();

@@ -4,7 +4,10 @@
 import type { EncodedChunks } from '../protocol/schema.ts';
 import type { OpenedRequest, RequestSource } from './router.ts';
 
-/** Follows one request. If the connection closes first, `RequestTap.closed` is called and the trace is not notified. */
+/**
+ * Callbacks that observe the progress of one request. If the connection closes before the response is sent,
+ * `RequestTap.closed` is called instead of the remaining callbacks.
+ */
 export type RequestTrace = {
   /** Called when the handler returns a promise, which means that the response is delayed. */
   waits(): void;

@@ -20,7 +20,7 @@ test('closes the connection that has gone longest without reading when unread re
   memory.hold(a, 60 * mebibyte);
   memory.hold(b, 60 * mebibyte);
   expect(lost).toEqual([]);
-  // Client a reads its response and sends another request, so b has now gone longest without reading.
+  // Client `a` reads its response and sends another request, so client `b` has now gone longest without reading.
   memory.hold(a, 0);
   memory.hold(a, 60 * mebibyte);
   memory.hold(c, 60 * mebibyte);

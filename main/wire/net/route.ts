@@ -12,7 +12,7 @@ export type RouteOptions = {
    */
   readonly minVersion?: number;
   readonly maxVersion?: number;
-  /** Defaults to the listeners on which Kafka serves the API. */
+  /** The listeners that serve the API. Defaults to the listeners on which Kafka serves it. */
   readonly listeners?: readonly ListenerKind[];
   /**
    * Lets a request start before earlier pipelined requests on the same connection have completed. Kafka guarantees

@@ -37,7 +37,10 @@ export class CloseConnection extends Error {
 export type RequestSource = {
   readonly connectionId: string;
   readonly clientAddress: string;
-  /** Updated when the client authenticates. The new value applies to requests opened after that. */
+  /**
+   * The client's principal. It is updated when the client authenticates, and the new value applies to requests decoded
+   * after that.
+   */
   principal: string;
   /** True if the client authenticated with a delegation token. */
   isByToken?: boolean;

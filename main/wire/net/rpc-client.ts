@@ -38,7 +38,7 @@ export type RpcClientOptions = {
 
 export type SendOptions = {
   readonly timeoutMs?: number;
-  /** Defaults to the latest version that both sides support. */
+  /** The API version to use. Defaults to the latest version that both sides support. */
   readonly version?: number;
   /** An upper limit on the version that is chosen when `version` is not given. */
   readonly versionMax?: number;
@@ -104,7 +104,10 @@ export class RpcClient {
     });
   }
 
-  /** Throws NetworkError. Its code is 'damaged' if the node does not speak the Kafka protocol. */
+  /**
+   * Opens a connection to a node. Throws NetworkError on failure, with the code 'damaged' if the node does not speak
+   * the Kafka protocol.
+   */
   static async connect(options: RpcClientOptions): Promise<RpcClient> {
     const { host, port, network, security } = options;
     const timeoutMs = options.connectTimeoutMs ?? defaults.connectTimeoutMs;
@@ -161,7 +164,10 @@ export class RpcClient {
     return this.#transmit(api, body, options);
   }
 
-  /** Returns the re-authentication in progress, if any. It never rejects: a failure closes the connection. */
+  /**
+   * Starts a re-authentication if one is due. Returns a promise for the re-authentication in progress, or null if there
+   * is none. The promise never rejects, because a failure closes the connection instead.
+   */
   renewLoginIfDue(): Promise<void> | null {
     if (this.#options.clock.monotonicMs() >= this.#renewLoginAtMs) this.#renewLogin();
     return this.#renewal;
@@ -211,7 +217,7 @@ export class RpcClient {
     return `${this.#options.host}:${this.#options.port}`;
   }
 
-  /** Throws NetworkError 'handshake' if the node rejects the login. */
+  /** Performs the SASL login. Throws NetworkError 'handshake' if the node rejects the login. */
   async #logIn(): Promise<void> {
     const { security, clock, connectTimeoutMs } = this.#options;
     const logIn = security?.logIn ?? null;
@@ -269,7 +275,10 @@ export class RpcClient {
     }
   }
 
-  /** A malformed response closes this connection and fails its pending requests. The error never propagates further. */
+  /**
+   * Handles received bytes. A malformed response closes this connection and fails its pending requests, but is never
+   * thrown to the socket callback.
+   */
   #onData(chunk: Buffer): void {
     try {
       this.#splitter.push(chunk, (frame) => {
@@ -337,7 +346,10 @@ export class RpcClient {
   }
 }
 
-/** A node that does not support the requested ApiVersions version responds in version 0, with UNSUPPORTED_VERSION. */
+/**
+ * Decodes a response frame. ApiVersions is a special case: a node that does not support the requested version responds
+ * in version 0, with UNSUPPORTED_VERSION.
+ */
 function decodeResponse({ api, version }: PendingRequest, frame: Buffer): unknown {
   const reader = new WireReader(frame);
   readResponseHeader(reader, api, version);

@@ -53,9 +53,9 @@ export type ConnectionEnvironment = {
   readonly memory: RequestMemoryLimiter;
   /** Limits the memory held by unread responses. It is shared by all connections of the node. */
   readonly answers: ResponseMemoryLimiter;
-  /** Null if the listener does not use SASL. */
+  /** The listener's SASL authentication, or null if it does not use SASL. */
   readonly authentication: ListenerAuthentication | null;
-  /** Null if the listener does not use TLS. */
+  /** The listener's TLS configuration, or null if it does not use TLS. */
   readonly tls: ListenerTls | null;
   /** The current request observer, if any. */
   tap: RequestTap | null;
@@ -110,7 +110,7 @@ export class ServerConnection implements RequestSource {
   /** False once the connection has stopped serving requests. Its last responses may still be in flight. */
   #isOpen = true;
   #isFullyClosed = false;
-  /** The client has disconnected. Requests that it had already sent are still served. */
+  /** True once the client has disconnected. Requests that it had already sent are still served. */
   #isPeerClosed = false;
   #isPaused = false;
   /** False while the socket's write buffer is full. No request starts until it drains. */
@@ -272,7 +272,10 @@ export class ServerConnection implements RequestSource {
     }
   }
 
-  /** Returns true if the frame should be served, or false if the authenticator has handled it. */
+  /**
+   * Passes a frame to the authenticator. Returns true if the frame is an ordinary request to be served, or false if the
+   * authenticator has handled it.
+   */
   #authenticate(authenticator: Authenticator, frame: Buffer): boolean {
     const step = authenticator.take(frame, this);
     if (authenticator.isAuthenticated) this.#splitter.frameBytesMax = this.#environment.limits.requestBytesMax;

@@ -101,7 +101,7 @@ export class RpcServer {
   readonly counters = new ServerCounters();
   readonly router: Router;
   readonly #options: ServerOptions;
-  /** All connections share this object, so changes at run time apply to all of them. */
+  /** The current limits. All connections share this object, so a change at run time applies to all of them. */
   readonly #limits: { -readonly [K in keyof ServerLimits]: ServerLimits[K] };
   readonly #environment: ConnectionEnvironment;
   readonly #memory = new RequestMemoryLimiter();

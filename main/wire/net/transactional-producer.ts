@@ -15,7 +15,10 @@ import { buildBatch } from '../records/batch-builder.ts';
 /** FindCoordinator's key type (0 for a group, 1 for a transactional id) and key. */
 export type CoordinatorKey = { readonly keyType: 0 | 1; readonly key: string };
 
-/** Each send is a single attempt, and resolves to null when no response arrived. */
+/**
+ * Sends a transactional producer's requests. Each send is a single attempt, and resolves to null if no response
+ * arrived.
+ */
 export type TransactionTransport = {
   toCoordinator<Q, P>(to: CoordinatorKey, api: Api<Q, P>, request: Writable<Q>, version: number): Promise<P | null>;
   toLeader(
@@ -71,7 +74,10 @@ export class TransactionalProducer {
     });
   }
 
-  /** Must precede the first write to these partitions in version 1. Does nothing in version 2. */
+  /**
+   * Adds partitions to the transaction. In transaction protocol version 1, call it before the first write to these
+   * partitions. In version 2 it does nothing.
+   */
   async addPartitions(topic: string, partitions: readonly number[]): Promise<void> {
     if (this.#options.version === 2) return;
     const request = {

@@ -255,7 +255,10 @@ function nullableStruct(codec: Codec, inTag: boolean): ValueCodec {
 
 const mayBeNull: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 'bytes', 'records']);
 
-/** Strings and bytes can encode null in any version. This rejects null where the schema does not allow it. */
+/**
+ * Wraps a string or bytes codec so that it rejects null. The wire format can encode null in any version, even where the
+ * schema does not allow it.
+ */
 function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
   if (!mayBeNull.has(kind)) return nullable;
   const codec = toFunctionCodec(nullable);

@@ -19,7 +19,7 @@ export type WritableCoordinatorRecord<R extends CoordinatorRecordShape> = R exte
   ? {
       readonly name: R['name'];
       readonly key: Writable<R['key']>;
-      /** −1 if the value is null. */
+      /** The version of the value, or −1 if the value is null. */
       readonly valueVersion: number;
       readonly value: Writable<R['value']>;
     }
@@ -46,7 +46,10 @@ export class CoordinatorRecordFamily<R extends CoordinatorRecordShape> {
     this.#byName = new Map(types.map((type) => [type.name, type]));
   }
 
-  /** Returns null for an unknown record type, which Kafka skips. Throws ProtocolError on malformed bytes. */
+  /**
+   * Decodes a record's key and value. Returns null for an unknown record type, which Kafka skips. Throws ProtocolError
+   * on malformed bytes.
+   */
   decode(key: Buffer, value: Buffer | null, options?: WireReaderOptions): R | null {
     const keyReader = new WireReader(key, options);
     const type = this.#byNumber.get(keyReader.int16());

@@ -15,7 +15,7 @@ export type RequestHeader = {
   readonly api: Api;
   readonly apiVersion: number;
   readonly correlationId: number;
-  /** A null client id is read as the empty string, as in Kafka. */
+  /** The client id. A null client id is read as the empty string, as in Kafka. */
   readonly clientId: string;
 };
 

@@ -39,7 +39,10 @@ export function encodeMetadataRecord(record: WritableMetadataRecord): Buffer {
   return writer.toBuffer();
 }
 
-/** Throws ProtocolError on an unknown frame version, type or record version, and on malformed or trailing bytes. */
+/**
+ * Decodes a metadata record. Throws ProtocolError on an unknown frame version, type or record version, and on malformed
+ * or trailing bytes.
+ */
 export function decodeMetadataRecord(buffer: Buffer, options?: WireReaderOptions): MetadataRecord {
   const reader = new WireReader(buffer, options);
   const frame = reader.unsignedVarint();

@@ -33,7 +33,10 @@ const nonIdempotentKeys: ReadonlySet<number> = new Set([
   removeRaftVoterApi.key,
 ]);
 
-/** Returns false for idempotent APIs, such as reads and those that set a configuration value. */
+/**
+ * Whether repeating a request of this API is unsafe. Returns false for reads and for other idempotent APIs, such as
+ * those that set a configuration value.
+ */
 export function isNonIdempotent(api: { readonly key: number }): boolean {
   return nonIdempotentKeys.has(api.key);
 }

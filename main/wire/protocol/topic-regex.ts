@@ -26,7 +26,7 @@ export type TopicRegex = {
   isIn(text: string): boolean;
 };
 
-/** Throws InvalidRegex with RE2's error message. */
+/** Compiles an RE2 expression. Throws InvalidRegex, with RE2's error message for a syntax error. */
 export function compileTopicRegex(source: string): TopicRegex {
   const { RE2JS, RE2JSSyntaxException } = load('re2js') as typeof Re2;
   if (stepsOf(source) > stepsMax) throw new InvalidRegex('expression is too large');

@@ -100,9 +100,9 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // Reads a saturating int64 when the `wide` option is set. Values of magnitude 2^53−1 or more are returned as bigint.
-  // That includes 2^53−1 itself, to distinguish a value that was really sent from a field's default of 2^63−1, which
-  // Highwater represents as the number 2^53−1.
+  // Reads a field of type `int64Saturating` when the `wide` option is set. Values of magnitude 2^53−1 or more are
+  // returned as bigint. Returning 2^53−1 itself as a bigint distinguishes a value that was really sent from the field
+  // default 2^63−1, which Highwater represents as the number 2^53−1.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);

@@ -9,7 +9,7 @@ import type { CompressionType } from './compression-type.ts';
 export type AppendOrigin = 'client' | 'coordinator' | 'raft';
 
 export type LeaderAppendSettings = {
-  /** Used only in error messages. */
+  /** The partition's name, which is used only in error messages. */
   readonly topicPartition: string;
   readonly origin: AppendOrigin;
   readonly leaderEpoch: number;

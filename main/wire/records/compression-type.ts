@@ -8,7 +8,8 @@ export type CompressionType = 'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd';
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
 /**
- * Throws RecordsError UNSUPPORTED_COMPRESSION_TYPE for ids 5 to 7, which fit in the attribute bits but are undefined.
+ * Returns the compression type for an id. Throws RecordsError UNSUPPORTED_COMPRESSION_TYPE for ids 5 to 7, which fit in
+ * the attribute bits but are undefined.
  */
 export function compressionTypeFromId(id: number): CompressionType {
   const type = types[id];

@@ -68,7 +68,7 @@ export function readControlRecordType(key: Buffer | null): number {
   return key.readInt16BE(2);
 }
 
-/** Throws RecordsError INVALID_RECORD if the key or the value is malformed. */
+/** Decodes a control record. Throws RecordsError INVALID_RECORD if the key or the value is malformed. */
 export function readControlRecord(record: Pick<StoredRecord, 'key' | 'value'>): ControlRecord {
   const id = readControlRecordType(record.key);
   const { value } = record;
@@ -104,7 +104,7 @@ export function readEndTransactionMarker(
     const type = markerTypes.find((each) => ControlRecordType[each] === id);
     if (type !== undefined) return { type, coordinatorEpoch: readEndMarker(record.value) };
     const [name = 'UNKNOWN'] = Object.entries(ControlRecordType).find(([, each]) => each === id) ?? [];
-    // The missing space matches Kafka's message.
+    // The message has no space before the type name, because Kafka's message has none.
     throw invalidRecord(`Invalid control record type for end transaction marker${name}`);
   }
   return null;
@@ -180,7 +180,7 @@ function readEndMarker(value: Buffer | null): number {
 
 type BodyCodec<T> = { decodeFrom(buffer: Buffer, version: number): T; readonly versions: { readonly max: number } };
 
-/** The body's first field is its version, which decides how the rest is read. */
+/** Decodes the value of a control record. The value starts with its version, which determines how the rest is read. */
 function readBody<T>(message: BodyCodec<T>, value: Buffer | null, what: string): T {
   const bytes = value?.length ?? 0;
   if (bytes < 2) throw invalidRecord(`Control record (${what}) has a body of ${bytes} bytes`);

@@ -92,7 +92,7 @@ export class RecordBatch {
   }
 
   get lastOffset(): number {
-    // Legacy formats store the last offset in the base offset field, and their delta is 0.
+    // This also works for legacy formats, which store the last offset in the base offset field and have a delta of 0.
     return int64At(this.buffer, this.position) + this.lastOffsetDelta;
   }
 
@@ -100,7 +100,7 @@ export class RecordBatch {
     return this.lastOffset + 1;
   }
 
-  /** −1 if not set yet, and in legacy formats. */
+  /** The leader epoch of the batch, or −1 if it is not set yet or the batch has a legacy format. */
   get partitionLeaderEpoch(): number {
     return this.isLegacy ? -1 : int32At(this.buffer, this.position + leaderEpochAt);
   }
@@ -120,7 +120,7 @@ export class RecordBatch {
     return this.attributes & attributeBits.compression;
   }
 
-  /** Throws RecordsError for an undefined compression id. */
+  /** The batch's compression type. Throws RecordsError for an undefined compression id. */
   get compression(): CompressionType {
     return compressionTypeFromId(this.compressionId);
   }
@@ -250,8 +250,8 @@ export class RecordBatch {
 
   /**
    * Patches the timestamp type and the max timestamp in place and updates the checksum. Format 2 only. The batch is
-   * left unchanged if it already has this type and this timestamp. A timestamp beyond the safe integers counts as
-   * unchanged, because it may have been rounded.
+   * left unchanged if it already has this type and this timestamp. If `maxTimestamp` is beyond the safe integers, it
+   * may have been rounded, so it is assumed to equal the stored timestamp.
    */
   setMaxTimestamp(type: 'CreateTime' | 'LogAppendTime', maxTimestamp: number): void {
     const isSame = this.maxTimestamp === maxTimestamp || !Number.isSafeInteger(maxTimestamp);

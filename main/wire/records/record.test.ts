@@ -96,7 +96,7 @@ test('reading the headers does not move the cursor', () => {
   expect(count).toBe(5);
 });
 
-test.each(types)('recordsOf skips the records before fromOffset in a %s batch', (compression) => {
+test.each(types)('readBatchRecords skips the records before fromOffset in a %s batch', (compression) => {
   const records = [...readBatchRecords(new RecordBatch(sample(compression)), { fromOffset: 3 })];
   expect(records.map(({ offset, key }) => [offset, String(key)])).toEqual([
     [3, 'key-3'],

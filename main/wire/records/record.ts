@@ -1,4 +1,5 @@
-// Reads the records of a batch. RecordCursor iterates without per-record allocation, and recordsOf yields objects.
+// Reads the records of a batch. RecordCursor iterates without per-record allocation, and readBatchRecords yields
+// objects.
 
 import { decodeHeaderName } from '../../core/header-name.ts';
 import { type Timestamp, parseRecordTimestamp } from '../../core/timestamp.ts';
@@ -8,15 +9,21 @@ import { readVarlongAsBigInt } from './varints.ts';
 import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
 import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
 
-/** `key` is encoded as described in main/core/header-name.ts. It is almost always plain text. */
+/**
+ * A record header. `key` is almost always plain text, and any bytes that are not valid UTF-8 are escaped as described
+ * in main/core/header-name.ts.
+ */
 export type RecordHeader = { readonly key: string; readonly value: Buffer | null };
 
 export type StoredRecord = {
   readonly offset: number;
-  /** Rounded beyond 2^53. Use it for comparisons, and `exactTimestamp` where every digit matters. */
+  /**
+   * The record's timestamp, rounded if it is beyond 2^53. Use it for comparisons, and use `exactTimestamp` where every
+   * digit matters.
+   */
   readonly timestamp: number;
   readonly exactTimestamp: Timestamp;
-  /** −1 if the producer is not idempotent. */
+  /** The record's sequence number, or −1 if the producer is not idempotent. */
   readonly sequence: number;
   /** The key and value are views of the batch, or of its decompressed contents. */
   readonly key: Buffer | null;
@@ -53,7 +60,7 @@ export class RecordCursor {
   attributes = 0;
   /** The size of the record, including its length prefix. */
   sizeInBytes = 0;
-  /** A length of −1 means null. */
+  /** The lengths of the current record's key and value. A length of −1 means null. */
   keyLength = -1;
   valueLength = -1;
   headerCount = 0;
@@ -177,7 +184,8 @@ export class RecordCursor {
     for (let index = 0; index < this.headerCount; index++) {
       const keyLength = this.readVarint();
       const text = this.bytes.toString('utf8', this.at, this.at + keyLength);
-      // The replacement character indicates that the key may not be valid UTF-8.
+      // If the text contains the Unicode replacement character, the header key may not be valid UTF-8, so decode it
+      // again without losing bytes.
       const key = text.includes('\ufffd') ? decodeHeaderName(this.bytes.subarray(this.at, this.at + keyLength)) : text;
       this.at += keyLength;
       const valueLength = this.readVarint();
@@ -330,7 +338,10 @@ export function* readBatchRecords(
   while (cursor.next()) if (cursor.offset >= fromOffset) yield cursor.toRecord();
 }
 
-/** The key and value are read lazily, because they may be malformed. */
+/**
+ * Wraps a legacy message as a record. The key and value are read lazily, so that a malformed one throws only when it is
+ * accessed.
+ */
 function legacyRecord(message: LegacyMessage): StoredRecord {
   return {
     offset: message.offset,

@@ -232,7 +232,8 @@ function checkBatch(batch: RecordBatch, settings: AnalysisSettings, isFollower: 
         unreachable(settings.origin);
     }
   }
-  // The raft leader builds its own batches and enforces its own size limit.
+  // Skip the `max.message.bytes` check for the raft leader, which builds its own batches and enforces its own size
+  // limit.
   if (settings.messageBytesMax !== undefined && settings.origin !== 'raft' && size > settings.messageBytesMax) {
     throw new RecordsError(
       ErrorCode.MESSAGE_TOO_LARGE,

@@ -50,7 +50,8 @@ export function writeVarlong(buffer: Uint8Array, position: number, value: number
   }
   const negative = value < 0;
   const half = negative ? -value - 1 : value;
-  // zigzag = half × 2 + sign: the first byte takes the sign and six bits, the others seven each.
+  // The zigzag value is half × 2 + sign. The first byte holds the sign and the low six bits of `half`, and each later
+  // byte holds seven more bits.
   let at = position;
   let rest = Math.floor(half / 64);
   let bits = ((half % 64) << 1) | (negative ? 1 : 0);

@@ -50,7 +50,7 @@ class AvroSchema implements ParsedSchema {
   }
 }
 
-/** Throws InvalidSchema or JsonProblem. */
+/** Parses an Avro schema. Throws InvalidSchema, or JsonProblem if the text is not JSON. */
 export function parseAvro(text: string, options: ParseOptions): ParsedSchema {
   return new AvroSchema(text, options);
 }

@@ -109,7 +109,7 @@ class Comparison {
     this.#task = task;
   }
 
-  /** `was` is the writer's schema and `is` the reader's. */
+  /** Returns the incompatibilities between the writer's schema (`was`) and the reader's schema (`is`). */
   compare(was: Subschema, is: Subschema, path: SchemaPath): Incompatibilities {
     if (this.#task === 'judges' && this.#compared.size > 0) {
       return this.#fits(was, is) ? [] : [createIncompatibility('DOES_NOT_FIT', path, 'a subschema is incompatible')];

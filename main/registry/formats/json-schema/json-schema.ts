@@ -50,7 +50,7 @@ class JsonSchema implements ParsedSchema {
   }
 }
 
-/** Throws InvalidSchema, or JsonProblem if the text is not JSON. */
+/** Parses a JSON Schema. Throws InvalidSchema, or JsonProblem if the text is not JSON. */
 export function parseJsonSchema(text: string, options: ParseOptions): ParsedSchema {
   return new JsonSchema(text, options);
 }

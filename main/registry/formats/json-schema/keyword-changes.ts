@@ -9,7 +9,7 @@ export type Incompatibilities = readonly Incompatibility[];
 export function findTightenedLimits(old: KeywordLimits, next: KeywordLimits, path: SchemaPath): Incompatibilities {
   return [...next].flatMap(([keyword, is]) => {
     const was = old.get(keyword);
-    // For example, maxLength becomes MAX_LENGTH.
+    // Convert the keyword to the upper-case form used in error types. For example, maxLength becomes MAX_LENGTH.
     const name = keyword.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
     const at = [...path, keyword];
     if (was === undefined) return [createIncompatibility(`${name}_ADDED`, at, `${keyword} ${is} was added`)];
@@ -49,7 +49,10 @@ function multiples(was: string | null, is: string | null, path: SchemaPath): Inc
   return [createIncompatibility(type, path, `numbers were multiples of ${was} and must be multiples of ${is}`)];
 }
 
-/** Scales to integers to avoid rounding errors, so that 0.3 is a multiple of 0.1. */
+/**
+ * Whether `number` is a multiple of `of`. Both are scaled to integers to avoid rounding errors, so that 0.3 is a
+ * multiple of 0.1.
+ */
 function isMultiple(number: string, of: string): boolean {
   const digits = Math.max(...[number, of].map((each) => each.split('.')[1]?.length ?? 0));
   const whole = (text: string) => Math.round(Number(text) * 10 ** digits);

@@ -1,4 +1,4 @@
-// Pairs the alternatives of two schemas. Pure.
+// Matches the `anyOf` or `oneOf` alternatives of an old schema with those of a new schema. Pure.
 
 /**
  * Returns the size of a maximum bipartite matching between the alternatives of two schemas. Most alternatives do not
@@ -39,8 +39,9 @@ function augment<Item>(
   const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
   const reached = new Set<Item>();
   for (const step of steps) {
-    // Test all candidates instead of stopping at the first compatible one. `fits` assumes that an unseen pair is
-    // compatible, so stopping early would rule out only one pair per round of the fixed-point computation.
+    // Test all candidates instead of stopping at the first compatible one. `fits` assumes that a pair it has not seen
+    // is compatible, and the compatibility check disproves such assumptions in later rounds. Stopping early would
+    // submit only one pair per round, which would take many more rounds.
     const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);

@@ -53,7 +53,7 @@ export class JsonSchemaLoader {
   readonly #isNew: boolean;
   /** Subschemas that comparisons skip but that still need validating. */
   readonly #validatedOnly: Subschema[] = [];
-  /** Keyed by the source JSON, so that a recursive schema resolves to the same node. */
+  /** The nodes built so far, keyed by their source JSON, so that a recursive schema resolves to the same node. */
   readonly #nodes = new Map<Json, SchemaNode>();
   readonly #building = new Set<Json>();
 
@@ -67,7 +67,9 @@ export class JsonSchemaLoader {
     return this.#draft === 2020;
   }
 
-  /** Throws InvalidSchema if any part of the schema is invalid. */
+  /**
+   * Converts the whole schema to nodes and returns its root. Throws InvalidSchema if any part of the schema is invalid.
+   */
   load(): Subschema {
     const root = this.#subschema(this.#documents.root);
     const checked = new Set<SchemaNode>();
@@ -298,7 +300,7 @@ function limitsOf(json: JsonObject, keywords: readonly string[]): KeywordLimits 
   for (const keyword of keywords) {
     const value = json.get(keyword);
     if (value instanceof JsonNumber) limits.set(keyword, Number(value.text));
-    // Draft 4 uses a boolean `exclusiveMaximum` together with `maximum`.
+    // Ignore a boolean value, because in draft 4 `exclusiveMaximum` is a boolean that modifies `maximum`.
     else if (value !== undefined && typeof value !== 'boolean')
       throw new InvalidSchema(`"${keyword}" must be a number`);
   }

@@ -53,7 +53,10 @@ function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
   return features.length === 0 ? [] : [['features', Object.fromEntries(features)]];
 }
 
-/** Returns undefined if none of the options is a standard one. */
+/**
+ * Converts .proto options to the options message of a descriptor. Returns undefined if there is no standard option to
+ * write.
+ */
 export function writeDescriptorOptions<Name extends OptionsMessageName>(
   kind: Name,
   options: readonly ProtoOption[],

@@ -16,7 +16,7 @@ import type {
 
 const fieldTypeNames = new Map<number, string>(Object.entries(protoFieldTypes).map(([name, type]) => [type, name]));
 
-/** Returns null if the bytes are not a descriptor. */
+/** Converts a compiled descriptor to a .proto syntax tree. Returns null if the bytes are not a descriptor. */
 export function descriptorToProtoFile(bytes: Uint8Array): ProtoFile | null {
   const file = descriptorOf(bytes);
   if (file === null) return null;
@@ -71,7 +71,10 @@ function messageOf(message: Descriptor<'message'>, isProto3: boolean): MessageDe
   };
 }
 
-/** Ignores the synthetic oneof that wraps a proto3 `optional` field. */
+/**
+ * Returns the index of the field's oneof, or null if it has none. The synthetic oneof that wraps a proto3 `optional`
+ * field does not count.
+ */
 function oneofOf(field: Descriptor<'field'>): number | null {
   return field.isProto3Optional ? null : (field.oneof ?? null);
 }

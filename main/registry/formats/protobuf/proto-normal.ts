@@ -14,7 +14,7 @@ import {
 } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { qualifyName, isMapEntry, type ProtoNameResolver } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-/** Throws InvalidSchema if a type cannot be resolved. */
+/** Returns the normalized form of a .proto file. Throws InvalidSchema if a type cannot be resolved. */
 export function normalizeProto(file: ProtoFile, names: ProtoNameResolver): ProtoFile {
   const scope = names.packageName;
   return {
@@ -108,7 +108,7 @@ function normalNumbers(reserved: readonly NumberRanges[]): readonly NumberRanges
   return single.sort((a, b) => startOf(a) - startOf(b) || (String(a) < String(b) ? -1 : 1));
 }
 
-/** Reserved names sort after numbers. */
+/** Returns the sort key of a `reserved` entry. Reserved names sort after reserved numbers. */
 function startOf(each: NumberRanges[number]): number {
   return typeof each === 'string' ? Infinity : typeof each === 'number' ? each : each[0];
 }

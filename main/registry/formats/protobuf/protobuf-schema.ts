@@ -22,7 +22,7 @@ class ProtobufSchema implements ParsedSchema {
     this.#file = fileOf(text);
     this.#references = references.map(({ schema }) => fileOf(schema));
     this.#names = new ProtoNameResolver(this.#file, this.#references);
-    // Normalizing throws if a type cannot be resolved.
+    // Validate a new schema by normalizing it, which throws if a type cannot be resolved.
     if (isNew) normalizeProto(this.#file, this.#names);
     this.canonical = printProtoFile(this.#file);
   }
@@ -59,7 +59,7 @@ class ProtobufSchema implements ParsedSchema {
   }
 }
 
-/** Throws InvalidSchema. */
+/** Parses .proto text or a Base64 descriptor. Throws InvalidSchema if the schema is invalid. */
 export function parseProtobuf(text: string, options: ParseOptions): ParsedSchema {
   return new ProtobufSchema(text, options);
 }

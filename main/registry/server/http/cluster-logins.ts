@@ -25,8 +25,8 @@ const cachedLoginsMax = 1000;
 const connectTimeoutMs = 2000;
 const requestTimeoutMs = 5000;
 /**
- * The SASL mechanisms to try, in order. PLAIN comes last, because only users from the command line have PLAIN
- * credentials, and they have SCRAM credentials too.
+ * The SASL mechanisms to try, in order. PLAIN is last because it is rarely needed: only users defined on the command
+ * line have PLAIN credentials, and those users also have SCRAM credentials.
  */
 const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 
@@ -38,7 +38,7 @@ export class BrokerBackedAuthenticator {
     this.#options = options;
   }
 
-  /** `header` is the HTTP Authorization header. Throws RegistryError if authentication fails. */
+  /** Verifies the credentials in an HTTP Authorization header. Throws RegistryError if authentication fails. */
   async require(header: string | undefined): Promise<void> {
     const [, encoded = ''] = /^basic\s+(\S+)\s*$/i.exec(header ?? '') ?? [];
     const [, user = '', password = ''] = /^([^:]*):(.*)$/s.exec(Buffer.from(encoded, 'base64').toString('utf8')) ?? [];

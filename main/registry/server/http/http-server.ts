@@ -14,7 +14,7 @@ export type HttpServer = { readonly port: number; close(): Promise<void> };
 
 export type HttpServerOptions = {
   readonly host: string;
-  /** 0 selects a free port. */
+  /** The port to listen on. 0 selects a free port. */
   readonly port: number;
   /** If set, the server uses HTTPS. */
   readonly tls?: ServerOptions | null;

@@ -14,7 +14,7 @@ export type RouteResponse = PrintableJson | RawTextResponse;
 
 export type Route = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
-  /** `{name}` matches one path segment. */
+  /** The path pattern, in which `{name}` matches one path segment. */
   readonly path: string;
   readonly answer: (call: RouteRequest) => RouteResponse | Promise<RouteResponse>;
 };

@@ -44,7 +44,8 @@ export async function dispatchRequest(
 ): Promise<RouteResponse> {
   const { pathname, searchParams } = new URL(url, 'http://localhost');
   const all = pathSegments(pathname).map(decoded);
-  // /contexts/.NAME/subjects means /subjects within that context.
+  // Strip the context prefix from the path. For example, /contexts/.NAME/subjects is /subjects within the context
+  // .NAME.
   const context = all[0] === 'contexts' && all.length > 2 ? (all[1] ?? null) : null;
   const parts = context === null ? all : all.slice(2);
   const matching = routes.flatMap((route) => {

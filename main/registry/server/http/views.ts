@@ -40,7 +40,10 @@ export function toSchemaVersionResponse(version: SchemaVersion, { maxId, ...chan
   };
 }
 
-/** The response to a config update uses the request's field name, `compatibility`. */
+/**
+ * Builds the response to a config update. It names the level `compatibility`, as the request does, instead of
+ * `compatibilityLevel`.
+ */
 export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): PrintableJson {
   const entries = Object.entries(orderConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
   return new Map(

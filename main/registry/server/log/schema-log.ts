@@ -180,8 +180,10 @@ export class SchemaLog {
   }
 
   /**
-   * A new leader starts with an old high watermark, which hides acknowledged records until its followers have fetched.
-   * Replaying only that far would drop schemas and reuse their ids. The leader rejects ListOffsets meanwhile (KIP-207).
+   * Whether the leader's high watermark is up to date. A new leader starts with an old high watermark, which hides
+   * acknowledged records until its followers have fetched. Replaying only up to that offset would drop schemas and
+   * reuse their ids. The check sends ListOffsets, which the leader rejects until its high watermark has caught up
+   * (KIP-207).
    */
   async #isHighWatermarkCurrent(): Promise<boolean> {
     const leader = this.#client.leaderOf(schemasTopic, 0);
@@ -191,7 +193,7 @@ export class SchemaLog {
     return response?.topics[0]?.partitions[0]?.errorCode === ErrorCode.NONE;
   }
 
-  /** Returns null if the fetch failed and should be retried. */
+  /** Fetches records from `fetchOffset`. Returns null if the fetch failed and should be retried. */
   async #fetch(fetchOffset: number) {
     const leader = this.#client.leaderOf(schemasTopic, 0);
     if (leader < 0) return null;

@@ -14,7 +14,10 @@ export type CompatibilityConflict = {
   readonly reasons: readonly Incompatibility[];
 };
 
-/** Returns null if the schema is compatible with every version that the level covers. */
+/**
+ * Checks a new schema against the earlier versions that the compatibility level covers. Returns the conflict, or null
+ * if there is none.
+ */
 export function findCompatibilityConflict(
   next: { readonly parsed: ParsedSchema; readonly metadata: SchemaMetadata | null },
   previous: readonly SchemaVersion[],

@@ -25,14 +25,14 @@ import {
 
 /** A schema as a client sends it. */
 export type SubmittedSchema = {
-  /** If empty, the latest version's schema is reused. */
+  /** The schema text. If it is empty, the latest version's schema is reused. */
   readonly schema: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
   readonly metadata: SchemaMetadata | null;
-  /** Allowed only in IMPORT mode. */
+  /** The id that the client requests, which is allowed only in IMPORT mode. */
   readonly id: number | null;
-  /** 0 if the client did not specify a version. */
+  /** The version that the client requests, or 0 if it did not specify one. */
   readonly version: number;
 };
 
@@ -84,7 +84,10 @@ export class SchemaRegistrationService {
     );
   }
 
-  /** Throws RegistryError if the schema is invalid or incompatible, or the mode forbids registration. */
+  /**
+   * Returns the records that register a schema under a subject, and the response. Throws RegistryError if the schema is
+   * invalid or incompatible, or if the mode forbids registration.
+   */
   register(
     subject: string,
     sent: SubmittedSchema,

@@ -23,14 +23,17 @@ export class Registry {
     return schemaTypes;
   }
 
-  /** Throws if the subject has no version that matches the filter. */
+  /** Returns the subject's versions that match the filter. Throws RegistryError if there are none. */
   versionsOf(subject: string, filter: VersionFilter): readonly SchemaVersion[] {
     const versions = this.state.versions(subject, filter);
     if (versions.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
     return versions;
   }
 
-  /** A `number` of −1 selects the latest version. */
+  /**
+   * Returns one version of a subject, or the latest if `number` is −1. Throws RegistryError if the version does not
+   * exist.
+   */
   versionOf(subject: string, number: number, withDeleted: boolean): SchemaVersion {
     const versions = this.versionsOf(subject, withDeleted ? 'all' : 'live');
     const live = versions.filter(({ deleted }) => !deleted);

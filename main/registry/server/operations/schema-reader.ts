@@ -30,7 +30,10 @@ export class SchemaReader {
     this.#state = state;
   }
 
-  /** Throws RegistryError if the schema is invalid or a reference is missing. */
+  /**
+   * Parses a schema together with its references. Throws RegistryError if the schema is invalid or a reference is
+   * missing.
+   */
   parse(text: SchemaTextWithReferences, isNew: boolean): ParsedSchema {
     const references = new Map<string, ResolvedReference>();
     this.#collect(text.subject, text.references, references);

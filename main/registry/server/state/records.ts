@@ -28,7 +28,7 @@ export type StoredSchema = {
   readonly subject: string;
   readonly version: number;
   readonly id: number;
-  /** Written by some versions of Confluent's registry. */
+  /** The schema's MD5 hash, which some versions of Confluent's registry write. */
   readonly md5?: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
@@ -39,7 +39,10 @@ export type StoredSchema = {
   readonly deleted: boolean;
 };
 
-/** Unset fields are absent. The fields are listed in the order in which they are written. */
+/**
+ * The stored settings of a subject or of the whole registry. Unset fields are absent. The fields are listed in the
+ * order in which they are serialized.
+ */
 export type StoredConfig = {
   readonly alias?: string;
   readonly normalize?: boolean;
@@ -53,7 +56,7 @@ export type StoredConfig = {
   readonly overrideMetadata?: SchemaMetadata;
 };
 
-/** A null `subject` means the global setting. A null `value` is a tombstone. */
+/** A record of the `_schemas` topic. A null `subject` means the global setting, and a null `value` is a tombstone. */
 export type RegistryRecord =
   | { readonly type: 'schema'; readonly subject: string; readonly version: number; readonly value: StoredSchema | null }
   | { readonly type: 'config'; readonly subject: string | null; readonly value: StoredConfig | null }
@@ -140,7 +143,10 @@ export function orderConfigFields(config: StoredConfig): { readonly [key: string
   };
 }
 
-/** Returns null for a malformed record or an unknown type. Such records are skipped, as in Confluent's registry. */
+/**
+ * Parses a record of the `_schemas` topic. Returns null for a malformed record or an unknown type. Such records are
+ * skipped, as in Confluent's registry.
+ */
 export function parseRegistryRecord({ key, value }: SerializedRegistryRecord): RegistryRecord | null {
   try {
     // Karapace writes an empty value instead of a tombstone.

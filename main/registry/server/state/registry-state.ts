@@ -133,7 +133,7 @@ export class RegistryState {
     );
   }
 
-  /** The default context comes first. */
+  /** Returns the names of all contexts, starting with the default context. */
   contexts(): readonly string[] {
     return [defaultContext, ...[...this.#contexts].filter((context) => context !== defaultContext).sort()];
   }

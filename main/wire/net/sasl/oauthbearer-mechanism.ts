@@ -21,7 +21,7 @@ export class TokenRefused extends Error {
 }
 
 export type OauthbearerOptions = {
-  /** Throws TokenRefused. */
+  /** Validates a token and returns its principal and expiry. Throws TokenRefused if the token is invalid. */
   readonly validate: (token: string) => BearerToken;
   readonly sessionMsMax: number;
   readonly log: (text: string) => void;

@@ -21,7 +21,7 @@ export type SaslStep = {
 };
 
 export type SaslExchange = {
-  /** Throws SaslError. */
+  /** Processes the client's next token. Throws SaslError if authentication fails. */
   evaluate(token: Buffer): SaslStep;
 };
 

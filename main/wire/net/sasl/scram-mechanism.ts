@@ -16,9 +16,12 @@ import {
 
 export type ScramMechanismOptions = {
   readonly mechanism: ScramMechanism;
-  /** Returns null if the user does not exist. */
+  /** Returns a user's stored credential, or null if the user does not exist. */
   readonly credentialOf: (user: string) => ScramCredential | null;
-  /** Returns null if the delegation token does not exist or tokens are not available on this node. */
+  /**
+   * Looks up a delegation token by id. Returns null if the token does not exist or tokens are not available on this
+   * node.
+   */
   readonly tokenOf: (tokenId: string) => DelegationTokenLogin | null;
   /** Returns a new nonce of printable characters without commas. */
   readonly nonce: () => string;

@@ -32,11 +32,11 @@ const javaNames: readonly (readonly [string, string])[] = [
   ],
 ];
 
-it.each(javaNames)('certificateSubject formats %s as Java does', (name, certificate) => {
+it.each(javaNames)('readCertificateSubject formats %s as Java does', (name, certificate) => {
   expect(readCertificateSubject(Buffer.from(certificate, 'base64'))).toBe(name);
 });
 
-it('certificateSubject throws DerError for a certificate truncated at any length', () => {
+it('readCertificateSubject throws DerError for a certificate truncated at any length', () => {
   const whole = Buffer.from(javaNames[0]?.[1] ?? '', 'base64');
   for (let length = 0; length < whole.length; length++) {
     expect(() => readCertificateSubject(whole.subarray(0, length))).toThrow(DerError);

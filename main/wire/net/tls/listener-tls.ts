@@ -6,11 +6,17 @@ import { readCertificateSubject } from './distinguished-name.ts';
 
 export type ListenerTls = {
   readonly context: TlsContext;
-  /** Throws if the certificate cannot be parsed or no mapping rule matches. The connection is then closed. */
+  /**
+   * Returns the principal for a client's certificate. Throws if the certificate cannot be parsed or no mapping rule
+   * matches, in which case the connection is closed.
+   */
   principalOf(peer: TlsPeer | null): string;
 };
 
-/** `nameOf` maps a distinguished name to a user name, using the mapping rules. */
+/**
+ * Returns a function that derives a client's principal from its certificate. `nameOf` applies the mapping rules, which
+ * convert a distinguished name to a user name.
+ */
 export function createCertificatePrincipalMapper(
   nameOf: (distinguishedName: string) => string,
 ): ListenerTls['principalOf'] {

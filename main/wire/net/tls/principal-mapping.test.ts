@@ -10,7 +10,8 @@ describe('compilePrincipalMappingRules', () => {
     ['RULE:^CN=(.*?),OU=(.*?),O=.*$/$1@$2/L, RULE:^CN=(.*)$/$1/U,DEFAULT', 'CN=Ab,OU=Cd,O=e', 'ab@cd'],
     ['RULE:^CN=(.*?),OU=(.*?),O=.*$/$1@$2/L, RULE:^CN=(.*)$/$1/U,DEFAULT', 'CN=Ab', 'AB'],
     ['RULE:^CN=(.*?),OU=(.*?),O=.*$/$1@$2/L, RULE:^CN=(.*)$/$1/U,DEFAULT', 'OU=Ab', 'OU=Ab'],
-    // A reference to a missing group loses digits until it names an existing group, and otherwise stays literal.
+    // If `$12` names no existing group, trailing digits are dropped until it does (`$1` followed by "2"). A reference
+    // that names no group at all, such as `$2`, stays literal.
     ['RULE:^CN=(.*)$/$1-$2-$12/', 'CN=x', 'x-$2-x2'],
     ['RULE:CN=(.),O=a\\/b/$1\\$1/', 'CN=x,O=a/b', 'x$1'],
     ['RULE:^CN=(.*?),.*$/a,b $1/ , DEFAULT', 'CN=x,O=y', 'a,b x'],

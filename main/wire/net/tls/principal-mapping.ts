@@ -78,8 +78,8 @@ function expressions(given: string, rule: string): { whole: RegExp; anywhere: Re
 const ignoresCase = /^\(\?i\)/;
 
 /**
- * Java allows escaping any punctuation, as in `CN\=(.*)\,`. JavaScript's Unicode mode allows it only for syntax
- * characters.
+ * Removes the backslashes that JavaScript would reject from a Java pattern. Java allows escaping any punctuation, as in
+ * `CN\=(.*)\,`, whereas JavaScript's Unicode mode allows it only for syntax characters.
  */
 function withoutNeedlessEscapes(pattern: string): string {
   return pattern.replaceAll(/\\([^A-Za-z\d])/gsu, (escaped, sign: string) =>

@@ -32,8 +32,9 @@ export async function prepareCompression(type: CompressionType = 'zstd'): Promis
 }
 
 /**
- * Throws RecordsError with INVALID_RECORD for a corrupt stream, or MESSAGE_TOO_LARGE if the output exceeds the limit.
- * Kafka differs: it returns UNKNOWN_SERVER_ERROR for a corrupt stream and has no output limit.
+ * Decompresses a batch's records. Throws RecordsError with INVALID_RECORD for a corrupt stream, or MESSAGE_TOO_LARGE if
+ * the output exceeds the limit. Kafka differs: it returns UNKNOWN_SERVER_ERROR for a corrupt stream and has no output
+ * limit.
  */
 export function decompress(type: CompressionType, source: Buffer, options: DecompressOptions = {}): Buffer {
   const outputBytesMax = options.outputBytesMax ?? decompressedBytesMax;
@@ -65,7 +66,10 @@ export function decompress(type: CompressionType, source: Buffer, options: Decom
   }
 }
 
-/** `level` corresponds to Kafka's `compression.<type>.level`. Only gzip and zstd use it here. */
+/**
+ * Compresses a batch's records. `level` corresponds to Kafka's `compression.<type>.level`, and affects only gzip and
+ * zstd.
+ */
 export function compress(type: CompressionType, source: Buffer, level?: number): Buffer {
   switch (type) {
     case 'none':

@@ -25,7 +25,7 @@ export function createPortableLz4BlockCodec(): Lz4Blocks {
       try {
         return toBuffer(wasm.decompress(sized));
       } catch (error) {
-        // The WebAssembly module throws plain strings.
+        // Wrap the thrown value in an Error, because the WebAssembly module throws plain strings.
         throw error instanceof Error ? error : new Error(String(error), { cause: error });
       }
     },

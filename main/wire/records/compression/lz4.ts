@@ -70,7 +70,10 @@ function readHeader(source: Buffer, ignoreChecksum: boolean): FrameHeader {
   };
 }
 
-/** The library expects a size prefix and treats it as an upper bound. */
+/**
+ * Decompresses one LZ4 block. The library expects the block to be prefixed with its uncompressed size, and accepts an
+ * upper bound for that size.
+ */
 function decompressBlock(block: Buffer, blockBytesMax: number): Buffer {
   // LZ4 expands at most 255-fold. This bound avoids a large allocation for a small block.
   const bound = Math.min(blockBytesMax, block.length * 255);

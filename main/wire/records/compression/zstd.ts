@@ -23,7 +23,10 @@ export function isZstdReady(): boolean {
   return loaded.codec !== null;
 }
 
-/** Concurrent callers share one load. A second load would replace the WebAssembly memory that the first is using. */
+/**
+ * Loads the WebAssembly zstd codec if it is needed. Concurrent callers share one load, because a second load would
+ * replace the WebAssembly memory that the first instance is using.
+ */
 export async function prepareZstd(): Promise<void> {
   if (loaded.codec !== null) return;
   loaded.promise ??= loadWasm();
@@ -135,7 +138,7 @@ function toBuffer(bytes: Uint8Array): Buffer {
 }
 
 function nativeCodec(): ZstdCodec | null {
-  // The Node 20 type definitions do not include these functions.
+  // Cast the module, because Node 20's type definitions do not include the zstd functions.
   const { zstdDecompressSync, zstdCompressSync, constants } = zlib as unknown as {
     zstdDecompressSync?: (source: Buffer, options: { maxOutputLength: number }) => Buffer;
     zstdCompressSync?: (source: Buffer, options: { params: Record<number, number> }) => Buffer;

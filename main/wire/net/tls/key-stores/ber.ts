@@ -21,7 +21,7 @@ export function readOctetString({ tag, content }: Pick<DerElement, 'tag' | 'cont
   return (tag & constructed) === 0 ? content : Buffer.concat(parseDerElements(content).map(readOctetString));
 }
 
-/** If `end` is null, reads until the end-of-contents marker. */
+/** Reads consecutive BER elements from `start` to `end`. If `end` is null, reads until the end-of-contents marker. */
 function elements(ber: Buffer, start: number, end: number | null, depth: number): Read {
   if (depth > depthMax) throw new DerError('elements are nested too deeply');
   const found: Buffer[] = [];

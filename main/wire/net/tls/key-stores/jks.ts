@@ -13,14 +13,16 @@ const trustedTag = 2;
 /** From this format version on, each certificate is preceded by its type. */
 const typedFrom = 2;
 const digestBytes = 20;
-/** Java hashes this string between the password and the entries. */
+/** The constant string that Java includes in a JKS store's integrity digest, between the password and the entries. */
 const digestSalt = 'Mighty Aphrodite';
 
 export function isJks(store: Buffer): boolean {
   return store.length >= 4 && store.readUInt32BE(0) === magic;
 }
 
-/** Throws KeyStoreError, DerError or ProtocolError. */
+/**
+ * Reads a JKS store. Throws KeyStoreError, DerError or ProtocolError if the store is invalid or the password is wrong.
+ */
 export function openJks(store: Buffer, password: string | null): KeyStore {
   const entriesEnd = store.length - digestBytes;
   if (password !== null) {

@@ -6,7 +6,7 @@ import { parseDerElements, decodeObjectIdentifier, type DerElement } from '../de
 import { decryptRc2 } from './rc2.ts';
 import { KeyStoreError } from './stored.ts';
 
-/** `blockBytes` is the hash function's input block size. */
+/** A hash function. `bytes` is its output size and `blockBytes` its input block size. */
 type Digest = { readonly name: string; readonly bytes: number; readonly blockBytes: number };
 
 const sha1: Digest = { name: 'sha1', bytes: 20, blockBytes: 64 };
@@ -46,7 +46,9 @@ const olderSchemes: Readonly<Record<string, Cipher>> = {
 };
 const olderBlockBytes = 8;
 
-/** Throws KeyStoreError if the password is wrong or the algorithm is not supported. */
+/**
+ * Decrypts password-encrypted content. Throws KeyStoreError if the password is wrong or the algorithm is not supported.
+ */
 export function decryptWithPassword(
   algorithm: DerElement | undefined,
   encrypted: Buffer | undefined,

@@ -28,7 +28,7 @@ type Bag = {
 
 type Certificate = { readonly der: Buffer; readonly attributes: Bag['attributes'] };
 
-/** Throws KeyStoreError or DerError. */
+/** Reads a PKCS #12 store. Throws KeyStoreError or DerError if the store is invalid or the password is wrong. */
 export function openPkcs12(store: Buffer, password: string | null): KeyStore {
   const [whole] = parseDerElements(berToDer(store));
   const [, content, mac] = parseDerElements(whole?.content);
@@ -101,7 +101,7 @@ function chainOf({ attributes }: Bag, certificates: readonly Certificate[]): Buf
   return chain.map(({ raw }) => raw);
 }
 
-/** `value` is an EncryptedPrivateKeyInfo. */
+/** Decrypts a private key. `value` is its EncryptedPrivateKeyInfo structure. */
 function decryptedKey(value: DerElement, password: string): Buffer {
   const [algorithm, encrypted] = parseDerElements(value.content);
   return decryptWithPassword(algorithm, encrypted?.content, password);

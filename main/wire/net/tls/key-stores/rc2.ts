@@ -20,7 +20,10 @@ const piTable = Buffer.from(
   'hex',
 );
 
-/** Throws RangeError if the result has invalid padding, which indicates a wrong key. */
+/**
+ * Decrypts RC2-CBC data and removes its padding. Throws RangeError if the padding is invalid, which indicates a wrong
+ * key.
+ */
 export function decryptRc2(key: Buffer, iv: Buffer, encrypted: Buffer): Buffer {
   const words = expanded(key);
   const plain = Buffer.alloc(encrypted.length);
