@@ -30,8 +30,8 @@ export class BrokerReplicaCounts {
   }
 
   /**
-   * Orders brokers by ascending replica count. When a preferred leader is being chosen (`replicaIndex` is 0), their numbers of
-   * preferred leaderships are compared first.
+   * Orders brokers by ascending replica count. When a preferred leader is being chosen (`replicaIndex` is 0), their
+   * numbers of preferred leaderships are compared first.
    */
   compare(a: number, b: number, replicaIndex: number): number {
     const firsts = replicaIndex === 0 ? this.firsts(a) - this.firsts(b) : 0;
@@ -93,8 +93,8 @@ export function planBrokerRemoval(
 }
 
 /**
- * If the preferred leader is being replaced (`replicaIndex` is 0), reorders the replicas so that the broker with the fewest
- * preferred leaderships comes first. Reordering copies no data.
+ * If the preferred leader is being replaced (`replicaIndex` is 0), reorders the replicas so that the broker with the
+ * fewest preferred leaderships comes first. Reordering copies no data.
  */
 export function balancePreferredLeader(
   replicas: readonly number[],

@@ -154,8 +154,8 @@ export class RemoteRegistry {
       const isMissing = error instanceof RemoteRegistryError && [404, 405, 501].includes(error.errorCode);
       if (!isMissing && !isDenied(error)) throw error;
     }
-    // Without access to `/schemas`, list only the subject names. Details cost one request per subject, so the page loads them
-    // only for visible rows.
+    // Without access to `/schemas`, list only the subject names. Details cost one request per subject, so the page
+    // loads them only for visible rows.
     const names = arrayOrEmpty(await this.#client.request('GET', '/subjects'));
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
   }

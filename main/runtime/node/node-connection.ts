@@ -9,8 +9,8 @@ import { NetworkError } from '../runtime.ts';
 export const writeBufferBytesMax = 64 * 1024;
 
 /**
- * TCP keep-alive probes start after this idle time. They detect a peer that has vanished, and keep NAT gateways and load
- * balancers from silently dropping the connection, which Azure's do after four minutes.
+ * TCP keep-alive probes start after this idle time. They detect a peer that has vanished, and keep NAT gateways and
+ * load balancers from silently dropping the connection, which Azure's do after four minutes.
  */
 const keepAliveIdleMs = 30_000;
 
