@@ -13,7 +13,7 @@ const refusalOf = (properties: Readonly<Record<string, string>>): string => {
   }
 };
 
-describe('readSettings', () => {
+describe('parseBrokerSettings', () => {
   it('rejects disabling the classic group protocol', () => {
     const name = 'group.coordinator.rebalance.protocols';
     expect(refusalOf({ [name]: 'consumer' })).toBe("Disabling the 'classic' protocol is not supported.");

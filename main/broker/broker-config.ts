@@ -77,9 +77,9 @@ export function readRaftConfig(settings: BrokerSettings): RaftConfig {
   const number = (name: string) => settings.number(name);
   return {
     electionTimeoutMs: number('controller.quorum.election.timeout.ms'),
-    // Kafka waits one to two election timeouts even before its first election. Highwater uses a quarter of the timeout
-    // here, so that a new cluster starts sooner. That is still long enough to keep the nodes from becoming candidates
-    // simultaneously.
+    // Kafka waits one to two election timeouts even before a node's first election. Highwater waits only a quarter of
+    // the election timeout, so that a new cluster starts sooner. That is still long enough to keep the nodes from
+    // becoming candidates simultaneously.
     firstElectionTimeoutMs: Math.ceil(number('controller.quorum.election.timeout.ms') / 4),
     fetchTimeoutMs: number('controller.quorum.fetch.timeout.ms'),
     electionBackoffMaxMs: number('controller.quorum.election.backoff.max.ms'),

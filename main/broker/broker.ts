@@ -132,8 +132,8 @@ class BrokerNode implements RunningBroker {
     this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
-    // Log recovery adds journal events before the TelemetryReporter is created, so the journal reaches it through this
-    // holder, which is filled in later.
+    // Log recovery adds journal events before the TelemetryReporter exists. The journal therefore finds the reporter
+    // through this holder object, whose field is set later.
     const reporting: { telemetry: TelemetryReporter | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
@@ -209,8 +209,9 @@ class BrokerNode implements RunningBroker {
     });
     this.#telemetry = this.#createTelemetry();
     reporting.telemetry = this.#telemetry;
-    // Appends add no journal event, so an idle broker would report the first new offsets up to two seconds late. With
-    // an interval of 0, as in the simulation, this would send a report for every append.
+    // Send a telemetry report soon after any replica changes. Appends add no journal event, so an idle broker would
+    // otherwise report its first new offsets up to two seconds late. Skip this if the telemetry interval is 0, as in
+    // the simulation, where it would send a report for every append.
     if (config.telemetryIntervalMs > 0) this.#services.watchReplicaReports(() => this.#telemetry.reportSoon());
   }
 

@@ -1,11 +1,14 @@
 // The messages between a broker process and its supervisor: commands to the broker and reports from it. Apart from the
 // Kafka protocol, nothing else crosses the process boundary. All types are plain, JSON-safe data. This is the only file
-// of the broker that outside code may import.
+// of the broker that the supervisor and the built-in clients may import.
 
 import type { JournalEvent } from '../core/journal.ts';
 import type { BrokerFaults, PeerBrokerPorts } from '../runtime/faulty/broker-faults.ts';
 
-/** The startup configuration of a broker process. Its only command-line argument names a JSON file that holds it. */
+/**
+ * The startup configuration of a broker process. The configuration is stored in a JSON file, whose path is the only
+ * command-line argument of the process.
+ */
 export type BrokerProcessConfig = {
   /** Kafka properties as in server.properties, such as node.id, listeners, controller.quorum.voters and log.dirs. */
   readonly properties: Readonly<Record<string, string>>;
@@ -14,7 +17,10 @@ export type BrokerProcessConfig = {
   readonly logFile: string | null;
   /** Path of the lock file that identifies the process using the log directory (`DIR/highwater/node-I.lock`). */
   readonly lockFile?: string;
-  /** Interval between telemetry reports while state is changing. No reports are sent while nothing changes. */
+  /**
+   * The minimum interval between telemetry reports while the broker's state is changing. An idle broker reports every
+   * two seconds.
+   */
   readonly telemetryIntervalMs: number;
   /** Loopback port for `/metrics`, or 0 to pick a free port. If absent, metrics are not served. */
   readonly metricsPort?: number;
@@ -36,9 +42,14 @@ export type BrokerProcessConfig = {
 export type BrokerCommand =
   /** Controlled shutdown: move leadership away, flush, write the clean-shutdown file and exit with code 0. */
   | { readonly type: 'shutdown' }
-  /** The whole cluster is being stopped and its data deleted. Exit immediately with code 0. */
+  /**
+   * Tells the broker to exit immediately with code 0, because the whole cluster is being stopped and its data deleted.
+   */
   | { readonly type: 'end' }
-  /** A majority of the voters has stopped permanently, so a shutdown should not wait for a controller. */
+  /**
+   * Tells the broker that a majority of the voters has stopped permanently, so its shutdown should not wait for a
+   * controller.
+   */
   | { readonly type: 'no-quorum' }
   /** Replaces the broker's set of active faults. The broker confirms with `faultsApplied` and the same `number`. */
   | { readonly type: 'faults'; readonly number: number; readonly faults: BrokerFaults }
@@ -87,8 +98,8 @@ export type QuorumReport = {
   readonly logEndOffset: number;
   readonly highWatermark: number | null;
   /**
-   * Monotonic time at which this node will start an election (or, if it is the leader, resign) unless it hears from
-   * another voter first. Null if no such timer is running.
+   * Monotonic time at which this node's Raft timeout expires unless it hears from another voter first. A leader then
+   * resigns, and any other voter starts an election. Null if no such timer is running.
    */
   readonly deadlineMs: number | null;
 };
@@ -163,7 +174,7 @@ export type ConnectionReport = {
   readonly address: string;
   readonly principal: string;
   readonly listener: string;
-  /** Whether the peer is another broker. */
+  /** Whether the other end of the connection is another broker. */
   readonly isBroker: boolean;
   readonly isOpen: boolean;
   readonly requests: number;
@@ -194,8 +205,11 @@ export type CapturedBytes = {
  */
 export type RequestOutcome = {
   /**
-   * `none`: the client expects no response. `lost`: the connection closed before the response was sent. `refused`: the
-   * broker closed the connection because the request was malformed or had an unsupported version.
+   * How the request ended:
+   * - `answered`: the broker sent a response.
+   * - `none`: the client expects no response.
+   * - `lost`: the connection closed before the response was sent.
+   * - `refused`: the broker closed the connection because the request was malformed or had an unsupported version.
    */
   readonly kind: 'answered' | 'none' | 'lost' | 'refused';
   readonly handledMs: number;
@@ -212,8 +226,8 @@ export type RequestOutcome = {
 
 export type RequestReport = {
   /**
-   * Sequence number within the broker process. A slow request is reported twice under the same number: while it is in
-   * progress, and again with its outcome.
+   * The request's sequence number within the broker process. A slow request is reported twice under the same number:
+   * once while it is in progress, and again with its outcome.
    */
   readonly number: number;
   readonly connection: string;
@@ -236,13 +250,19 @@ export type RequestReport = {
 export type BrokerReport =
   | {
       readonly type: 'listening';
-      /** Null if no metrics port was requested or the port was in use. The broker starts either way. */
+      /**
+       * The port that serves `/metrics`. Null if no metrics port was requested or the port was in use, neither of which
+       * prevents the broker from starting.
+       */
       readonly metricsPort: number | null;
     }
   | { readonly type: 'phase'; readonly phase: BrokerPhase; readonly brokerEpoch: number | null }
   /** A fatal error, after which the process exits. `advice` suggests a fix to the user. */
   | { readonly type: 'failed'; readonly message: string; readonly advice: string }
-  /** A stopping broker is still closing its logs, and has completed more syncs since its last report. */
+  /**
+   * Sent during a shutdown to show progress: the broker is still closing its logs, and has completed more disk syncs
+   * since its last report.
+   */
   | { readonly type: 'closing-logs' }
   | { readonly type: 'faultsApplied'; readonly number: number }
   /** An injected `hold` fault has intercepted a matching request or response and is holding it back. */
@@ -253,10 +273,13 @@ export type BrokerReport =
       readonly clientId: string | null;
       readonly apiVersion: number;
       readonly bytes: number;
-      /** Null if the message may contain secrets. */
+      /** The captured bytes of the held message, or null if the message may contain secrets. */
       readonly frame: CapturedBytes | null;
     }
-  /** The connection that carried a held-back message was closed by the message's sender or its intended receiver. */
+  /**
+   * Sent when the connection that carried a held message is closed, by either the message's sender or its intended
+   * receiver.
+   */
   | { readonly type: 'message-given-up'; readonly faultId: string }
   /** The total number of requests that an `error` fault has failed. */
   | { readonly type: 'requests-failed'; readonly faultId: string; readonly failedRequests: number }
@@ -266,7 +289,9 @@ export type BrokerReport =
       readonly connections: readonly ConnectionReport[];
       readonly requests: readonly RequestReport[];
     }
-  /** The last report before a simulated power loss, with the amount of unsynced data that was discarded. */
+  /**
+   * The broker's final report when a power loss is simulated. It gives the amount of unsynced data that was discarded.
+   */
   | { readonly type: 'powerLost'; readonly lostFiles: number; readonly lostBytes: number }
   | {
       readonly type: 'telemetry';

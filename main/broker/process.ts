@@ -104,7 +104,8 @@ let isShuttingDown = false;
 async function shutdown(): Promise<void> {
   if (isShuttingDown) return;
   isShuttingDown = true;
-  // On a slow disk, closing the logs can take minutes. The supervisor waits as long as it hears of progress.
+  // Report disk sync progress to the supervisor during the shutdown. On a slow disk, closing the logs can take minutes,
+  // and the supervisor keeps waiting only while these reports arrive.
   await running?.shutdown(() => observeSyncProgress(1000, () => channel.send({ type: 'closing-logs' })));
   process.exit(0);
 }

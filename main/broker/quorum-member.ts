@@ -1,5 +1,6 @@
-// This node's part in the metadata quorum: its replica of the metadata log, its controller (active or standby), and the
-// channel to the active controller. It starts before the broker serves clients, and stops after.
+// This node's membership in the metadata quorum: its replica of the metadata log, its controller (active or standby),
+// and the channel to the active controller. These parts start before the broker serves clients, and stop after the
+// broker has stopped serving them.
 
 import type { BrokerId } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
@@ -112,9 +113,9 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // Wait three request timeouts for a controller that has lost leadership. On a busy machine, it can be slow to
-      // follow the new leader and learn whether a pending request was applied. Waiting is better than telling the
-      // client that the outcome is unknown.
+      // If the controller loses leadership while a request is pending, keep waiting for its response for three request
+      // timeouts. The former controller learns whether the request was applied only once it follows the new leader,
+      // which can be slow on a busy machine. Without the wait, the client would be told that the outcome is unknown.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }

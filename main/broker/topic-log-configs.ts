@@ -1,5 +1,5 @@
-// Caches each topic's log config until any config changes. Resolving a config walks every layer, and startup needs one
-// for every partition.
+// Caches each topic's LogConfig until any config changes. Building a LogConfig is slow, because it consults the
+// topic's, the broker's and the default settings, and startup needs one for every partition.
 
 import type { LogConfig } from './log/log-config.ts';
 import { topicLogConfig, type BrokerSettings } from './metadata/configs/broker-settings.ts';

@@ -76,9 +76,10 @@ export class TransactionVerification {
   }
 
   /**
-   * Verifies a producer's transaction for each target partition, and returns the results in order. The result is
-   * synchronous if no target needs the coordinator, typically because the transaction is already open in every log.
-   * With `waits`, it retries briefly while the previous transaction is completing.
+   * Verifies a producer's transaction for each target partition, and returns the results in the order of the targets.
+   * Returns a promise only if the coordinator must be queried, which is unnecessary if the transaction is already open
+   * in every log. If `waits` is true, the query is retried briefly while the producer's previous transaction is
+   * completing.
    */
   verify(
     producer: TransactionalProducer,
@@ -242,8 +243,8 @@ function start(
 }
 
 /**
- * A request may contain each transactional id only once, so further verifications for the same id wait for the next
- * request.
+ * Selects the first pending verification of each transactional id. An AddPartitionsToTxn request may contain each id
+ * only once, so the other verifications wait for the next request.
  */
 function firstOfEachId(pending: readonly PendingVerification[]): {
   readonly now: PendingVerification[];

@@ -20,7 +20,10 @@ export type AccessControlOptions = {
   readonly settings: BrokerSettings;
   readonly image: () => MetadataImage;
   readonly whenReady: Promise<void>;
-  /** Logs denied operations at INFO (DESCRIBE at DEBUG) and allowed operations at TRACE. */
+  /**
+   * The authorizer's logger. Denied operations are logged at INFO (denied DESCRIBE operations at DEBUG), and allowed
+   * operations at TRACE.
+   */
   readonly log?: Logger;
 };
 
@@ -102,7 +105,7 @@ export class AccessControl {
 
   // ── cluster metadata and settings that the authorization guards look up ──
 
-  /** Returns null if no topic has this id. */
+  /** Returns the name of the topic with this id, or null if there is no such topic. */
   topicName(topicId: string): string | null {
     return this.#options.image().topics.byId.get(topicId)?.name ?? null;
   }
@@ -142,8 +145,8 @@ function nameOf(names: Readonly<Record<string, number>>, number: number): string
 }
 
 /**
- * Returns null if no authorizer is configured, in which case everything is allowed. Throws UnknownAuthorizerError for
- * an unsupported authorizer class.
+ * Creates the broker's `AccessControl`. Returns null if no authorizer is configured, in which case everything is
+ * allowed. Throws UnknownAuthorizerError for an unsupported authorizer class.
  */
 export function createAccessControl(options: AccessControlOptions): AccessControl | null {
   const className = options.settings.text('authorizer.class.name') ?? '';

@@ -74,15 +74,15 @@ export function encodeAuthorizedOperations(operations: readonly AclOperation[] =
 
 export const PermissionType = { UNKNOWN: 0, ANY: 1, DENY: 2, ALLOW: 3 } as const;
 
-/** Matches any host or any resource name. */
+/** The wildcard that matches any resource name in an ACL. It is also used to match any host. */
 export const wildcardResourceName = '*';
 export const wildcardPrincipal = 'User:*';
 /** The fixed name of the CLUSTER resource. */
 export const clusterResourceName = 'kafka-cluster';
 
 /**
- * An ACL binding: allows or denies a principal, connecting from a host, an operation on the resources that match a
- * pattern.
+ * An ACL binding. It allows or denies one operation on the resources that match a pattern, for a principal that
+ * connects from a given host.
  */
 export type Acl = Omit<AccessControlEntryRecord, 'id'>;
 

@@ -44,7 +44,7 @@ describe('Authorizer with a single ACL', () => {
     // Cases that restrict the client's host.
     [`${readFoo} from 10.0.0.1`, ['User:alice@10.0.0.1', 'READ', 'foo'], true],
     [`${readFoo} from 10.0.0.1`, ['User:alice@10.0.0.2', 'READ', 'foo'], false],
-    // ALL, and operations that imply other operations.
+    // Cases with the operation ALL, and with operations that imply other operations.
     ['ALLOW User:alice ALL on TOPIC foo', ['User:alice', 'ALTER_CONFIGS', 'foo'], true],
     [readFoo, ['User:alice', 'WRITE', 'foo'], false],
     ...(['READ', 'WRITE', 'DELETE', 'ALTER', 'DESCRIBE'] as const).map(
@@ -120,7 +120,8 @@ describe('Authorizer.allowsWithAny (KIP-679)', () => {
     [['ALLOW User:alice WRITE on TOPIC foo', 'DENY User:alice WRITE on TOPIC fo*'], false],
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC fo*'], false],
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foobar*'], true],
-    // Denying the exact name `foo` leaves the other topics that start with `foo` writable.
+    // A DENY for the exact topic name `foo` does not cover the other topics that start with `foo`, so those stay
+    // writable.
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foo'], true],
     [['ALLOW User:alice WRITE on TOPIC *', 'DENY User:alice WRITE on TOPIC fo*'], true],
   ] as const)('given the ACLs %j, writing to at least one topic is allowed: %s', (entries, response) => {

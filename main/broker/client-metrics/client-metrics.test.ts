@@ -178,8 +178,8 @@ describe('client telemetry', () => {
       (await next(push(cluster, { ...subscription, clientInstanceId: zeroUuid }, metricsData(1, 1)))).errorCode,
     );
     codes.push((await next(push(cluster, subscription, Buffer.alloc(501)))).errorCode);
-    // This payload of zeros is below the size limit only while it is compressed. Like Kafka, the broker checks the size
-    // again after decompression.
+    // This payload of zeros is within the size limit when compressed, but exceeds the limit when decompressed. Like
+    // Kafka, the broker checks the size again after decompression.
     codes.push((await next(push(cluster, subscription, Buffer.alloc(5010), { compression: 'gzip' }))).errorCode);
     codes.push((await next(push(cluster, subscription, Buffer.from('no such message')))).errorCode);
     const unknown = { ...subscription, terminating: false, compressionType: 9, metrics: Buffer.alloc(1) };

@@ -49,8 +49,8 @@ type Instance = {
   readonly connectionId: string;
   readonly subscriptionId: number;
   /**
-   * The value of the subscription change counter when this client instance was matched against the subscriptions. The
-   * instance is recreated once the counter has changed.
+   * The value that `#version` had when this client instance was matched against the subscriptions. `#version` increases
+   * whenever the subscriptions change, and an instance with an older value is recreated.
    */
   readonly subscriptionsVersion: number;
   readonly metrics: readonly string[];
@@ -76,7 +76,7 @@ export type ClientMetricsOptions = {
 
 export class ClientMetrics {
   readonly #options: ClientMetricsOptions;
-  /** Keyed by client instance id, least recently active first. */
+  /** The known client instances, keyed by client instance id, least recently active first. */
   readonly #instances = new Map<string, Instance>();
   readonly #instanceOfConnection = new Map<string, string>();
   readonly #pushed = new PushedMetrics();

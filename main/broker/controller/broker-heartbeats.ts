@@ -10,8 +10,8 @@ export type BrokerHeartbeatState = {
   /** The metadata offset that the broker last reported. */
   metadataOffset: number;
   /**
-   * The metadata offset that all active brokers must reach before this broker may stop. Null unless the broker is in
-   * controlled shutdown.
+   * During a controlled shutdown, the metadata offset that all active brokers must have read before this broker may
+   * stop. Null if the broker is not in controlled shutdown.
    */
   controlledShutdownOffset: number | null;
 };

@@ -65,7 +65,7 @@ export type ControllerApi<Request = unknown, Response = unknown> = {
     apiVersion: number,
     client: ControllerClient,
   ): Promise<Response>;
-  /** Builds the response for a request that failed as a whole. */
+  /** Builds the error response for a request that failed as a whole. */
   failed(request: Request, error: RequestItemError, apiVersion: number): Writable<Response>;
 };
 
@@ -126,7 +126,7 @@ const forTopics: readonly ControllerApi[] = [
     results: request.topics.map(({ name }) => ({ name, ...error })),
   })),
   decisionApi(electLeadersApi, true, electLeaders, (request, error, apiVersion) => ({
-    // Version 0 has no top-level error code.
+    // Version 0 of this API's response has no top-level error code.
     ...(apiVersion >= 1 ? { errorCode: error.errorCode } : {}),
     replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
       topic,

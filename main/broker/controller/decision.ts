@@ -12,7 +12,10 @@ import type { BrokerHeartbeats } from './broker-heartbeats.ts';
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly code: number;
-  /** Null to send the error code alone, in which case clients use their default message for it. */
+  /**
+   * The error message for the response. If it is null, only the error code is sent, and clients use their default
+   * message for that code.
+   */
   readonly errorMessage: string | null;
   constructor(code: number, message: string | null) {
     super(message ?? errorName(code));
@@ -37,7 +40,7 @@ export type ControllerView = {
   readonly clusterId: string;
   readonly random: Random;
   readonly heartbeats: BrokerHeartbeats;
-  /** Monotonic time. */
+  /** The current monotonic time in milliseconds. */
   readonly nowMs: number;
   readonly wallMs: number;
   /** The offset that the next record will have in the metadata log. */

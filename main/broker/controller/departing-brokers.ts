@@ -19,7 +19,7 @@ type BrokerPartitions = { readonly led: PartitionRef[]; readonly followed: Parti
 
 export type BrokerFencingQueueOptions = {
   readonly clock: Clock;
-  /** Returns null once this node is no longer the active controller. */
+  /** Returns the controller's latest metadata image, or null once this node is no longer the active controller. */
   readonly image: () => MetadataImage | null;
   /** Whether the broker has resumed heartbeating. */
   readonly hasSession: (brokerId: number) => boolean;

@@ -59,8 +59,8 @@ function alterOne(
   if (partition === undefined) return failed(partitionIndex, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   const error = validateIsrChange(view, brokerId, partition, requested);
   if (error !== ErrorCode.NONE) return failed(partitionIndex, error);
-  // Object.assign avoids a spread: V8 takes 3 µs for each property added to a spread copy, and a request can have a
-  // thousand partitions.
+  // Use Object.assign instead of an object spread, for speed. V8 takes 3 µs for each property added to a spread copy,
+  // and a request can have a thousand partitions.
   const record = buildPartitionChangeRecord(
     Object.assign(basePartitionChangeOptions(view, topic, partitionIndex, partition, rules.minInSyncReplicas), {
       election: rules.election,

@@ -61,7 +61,8 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
     for (const batch of readMetadata(`${directory}/${file}`).batches) {
       const records = batch.records.map(({ record }) => record);
       let { image } = loader;
-      // One of Kafka's batches can contain several consecutive decisions. Match them one at a time from the front.
+      // One batch in Kafka's metadata log can contain the records of several consecutive controller decisions. Compare
+      // the decisions one at a time, starting with the first.
       for (let at = 0; at < records.length;) {
         const found = records.slice(at).flatMap((trigger) => {
           const ours = decide(image, trigger);

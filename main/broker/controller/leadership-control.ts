@@ -49,7 +49,10 @@ export function readTopicElectionConfig(view: ControllerView, topic: TopicImage)
   };
 }
 
-/** Returns the options common to every partition change. Callers add the target state. */
+/**
+ * Returns the `PartitionChangeOptions` that are common to every change of a partition. The caller adds the desired
+ * replicas, ISR or election type.
+ */
 export function basePartitionChangeOptions(
   view: ControllerView,
   topic: TopicImage,
@@ -115,8 +118,8 @@ export function generateLeaderAndIsrUpdates(
     if (!isAffected(partition, event)) continue;
     const rules = known.get(topic) ?? readTopicElectionConfig(view, topic);
     known.set(topic, rules);
-    // List the options explicitly instead of spreading them. A spread is slower, and a large cluster runs this ten
-    // thousand times in a row.
+    // List the options explicitly instead of using an object spread. A spread is slower, and in a large cluster this
+    // call runs ten thousand times in a row.
     const record = buildPartitionChangeRecord({
       topicId: topic.id,
       partitionId,

@@ -108,7 +108,7 @@ describe('eligible leader replicas', () => {
     });
   });
 
-  it('once empty, leave the last known leader as the only candidate for election', () => {
+  it('the last known leader is the only candidate for election once there are no eligible leader replicas', () => {
     const lost = partition({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [3] });
     expect(after(lost, [1, 2])).toBeNull();
     expect(after(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
@@ -164,8 +164,8 @@ describe('reassignment', () => {
     });
     const unchanged = after(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
     expect(unchanged).toMatchObject({ replicas: [1, 2, 4, 3], inSyncReplicas: [1, 3, 4] });
-    // If the replica being removed is already outside the ISR, completing the reassignment does not shrink the ISR, so
-    // the reassignment completes.
+    // The replica being removed is already outside the ISR. Removing it therefore does not shrink the ISR, and the
+    // reassignment can complete.
     const behind = after({ ...moving, inSyncReplicas: [1] }, [1, 4], { inSyncReplicas: [1, 4], minInSyncReplicas: 3 });
     expect(behind).toMatchObject({ replicas: [1, 2, 4], inSyncReplicas: [1, 4] });
     const fewer = partition({ removingReplicas: [3], inSyncReplicas: [1, 3] });

@@ -35,8 +35,8 @@ export class PendingResponses {
   }
 
   /**
-   * Resolves or rejects each pending response whose last offset is at or before the end of the committed batch. For a
-   * response whose own records were committed, `onDone` is called before the response is resolved.
+   * Resolves or rejects each pending response whose last record is in or before the committed batch. If the response's
+   * records were committed rather than replaced, `onDone` is called before the response is resolved.
    */
   committed(
     batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch },
@@ -47,8 +47,8 @@ export class PendingResponses {
     for (const each of this.#waiting) {
       if (each.lastOffset > batch.lastOffset) break;
       count++;
-      // Records with the same offset and epoch are identical. If the committed batch has a different epoch, another
-      // leader replaced this request's records, so the request had no effect.
+      // In Raft, records with the same offset and leader epoch are identical. If the committed batch has a different
+      // epoch than the request's records had, another leader replaced those records, so the request had no effect.
       if (each.epoch !== batch.epoch) {
         each.reject(replaced());
         continue;

@@ -28,9 +28,9 @@ export class PeriodicTasks {
   readonly #actions: PeriodicTaskCallbacks;
   readonly #balanceIntervalMs: number | null;
   readonly #uncleanIntervalMs: number;
-  /** Null if delegation tokens are disabled. */
+  /** The interval between checks for expired delegation tokens, or null if delegation tokens are disabled. */
   readonly #tokenIntervalMs: number | null;
-  /** Null if no-op records are disabled. */
+  /** The interval between no-op records, or null if no-op records are disabled. */
   readonly #idleIntervalMs: number | null;
   readonly #timers = new Set<Timer>();
   #session: { readonly timer: Timer; readonly atMs: number } | null = null;
@@ -104,8 +104,9 @@ export class PeriodicTasks {
 
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
-    // Write the no-op record just before the next multiple of the idle interval. The Raft followers' idle fetches
-    // complete at that multiple (see `nextAlignedTickMs`), so the no-op record travels in those fetch responses.
+    // Write the no-op record just before the clock reaches the next multiple of the idle interval. The Raft followers'
+    // long polls expire at that same time (see `nextAlignedTickMs`), so replicating the record needs no additional
+    // fetch.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

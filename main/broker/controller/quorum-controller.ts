@@ -125,8 +125,9 @@ export class QuorumController {
   }
 
   /**
-   * Handles a snapshot from Raft, which only the metadata loader needs to read. A snapshot does not show whether the
-   * records of pending requests were committed, so the outcome of those requests stays unknown.
+   * Called when Raft loads a snapshot. The controller does not read the snapshot; the metadata loader does. A snapshot
+   * does not show whether the records of pending requests were committed, so the outcome of those requests stays
+   * unknown.
    */
   onSnapshot(): void {
     assert(this.#active === null, 'an active controller must not load a snapshot from another leader');

@@ -24,9 +24,9 @@ export function countNewReplicas(records: readonly MetadataRecord[]): number {
 }
 
 /**
- * Throws POLICY_VIOLATION if the new replicas would exceed the number of replicas that fit in a broker's heap. All
- * brokers run on this machine with the same heap size, so the limit is compared with the average replica count per
- * broker rather than with the actual assignment.
+ * Throws POLICY_VIOLATION if adding the new replicas would give a broker more replicas than fit in its heap. The check
+ * uses the average replica count per broker, not the actual assignment, because all brokers run on this machine with
+ * the same heap size.
  */
 export function checkReplicaMemoryLimit(view: ControllerView, newReplicas: number): void {
   const { image, replicasMax = Infinity } = view;

@@ -415,7 +415,7 @@ describe('other requests', () => {
     });
   });
 
-  it('UpdateFeatures rejects unsupported levels, unknown features and downgrades that were not requested as such', () => {
+  it('UpdateFeatures rejects unsupported levels, unknown features, and a lower level with upgrade type UPGRADE', () => {
     const cluster = new Cluster();
     const update = (feature: string, maxVersionLevel: number, upgradeType = 1) => {
       const featureUpdates = [{ feature, maxVersionLevel, upgradeType, allowDowngrade: false }];

@@ -5,9 +5,14 @@ import type { BrokerErrorFault } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
 
-/** A fault without a count can fail thousands of requests per second, so its total is reported at this interval. */
+/**
+ * The interval at which the number of failed requests is reported for a fault that has no count limit. Such a fault can
+ * fail thousands of requests per second, too many to report individually.
+ */
 const reportIntervalMs = 100;
-/** The client with which a drill creates its topics and checks its results. */
+/**
+ * The client id that a drill uses to create its topics and check its results. Error faults never apply to this client.
+ */
 const drillClientId = 'highwater-drill';
 
 export class ErrorFaultRegistry {
@@ -27,8 +32,9 @@ export class ErrorFaultRegistry {
   }
 
   /**
-   * Replaces the set of faults. The supervisor's totals may lag behind this process, so they are used only for faults
-   * that are new to it. That is how a count continues after a restart.
+   * Replaces the set of faults. Each fault carries the supervisor's count of the requests that it has failed, which may
+   * be outdated. That count is used only for a fault that this process does not know yet, so that counting continues
+   * after a broker restart.
    */
   apply(faults: readonly BrokerErrorFault[]): void {
     this.#faults = faults;
@@ -43,7 +49,10 @@ export class ErrorFaultRegistry {
     );
   }
 
-  /** Counts one failed request. Returns false, and counts nothing, if the fault is used up or has been removed. */
+  /**
+   * Counts one failed request against the fault. Returns false, and counts nothing, if the fault has reached its count
+   * limit or has been removed.
+   */
   claim(fault: BrokerErrorFault): boolean {
     if (!this.#isActive(fault)) return false;
     const { faultId, count } = fault;

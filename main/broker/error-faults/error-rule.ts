@@ -4,7 +4,7 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
 
-/** `errorMessage` reaches the client only where the response has such a field. */
+/** The error that a fault injects. `errorMessage` reaches the client only if the response has a field for it. */
 export type InjectedError = { readonly errorCode: number; readonly errorMessage: string };
 
 /** An entry of a request or response that refers to a topic. The APIs use different field names for this. */
@@ -30,8 +30,9 @@ export type ErrorInjection<Request, Response> = {
   readonly isCarriedOut: boolean;
   readonly selects: (topic: TopicReference) => boolean;
   /**
-   * Counts this request against the fault, once however often it is called. Returns false if the fault is used up. A
-   * rule must call it if and only if the client gets the error, or the count would be inexact.
+   * Counts this request as failed by the fault. Repeated calls count it only once. Returns false if the fault has
+   * reached its count limit. A rule must call this function exactly when the client will get the error, or the count
+   * would be wrong.
    */
   readonly claim: () => boolean;
   readonly serve: (request: Request, context?: RequestContext) => HandlerResult<Response>;
@@ -43,7 +44,10 @@ export type ErrorRule<Request = unknown, Response = unknown> = (
   injection: ErrorInjection<Request, Response>,
 ) => HandlerResult<Response>;
 
-/** Erases a rule's types, so that one table can hold all rules. A rule only receives requests of its own API. */
+/**
+ * Defines the error rule of one API. The request and response types are erased, so that one table can hold all rules.
+ * That is safe, because a rule only receives requests of its own API.
+ */
 export function defineErrorRule<Request, Response>(
   _api: Api<Request, Response>,
   apply: ErrorRule<Request, Response>,
@@ -51,7 +55,10 @@ export function defineErrorRule<Request, Response>(
   return apply as unknown as ErrorRule;
 }
 
-/** Replaces the whole response. */
+/**
+ * Returns the given error response instead of the handler's response. The handler still runs if the fault fails only
+ * the response. If the fault has reached its count limit, the request is served normally.
+ */
 export function failWholeRequest<Request, Response>(
   { request, isCarriedOut, claim, serve }: ErrorInjection<Request, Response>,
   response: Writable<Response>,
@@ -71,7 +78,8 @@ export function createPerItemErrorRule<Request, Response>(
   return defineErrorRule(api, (injection) => {
     const { request, error, context, serve } = injection;
     const response = respond(request, error, context.apiVersion);
-    // The response to a request without items has no place for the error.
+    // If the request lists no items, its response has no field that could hold the error, so the request is served
+    // normally.
     const isEmpty = Object.values(response as object).every((each) => Array.isArray(each) && each.length === 0);
     return isEmpty ? serve(request) : failWholeRequest(injection, response);
   });
@@ -119,8 +127,8 @@ export function createPerTopicErrorRule<
 }
 
 /**
- * Replaces the selected topics of a response that has been served. This suits requests that change nothing, and is the
- * only way for those that do not list their topics.
+ * Replaces the entries of the fault's topics with error entries, in a response that the handler has already built. Use
+ * it for read-only requests, and for requests that do not list their topics.
  */
 export function replaceTopics<Topic extends TopicReference>(
   { selects, claim }: Pick<ErrorInjection<unknown, unknown>, 'selects' | 'claim'>,

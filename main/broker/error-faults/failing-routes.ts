@@ -16,14 +16,14 @@ import { wholeRequestErrorRules } from './whole-rules.ts';
 
 export type FailingRoutesOptions = {
   readonly faults: ErrorFaultRegistry;
-  /** Returns null if no topic has this id. */
+  /** Returns the name of the topic with this id, or null if there is no such topic. */
   readonly topicName: (topicId: string) => string | null;
   readonly fetchSession: ErrorInjection<unknown, unknown>['fetchSession'];
 };
 
 const rules: Readonly<Record<string, ErrorRule | undefined>> = { ...perTopicErrorRules, ...wholeRequestErrorRules };
 const topicResourceType = 2;
-/** Only brokers send these versions of AddPartitionsToTxn. */
+/** The first AddPartitionsToTxn version that only brokers send. */
 const brokerAddPartitionsFrom = 4;
 
 export function wrapRoutesWithErrorFaults(routes: readonly Route[], options: FailingRoutesOptions): Route[] {
@@ -50,8 +50,9 @@ function serveWithFaults(
   const matching = isFromBroker(original, originalRequest) ? [] : faults.matching(api.key, original.clientId);
   if (matching.length === 0) return handler(original, originalRequest);
   const claimed = new Set<BrokerErrorFault>();
-  // Each fault serves its part of the request through the next one, so faults for different topics fail one request
-  // together. A fault that overlaps with an older one waits for a later request.
+  // Apply the matching faults as a chain: each fault fails its own topics and passes the rest of the request to the
+  // next fault. Faults for different topics can therefore fail the same request. A fault is skipped for this request if
+  // an older fault covers the same topic.
   const serveFrom = (index: number, context: RequestContext, request: unknown): HandlerResult<unknown> => {
     const fault = matching[index];
     if (fault === undefined) return handler(context, request);
@@ -79,7 +80,10 @@ function serveWithFaults(
   );
 }
 
-/** Recognizes a broker's request by its content, since Apache Kafka's brokers use many different client ids. */
+/**
+ * Whether a broker sent the request. This is decided from the request's content, because Apache Kafka's brokers use
+ * many different client ids.
+ */
 function isFromBroker({ apiKey, apiVersion }: RequestContext, request: unknown): boolean {
   if (apiKey === ApiKey.AddPartitionsToTxn) return apiVersion >= brokerAddPartitionsFrom;
   const { replicaId, replicaState } = request as { replicaId?: number; replicaState?: { replicaId: number } };
@@ -89,13 +93,13 @@ function isFromBroker({ apiKey, apiVersion }: RequestContext, request: unknown):
 function nameOf(reference: TopicReference, topicName: FailingRoutesOptions['topicName']): string | null {
   const { name, topic, topicId, resourceType, resourceName } = reference;
   if (resourceType !== undefined) return resourceType === topicResourceType ? (resourceName ?? null) : null;
-  // In the versions that use topic ids, the name is empty.
+  // API versions that use topic ids leave the topic name empty, so fall back to looking up the name by id.
   return name || topic || reference.topicName || (topicId === undefined ? null : topicName(topicId));
 }
 
 /**
- * Removes the fields that a version of the response lacks. The rules fill in the fields of all versions, and the
- * encoder rejects a value that it cannot write.
+ * Removes the response fields that do not exist in the given API version. The error rules fill in the fields of all
+ * versions, and the encoder would reject a field that the version lacks.
  */
 function keepFieldsOfVersion(fields: Fields, value: unknown, version: number): unknown {
   if (value === null || typeof value !== 'object') return value;

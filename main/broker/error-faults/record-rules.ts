@@ -1,4 +1,5 @@
-// The error rules for the APIs that write and read records. Clients look for the error code of each partition.
+// The error rules for Produce, Fetch, ShareFetch and ShareAcknowledge. These rules set an error code on each affected
+// partition, which is where clients expect it.
 
 import { CloseConnection } from '../../wire/net/router.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -40,8 +41,8 @@ const fetchSessionErrors: ReadonlySet<number> = new Set([
 ]);
 const fetchSessionsFrom = 7;
 
-// A fetch changes nothing but its session, which must stay in step with the client. It is therefore always served, and
-// the selected partitions are replaced in the response.
+// The error rule for Fetch. The handler always runs, so that the broker's fetch session stays consistent with the
+// client's. The partitions of the fault's topics are then replaced with errors in the response.
 export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
   const { request, context, error, isWhole, selects, claim, serve } = injection;
   const { errorCode } = error;
@@ -71,7 +72,7 @@ export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
 
 type FetchedTopic = { readonly topic: string; readonly topicId: string; readonly indexes: Set<number> };
 
-/** Lists the partitions that a fetch reads, including those that only its session remembers. */
+/** Lists the partitions that a fetch reads, including those that are in its fetch session but not in the request. */
 function listFetchedTopics(
   { sessionId, sessionEpoch, topics, forgottenTopicsData }: FetchRequest,
   fetchSession: ErrorInjection<unknown, unknown>['fetchSession'],
@@ -103,8 +104,9 @@ const shareSessionErrors: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Fails a share request before it is carried out. The handler must still run to advance the share session, so it is
- * given the topics to refuse. It neither acquires nor acknowledges their records.
+ * Fails the fault's topics in a ShareFetch or ShareAcknowledge, so that their records are neither acquired nor
+ * acknowledged. The handler still runs, because it must advance the share session epoch. It learns from the request
+ * context which topics to fail.
  */
 function refuseShareTopics<Request, Response>(injection: ErrorInjection<Request, Response>): HandlerResult<Response> {
   const { request, context, error, selects, claim, serve } = injection;

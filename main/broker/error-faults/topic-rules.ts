@@ -54,7 +54,8 @@ function failResource(resource: { resourceType: number; resourceName: string }, 
 
 const metadataTopLevelErrorFrom = 13;
 
-// The response keeps its list of brokers, without which a client could not continue.
+// The error rule for Metadata. It normally fails only the topics and keeps the list of brokers in the response, because
+// a client cannot continue without that list.
 const metadataRule = defineErrorRule(metadataApi, (injection) => {
   const { request, context, error, isWhole, isCarriedOut, selects, claim, serve } = injection;
   const { errorCode } = error;
@@ -74,12 +75,16 @@ const metadataRule = defineErrorRule(metadataApi, (injection) => {
   const others = named.filter((topic) => !selects(topic));
   return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
     ...response,
-    // In version 0, an empty list requests all topics.
+    // If every requested topic failed, ignore the topics in the handler's response. Metadata version 0 treats the empty
+    // list as a request for all topics.
     topics: [...(others.length === 0 ? [] : (response.topics ?? []).filter((topic) => !selects(topic))), ...failed],
   }));
 });
 
-/** The errors that OffsetFetch reports for each partition. It reports all others for the group. */
+/**
+ * The error codes that OffsetFetch returns for each partition. All other error codes are returned once for the whole
+ * group.
+ */
 const offsetFetchPartitionErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNSTABLE_OFFSET_COMMIT,
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
@@ -112,7 +117,8 @@ const deleteTopicsByIdFrom = 6;
 
 const deleteTopicsRule = defineErrorRule(deleteTopicsApi, (injection) => {
   const { request, context, serve } = injection;
-  // Older versions list only names. They are converted to the newer form here, and back for the handler.
+  // Older DeleteTopics versions list only topic names. Convert them to the newer (name, id) form for `failTopics`, and
+  // back to names for the handler.
   const byName: typeof injection = {
     ...injection,
     request: { ...request, topics: request.topicNames.map((name) => ({ name, topicId: zeroUuid })) },
@@ -157,7 +163,8 @@ const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsA
 
 const electLeadersRule = defineErrorRule(electLeadersApi, (injection) => {
   const { request, context, error, isWhole } = injection;
-  // A request for all partitions lists none. Version 0 has no top-level error code for that case.
+  // An ElectLeaders request for all partitions has no partition list to fail, so return a top-level error. Version 0 is
+  // excluded, because it has no top-level error code.
   if (isWhole && request.topicPartitions === null && context.apiVersion > 0) return failWholeRequest(injection, error);
   return failTopics(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({
     topic,

@@ -62,7 +62,8 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithRequestErrorOnly, Er
   ListTransactions: topLevelErrorRule,
   UnregisterBroker: topLevelErrorRule,
   UpdateFeatures: topLevelErrorRule,
-  // The response keeps its version ranges, which a client reads after UNSUPPORTED_VERSION to choose another version.
+  // Keep the supported version ranges in the error response. After UNSUPPORTED_VERSION, a client uses them to choose
+  // another version.
   ApiVersions: defineErrorRule(apiVersionsApi, ({ request, error, claim, serve }) =>
     mapResponse(serve(request), (response) => (claim() ? { ...response, ...error } : response)),
   ),
@@ -117,7 +118,8 @@ export const wholeRequestErrorRules: Readonly<Record<ApiWithRequestErrorOnly, Er
   DescribeLogDirs: createPerItemErrorRule(describeLogDirsApi, (_, error, version) =>
     version >= logDirsTopLevelErrorFrom ? error : { results: [error] },
   ),
-  // An admin client sends this request to abort a hanging transaction.
+  // WriteTxnMarkers needs a rule although it is mainly an inter-broker API, because an admin client sends it to abort a
+  // hanging transaction.
   WriteTxnMarkers: createPerItemErrorRule(writeTxnMarkersApi, ({ markers }, error) => ({
     markers: markers.map(({ producerId, topics }) => ({
       producerId,

@@ -31,7 +31,7 @@ export type ConfigChangesOptions = {
   readonly listeners: ResolvedListeners;
   readonly stores: TlsStores;
   readonly loggers: LoggerRegistry;
-  /** Null if no authorizer is configured. */
+  /** The broker's access control, or null if no authorizer is configured. */
   readonly access: AccessControl | null;
 };
 
@@ -170,8 +170,8 @@ function validateLocally(options: ConfigChangesOptions, resource: Resource, repl
 }
 
 /**
- * Builds the error for an invalid dynamic config with Kafka's exact wording. Kafka's message oddly shows the exception
- * text in place of the config value, and "Invalid dynamic configuration" in place of the config name.
+ * Builds the error for an invalid dynamic config with Kafka's exact wording. Kafka's message has the exception text
+ * where the config value belongs, and "Invalid dynamic configuration" where the config name belongs.
  */
 function invalid(message: string): Outcome {
   const error = `org.apache.kafka.common.config.ConfigException: ${message}`;

@@ -1,5 +1,6 @@
 // ConsumerGroupDescribe, versions 0 to 1 (KIP-848). Version 1 reports each member's protocol (KIP-1099). The handler
-// reports all operations as authorized, and the guard narrows them if there is an authorizer.
+// lists every group operation as authorized. If an authorizer is configured, the API's authorization guard removes
+// those that the client may not perform.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

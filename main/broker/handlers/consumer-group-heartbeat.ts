@@ -18,7 +18,7 @@ export function createConsumerGroupHeartbeatHandler({
   groups,
   ...offered
 }: GroupProtocolSettings & {
-  /** Null if no authorizer is configured. */
+  /** The broker's access control, or null if no authorizer is configured. */
   readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
 }): Handler<ConsumerGroupHeartbeatRequest, Writable<ConsumerGroupHeartbeatResponse>> {

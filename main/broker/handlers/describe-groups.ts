@@ -1,6 +1,6 @@
 // DescribeGroups, versions 0 to 6, with group instance ids (KIP-345), authorized operations (KIP-430), and an error for
-// groups that do not exist or are not classic groups (KIP-1043). The handler reports all operations as authorized, and
-// the guard narrows them if there is an authorizer.
+// groups that do not exist or are not classic groups (KIP-1043). The handler lists every group operation as authorized.
+// If an authorizer is configured, the API's authorization guard removes those that the client may not perform.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -12,7 +12,10 @@ import type { DescribedGroup } from '../coordinators/group/group-machine.ts';
 import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
-/** A request may list a million groups, so the handler yields to other requests after this many. */
+/**
+ * The number of groups described per event-loop iteration. A request may list a million groups, and other requests must
+ * be served in the meantime.
+ */
 const groupsPerIteration = 5000;
 
 export function createDescribeGroupsHandler({

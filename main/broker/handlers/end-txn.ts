@@ -23,7 +23,10 @@ export function createEndTxnHandler({
   };
 }
 
-/** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for API versions that predate it. */
+/**
+ * Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH if the API version is below `knownFrom`, the first version that
+ * supports PRODUCER_FENCED.
+ */
 export function fencedErrorForVersion(errorCode: number, apiVersion: number, knownFrom: number): number {
   return errorCode === ErrorCode.PRODUCER_FENCED && apiVersion < knownFrom
     ? ErrorCode.INVALID_PRODUCER_EPOCH

@@ -20,11 +20,14 @@ export type FetchCounters = { fetchRequests: number };
 export type FetchDependencies = {
   readonly replicas: ReplicaManager;
   readonly counters: FetchCounters;
-  /** Null if no authorizer is configured. */
+  /** The broker's access control, or null if no authorizer is configured. */
   readonly access: AccessControl | null;
 };
 
-/** From this version on, responses name the current leader. Consumers also receive its endpoint. */
+/**
+ * The first Fetch version whose response names a partition's current leader after a leader change (KIP-951). Consumers
+ * also receive the leader's endpoint.
+ */
 const leaderHintVersionMin = 16;
 
 export function createFetchHandler(dependencies: FetchDependencies): Handler<FetchRequest, Writable<FetchResponse>> {

@@ -20,11 +20,14 @@ import { ControllerUnavailableError, type ControllerChannel } from '../registrat
 
 type Forwarded = Pick<ControllerApi, 'api' | 'failed'>;
 
-/** The cap on a client's timeout, and the default for requests that have none. */
+/** The maximum timeout of a forwarded request. A longer timeout in the client's request is reduced to this value. */
 const forwardTimeoutMsMax = 60_000;
 const defaultForwardTimeoutMs = 30_000;
 
-/** These APIs are forwarded too, but are handled by raft rather than by the controller. */
+/**
+ * The quorum APIs that a broker forwards. On the active controller they are handled by Raft, not by the
+ * QuorumController.
+ */
 const quorumApis: readonly Forwarded[] = [
   { api: describeQuorumApi as Api, failed: (_request, { errorCode }) => ({ errorCode }) },
   { api: addRaftVoterApi as Api, failed: (_request, failure) => failure },

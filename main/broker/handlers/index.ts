@@ -64,7 +64,7 @@ import { shareRoutes } from './share-routes.ts';
 import { transactionRoutes } from './transaction-routes.ts';
 
 export type HandlerDependencies = {
-  /** Null if no authorizer is configured, in which case everything is allowed. */
+  /** The broker's access control. Null if no authorizer is configured, in which case everything is allowed. */
   readonly access: AccessControl | null;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
@@ -121,7 +121,8 @@ function dataRoutes(dependencies: HandlerDependencies): Route[] {
   const { replicas, image } = dependencies;
   const hasTopic = (name: string): boolean => image().topics.byName.has(name);
   return [
-    // The Produce handler keeps appends in request order, so the next request need not wait for the response.
+    // Produce requests are pipelined: a connection's next request is read before the previous response is sent. That is
+    // safe, because the Produce handler keeps the appends in request order.
     route(produceApi, { ...onClient, isPipelined: true }, createProduceHandler(dependencies)),
     route(fetchApi, { ...onClient, isPipelined: true }, createFetchHandler(dependencies)),
     route(listOffsetsApi, onClient, createListOffsetsHandler(dependencies)),
@@ -165,7 +166,7 @@ function describeCluster({ image, clusterId, listeners, activeController }: Hand
   });
 }
 
-/** The routes of the controller listener other than those of raft and of the controller itself. */
+/** Returns the controller listener's routes, except the Raft routes and those that the QuorumController serves. */
 export function controllerListenerRoutes(dependencies: HandlerDependencies): Route[] {
   return [
     route(describeClusterApi, { listeners: ['controller'] }, describeCluster(dependencies)),

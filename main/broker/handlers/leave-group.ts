@@ -21,7 +21,10 @@ export function createLeaveGroupHandler({
   };
 }
 
-/** Before version 3, the single member's error is reported as the top-level error. */
+/**
+ * Converts a LeaveGroup response to the format before version 3, in which the only member's error is the top-level
+ * error.
+ */
 function ofOneMember({ errorCode, members }: Writable<LeaveGroupResponse>): Writable<LeaveGroupResponse> {
   const isSuccess = errorCode === undefined || errorCode === ErrorCode.NONE;
   return { errorCode: isSuccess ? (members?.[0]?.errorCode ?? ErrorCode.NONE) : errorCode };

@@ -34,7 +34,10 @@ const versionsMin: ReadonlyMap<number, number> = new Map([
   [earliestPendingUpload, 11],
 ]);
 
-/** Special replica ids: a consumer, and the legacy debugging consumer, which may query any replica. */
+/**
+ * The replica id that consumers send in ListOffsets. The next constant is the id of the legacy debugging consumer,
+ * which may query any replica.
+ */
 const consumerId = -1;
 const debuggingConsumerId = -2;
 
@@ -45,7 +48,7 @@ type PartitionResult = {
   readonly leaderEpoch: number;
 };
 
-/** From this version on, the response includes the leader epoch of the offset. */
+/** The first ListOffsets version whose response includes the leader epoch of the offset. */
 const leaderEpochVersionMin = 4;
 
 const nothingFound: PartitionResult = { errorCode: ErrorCode.NONE, timestamp: -1, offset: -1, leaderEpoch: -1 };
@@ -135,9 +138,11 @@ function search(
   const { log, role, leaderEpoch } = partition;
   const isClient = request.replicaId === consumerId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;
-  // Until a new leader's high watermark reaches the start of its leader epoch, the high watermark may be lower than an
-  // offset that the previous leader already returned to clients (KIP-207). Compare the high watermark even for
-  // read_committed, because an open transaction can hold back the last stable offset indefinitely.
+  // A new leader's high watermark may be lower than an offset that the previous leader already returned to clients,
+  // until it reaches the start of the new leader epoch (KIP-207).
+  //
+  // Use the high watermark for this check even with read_committed, because an open transaction can hold back the last
+  // stable offset indefinitely.
   const isBehind = isClient && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
   const notAvailable = version >= 5 ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE;
   if (timestamp === latest) {

@@ -75,7 +75,7 @@ export function mergeCommitTopicResults<Topic extends CommittedTopic>(
   committed: readonly Topic[],
 ): Topic[] {
   const keyOf = ({ name, topicId }: CommittedTopic): string => `${topicId ?? ''}/${name ?? ''}`;
-  // Reversed, so that `pop` returns duplicate topics in their original order.
+  // Group the topics in reverse order, so that `pop` returns repeated entries of a topic in their original order.
   const same = groupBy(committed.toReversed(), keyOf);
   const merged = new Set<Topic>();
   const topics = refused.map((topic) => {

@@ -15,15 +15,15 @@ import {
 import type { PartitionAppend, TopicAppends } from './produce-parts.ts';
 
 /**
- * From Produce version 11 on, clients understand TRANSACTION_ABORTABLE. From version 12 on, the broker adds partitions
- * to the transaction for them.
+ * The first Produce version whose clients understand TRANSACTION_ABORTABLE. From version 12 on, the broker also adds
+ * partitions to the transaction on the client's behalf.
  */
 const abortableFrom = 11;
 const addsFrom = 12;
 
 /**
- * Attaches a verification guard to each transactional append, and fails the appends that cannot be verified. Returns
- * undefined if it completed synchronously.
+ * Verifies the transaction of each transactional append in a Produce request. A verified append gets a verification
+ * guard, and any other gets an error. Returns a promise only if the verification has to wait.
  */
 export function verifyTransaction(
   verification: TransactionVerification,

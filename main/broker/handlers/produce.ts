@@ -31,10 +31,10 @@ export type ProduceDependencies = {
   readonly counters: ProduceCounters;
 };
 
-/** Null means that no response is sent (acks=0). */
+/** The Produce response, or null if no response is sent (acks=0). */
 type Response = Writable<ProduceResponse> | null;
 
-/** From this version on, responses name the current leader and its endpoint. Older versions have no fields for them. */
+/** The first Produce version whose response can name a partition's current leader and its endpoint (KIP-951). */
 const leaderHintVersionMin = 10;
 
 /**

@@ -3,7 +3,10 @@
 
 const repeatsMax = 100;
 
-/** Returns the names to respond to, in request order. They are deduplicated if there are too many repeats. */
+/**
+ * Returns the names that get a result, in request order. If the request has more than `repeatsMax` repeated names in
+ * total, each name is returned only once.
+ */
 export function limitRepeatedNames(names: readonly string[]): readonly string[] {
   const once = new Set(names);
   return names.length - once.size <= repeatsMax ? names : [...once];

@@ -19,7 +19,7 @@ export type ShareFetchDependencies = {
   readonly shares: ShareServices;
   readonly replicas: ReplicaManager;
   readonly image: () => MetadataImage;
-  /** Null if no authorizer is configured. */
+  /** The broker's access control, or null if no authorizer is configured. */
   readonly access: AccessControl | null;
 };
 

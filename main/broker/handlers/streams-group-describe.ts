@@ -1,5 +1,5 @@
-// StreamsGroupDescribe, version 0 (KIP-1071). The handler reports all operations as authorized, and the guard narrows
-// them if there is an authorizer.
+// StreamsGroupDescribe, version 0 (KIP-1071). The handler lists every group operation as authorized. If an authorizer
+// is configured, the API's authorization guard removes those that the client may not perform.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

@@ -20,7 +20,7 @@ import { servesStreamsGroups, type GroupProtocolSettings } from './group-protoco
 import { isInternalTopic } from '../../core/internal-topics.ts';
 
 export type StreamsGroupHeartbeatDependencies = GroupProtocolSettings & {
-  /** Null if no authorizer is configured. */
+  /** The broker's access control, or null if no authorizer is configured. */
   readonly access: AccessControl | null;
   readonly groups: GroupCoordinator;
   readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;

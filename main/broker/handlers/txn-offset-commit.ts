@@ -79,8 +79,8 @@ function operationOf(apiVersion: number): TransactionVerificationMode {
 
 function coordinatorCode(code: number): number {
   if (code === ErrorCode.NOT_LEADER_OR_FOLLOWER) return ErrorCode.NOT_COORDINATOR;
-  // Convert NETWORK_EXCEPTION, which older clients do not retry, to COORDINATOR_LOAD_IN_PROGRESS, which they retry
-  // without looking up the coordinator again.
+  // Convert NETWORK_EXCEPTION to COORDINATOR_LOAD_IN_PROGRESS. Older clients do not retry NETWORK_EXCEPTION, but they
+  // retry COORDINATOR_LOAD_IN_PROGRESS without looking up the coordinator again.
   return code === ErrorCode.NETWORK_EXCEPTION ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : code;
 }
 

@@ -93,8 +93,9 @@ async function writeOffsets(
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const end = { producerId, producerEpoch, type: typeOf(marker), coordinatorEpoch, transactionVersion };
   const code = await groups.endTransaction(markerPartition.partitionIndex, end);
-  // Convert the group coordinator's "not available here" errors to NOT_LEADER_OR_FOLLOWER, because the transaction
-  // coordinator that sent this request expects partition errors.
+  // Convert the group coordinator's errors that mean "this broker does not serve the partition" to
+  // NOT_LEADER_OR_FOLLOWER. The transaction coordinator that sent this request expects partition errors, not
+  // coordinator errors.
   const isElsewhere =
     code === ErrorCode.NOT_COORDINATOR ||
     code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||

@@ -118,7 +118,10 @@ function isSecurityProtocol(text: string): text is SecurityProtocol {
   return text in securityProtocols;
 }
 
-/** Looks up a broker setting by name. The source may or may not include dynamic config changes. */
+/**
+ * A source of broker settings, looked up by name. Depending on the caller, the values are only the static ones or also
+ * include dynamic configs.
+ */
 export type SettingSource = { text(name: string): string | null };
 
 /** Reads a setting for one listener. `listener.name.<name>.<setting>` takes precedence over `<setting>`. */

@@ -68,8 +68,8 @@ export class NodeSecurity {
   }
 
   /**
-   * Returns the principal that other nodes derive from this node's certificate, assuming that all nodes use the same
-   * mapping rules.
+   * Returns the principal under which other nodes see this node when it authenticates with its TLS certificate. It
+   * assumes that all nodes use the same principal mapping rules.
    */
   #nameByCertificate(listener: NodeListener): string {
     const server = this.stores.of(listener)?.server;

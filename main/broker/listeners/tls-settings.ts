@@ -178,7 +178,10 @@ function trustedOf(reader: ListenerSettingReader): string | null {
   return certificates ?? Buffer.from(reader.file('ssl.truststore.location')).toString('utf8');
 }
 
-/** JKS is Kafka's default. Like Java, this accepts either store format under either type name. */
+/**
+ * Returns the type of the key store or trust store. The default is JKS, as in Kafka. As in Java, the types JKS and
+ * PKCS12 each accept a file in either format.
+ */
 function storeType(reader: ListenerSettingReader, store: 'ssl.keystore' | 'ssl.truststore'): 'PEM' | 'PKCS12' | 'JKS' {
   const setting = `${store}.type`;
   const type = reader.text(setting) ?? '';
@@ -241,7 +244,7 @@ export class ListenerSettingReader {
     this.#disk = disk;
   }
 
-  /** Returns null if the setting is absent or empty. */
+  /** Returns the setting's value for this listener, or null if the setting is absent or empty. */
   text(setting: string): string | null {
     return readListenerSetting(this.#settings, this.#listener, setting) || null;
   }

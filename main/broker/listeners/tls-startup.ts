@@ -54,8 +54,8 @@ function checked<Context>(
 }
 
 /**
- * As in Kafka, a SASL_SSL listener honors only the listener-specific `ssl.client.auth`, because SASL already identifies
- * its clients.
+ * Returns the listener's `ssl.client.auth`. As in Kafka, a SASL_SSL listener uses only the listener-prefixed setting
+ * and ignores the broker-wide one, because SASL already identifies its clients.
  */
 function clientAuthOf(reader: ListenerSettingReader, { protocol }: NodeListener): ServerTls['clientAuth'] {
   const setting = 'ssl.client.auth';

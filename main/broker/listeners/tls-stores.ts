@@ -113,9 +113,8 @@ export class TlsStores {
     }
     const { interBroker, controller } = this.#options.listeners;
     if (listener !== interBroker && listener !== controller) return null;
-    // Assume that the other nodes still use the key and trust stores that this broker had before the change. Until
-    // those nodes are updated too, the old trust store must accept the new certificate, and the new trust store the old
-    // certificate.
+    // Check that the old and new TLS stores trust each other. The other nodes are assumed to still use the old stores,
+    // so the old trust store must accept the new certificate, and the new trust store must accept the old certificate.
     if (!after.isTrustedBy(before)) return 'the other nodes would not trust the new certificate';
     return before.isTrustedBy(after) ? null : 'the other nodes would not be trusted any more';
   }

@@ -20,7 +20,10 @@ export type JwksOptions = {
 
 const timeoutMs = 10_000;
 const responseBytesMax = 1024 * 1024;
-/** Limits the refreshes that an unauthenticated client can trigger by presenting unknown keys. */
+/**
+ * The minimum interval between JWKS refreshes caused by an unknown signing key. It limits the requests that an
+ * unauthenticated client can trigger.
+ */
 const earlyRefreshIntervalMs = 10_000;
 
 export class JwksCache {
@@ -66,8 +69,8 @@ export class JwksCache {
     }
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
-      // Skip this scheduled refresh if a newer refresh has started in the meantime, because the newer one schedules its
-      // own successor.
+      // Skip this scheduled refresh if another refresh has started in the meantime, because that refresh schedules the
+      // next one itself.
       if (startedMs === this.#refreshedMs) void this.#refresh();
     });
   }

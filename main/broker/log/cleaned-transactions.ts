@@ -16,8 +16,8 @@ export class CompactionTransactionTracker {
   readonly #onKeptMarker: (transaction: AbortedTransaction) => void;
 
   /**
-   * `onKeptMarker` is called when an abort marker is kept because its transaction still had batches. The caller must
-   * then keep the transaction index entry too.
+   * Creates a tracker. `onKeptMarker` is called for each abort marker that must be kept because its transaction still
+   * has batches in the log. The caller must then also keep the transaction's entry in the transaction index.
    */
   constructor(onKeptMarker: (transaction: AbortedTransaction) => void = () => undefined) {
     this.#onKeptMarker = onKeptMarker;

@@ -25,8 +25,8 @@ export type CleaningRangeOptions = {
 };
 
 /**
- * Returns null if nothing can be cleaned. The range excludes the active segment, offsets at or above the last stable
- * offset, and segments newer than `min.compaction.lag.ms`.
+ * Returns the offset range that may be compacted now, or null if there is none. The range excludes the active segment,
+ * offsets at or above the last stable offset, and segments newer than `min.compaction.lag.ms`.
  */
 export function computeCleaningRange(
   segments: readonly Segment[],

@@ -97,8 +97,8 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
       if (isFull) return;
       yield piece.end - piece.start;
     }
-    // Advance the map's latest offset to just before the next segment, so that the map also covers any offset gap after
-    // this segment's last batch.
+    // Extend the offset map's range to just before the next segment. The range then also covers any offset gap between
+    // this segment's last batch and the next segment.
     map.latestOffset = Math.max(map.latestOffset, (dirty[index + 1]?.baseOffset ?? end) - 1);
   }
 }

@@ -9,8 +9,9 @@ const delayMs = 1000;
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**
- * If at least this many writes are queued during one delay period, many logs or leaders are being created at once. The
- * queued writes are then postponed by another period, so that they do not compete with that creation for the disk.
+ * The number of writes queued within one delay period that counts as a burst, such as when many logs are created at
+ * once. During a burst, the queued writes are postponed by another period, so that they do not compete with log
+ * creation for the disk.
  */
 const burstSizeMin = 500;
 

@@ -35,7 +35,10 @@ export class DeletedLogRemover {
     return Math.min(...this.#removals.map((removal) => removal.dueMs), Number.POSITIVE_INFINITY);
   }
 
-  /** Retries later if another program, such as a virus scanner, has the directory open. */
+  /**
+   * Handles a failed removal of a deleted log's directory. The removal is retried later if another program, such as a
+   * virus scanner, has the directory open.
+   */
   #onRemovalFailed(path: string, error: unknown): void {
     if (error instanceof DiskError && error.code === 'busy') this.add(path, fileInUseRetryMs);
     else this.#onFailure(error);

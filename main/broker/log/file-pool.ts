@@ -119,7 +119,7 @@ export class PooledFile {
     return this.#opening !== null || this.#isKnownToExist || this.#pool.disk.exists(this.path);
   }
 
-  /** Returns 0 if the file does not exist. */
+  /** Returns the file's size in bytes, or 0 if the file does not exist. */
   sizeBytes(): number {
     return this.exists() ? this.get().size() : 0;
   }

@@ -18,9 +18,9 @@ const syncPollMs = 20;
 export type CleanerSettings = {
   /** `log.cleaner.enable`. If false, compacted logs get neither compaction nor retention. */
   readonly isEnabled: boolean;
-  /** `log.cleaner.backoff.ms` */
+  /** The cleaner's pause when no log needs compaction (`log.cleaner.backoff.ms`). */
   readonly backoffMs: number;
-  /** `log.cleaner.io.max.bytes.per.second`, which counts reads and writes together. */
+  /** The cleaner's I/O limit (`log.cleaner.io.max.bytes.per.second`), which counts reads and writes together. */
   readonly bytesPerSecondMax: number;
 };
 

@@ -106,8 +106,8 @@ export class LogDirectories {
 
   /**
    * Whether the broker may create an empty log for a replica that is assigned to `directoryId` but was not found on
-   * disk. False if the replica's log may be in a failed directory, because the empty log would be mistaken for the one
-   * that holds the data.
+   * disk. Returns false if the replica's real log may be in a failed directory, because the new empty log would then
+   * hide the replica's data.
    */
   mayCreate(directoryId: string | null): boolean {
     if (this.#offline.length === 0 || directoryId === null || directoryId.startsWith(reservedIdPrefix)) return true;
@@ -115,8 +115,8 @@ export class LogDirectories {
   }
 
   /**
-   * Returns the existing log or creates one. A new log goes into the requested directory, or else the one assigned in
-   * the metadata, or else the one with the fewest logs.
+   * Returns the existing log or creates one. The directory of a new log is, in order of preference: the one requested
+   * through AlterReplicaLogDirs, the one assigned in the metadata, or the one with the fewest logs.
    */
   createLog(
     topic: string,

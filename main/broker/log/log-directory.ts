@@ -50,7 +50,7 @@ const highWatermarksName = 'replication-offset-checkpoint';
 const recoveryPointsName = 'recovery-point-offset-checkpoint';
 const logStartsName = 'log-start-offset-checkpoint';
 const cleanedToName = 'cleaner-offset-checkpoint';
-/** Files that stay unused for a whole interval are closed. */
+/** The interval at which idle files are closed. A file counts as idle if it was not used during a whole interval. */
 const idleCheckIntervalMs = 60_000;
 
 export type LogDirectoryOptions = {
@@ -64,7 +64,7 @@ export type LogDirectoryOptions = {
   readonly configFor: (topic: string) => LogConfig;
   readonly tailCacheBytesMax?: number;
   readonly openFilesMax?: number;
-  /** `log.retention.check.interval.ms` */
+  /** The interval between retention checks (`log.retention.check.interval.ms`). */
   readonly retentionCheckIntervalMs?: number;
   readonly cleanerSettings?: () => CleanerSettings;
   /** Whether to preallocate active index files, as Kafka does. False saves memory on a simulated disk. */
@@ -114,7 +114,10 @@ export class LogDirectory {
   readonly #onRecoveryPointLowered = (): void => this.#recoveryPointFile.writeNow();
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
-  /** The logs of which `settle` synced only the records, because the disk is slow. */
+  /**
+   * The logs for which `settle` synced only the records, and not the indexes and other rebuildable files, because the
+   * disk is slow.
+   */
   #partlySyncedLogs: ReadonlySet<PartitionLog> = new Set();
   #nextRetentionMs: number;
   #nextIdleCheckMs: number;
@@ -343,12 +346,12 @@ export class LogDirectory {
     return this.#highWatermarkFile.write();
   }
 
-  /** Called every `log.flush.offset.checkpoint.interval.ms`. */
+  /** Writes the recovery point checkpoint. Called every `log.flush.offset.checkpoint.interval.ms`. */
   checkpointRecoveryPoints(): Promise<void> {
     return this.#recoveryPointFile.write();
   }
 
-  /** Called every `log.flush.start.offset.checkpoint.interval.ms`. */
+  /** Writes the log start offset checkpoint. Called every `log.flush.start.offset.checkpoint.interval.ms`. */
   checkpointLogStartOffsets(): Promise<void> {
     return this.#logStartFile.write();
   }

@@ -56,7 +56,7 @@ export type ReadResult = {
   readonly lastStableOffset: Offset;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
-  /** Null unless the read limit was `last-stable`. */
+  /** The aborted transactions that overlap the records. Null unless the read limit was `last-stable`. */
   readonly abortedTransactions: readonly AbortedTransaction[] | null;
 };
 

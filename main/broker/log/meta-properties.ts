@@ -11,7 +11,7 @@ export const metaPropertiesName = 'meta.properties';
 export type MetaProperties = {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** 22 characters of URL-safe base64. */
+  /** The directory's id, as 22 characters of URL-safe base64. */
   readonly directoryId: string;
 };
 
@@ -51,7 +51,7 @@ const days = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const dayMs = 86_400_000;
 
-/** Java's Date.toString in UTC: `Sun Nov 22 14:52:44 UTC 2026`. */
+/** Formats a time like Java's Date.toString in UTC, such as `Sun Nov 22 14:52:44 UTC 2026`. */
 function javaDate(wallMs: number): string {
   const day = Math.floor(wallMs / dayMs);
   const second = Math.floor((wallMs - day * dayMs) / 1000);

@@ -39,7 +39,8 @@ export class OffsetIndex {
   }
 
   /**
-   * The position at which to start scanning for `offset`: that of the last indexed batch ending at or before it, or 0.
+   * Returns the file position at which to start scanning for `offset`. This is the position of the last indexed batch
+   * that ends at or before `offset`, or 0 if there is none.
    */
   positionBefore(offset: number): number {
     const index = binarySearchBoundary(this.entries.count, (entry) => this.#offsetAt(entry) <= offset) - 1;

@@ -26,7 +26,7 @@ import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
 
-/** The owner of files whose creation can be deferred. */
+/** An object, such as a segment list, that creates its remaining files later. `completeFiles` creates them. */
 export type DeferredFileCreator = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
@@ -52,11 +52,14 @@ export class PartitionDirectory implements DeferredWriter {
   readonly #deferredWrites: DeferredWriteQueue;
   readonly #topicIds: TopicIdFile | null;
   readonly #owner: FailureListener;
-  /** A counter that numbers the changes to this directory. A sync covers only the changes made before it started. */
+  /**
+   * A counter that increases with each change to this directory. A sync notes the counter when it starts, because it
+   * covers only the changes made before then.
+   */
   #changeCount = 0;
   /**
-   * For partition.metadata and leader-epoch-checkpoint, the value of `#changeCount` at the file's latest unsynced
-   * change, or 0 if the file is synced.
+   * For each of partition.metadata and leader-epoch-checkpoint, the value of `#changeCount` when the file was last
+   * changed, or 0 if the file is synced.
    */
   readonly #unsyncedFiles: Record<MetadataFileName, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
@@ -127,8 +130,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Makes the topic id durable before the first append, like Kafka's UnifiedLog.maybeFlushMetadataFile. If records
-   * survived a power loss without their id, a later topic of the same name would adopt them.
+   * Makes the topic id durable before the first append, like Kafka's UnifiedLog.maybeFlushMetadataFile. If the records
+   * survived a power loss but the topic id did not, a later topic of the same name would treat the records as its own.
    */
   syncTopicId(name: string): void {
     if (!this.#isTopicIdUnsynced) return;

@@ -377,8 +377,8 @@ describe('reopening a log', () => {
       for (let life = 0; life < 4; life++) {
         const log = openTestLog({ disk, settings: smallSegments, hadCleanShutdown: false, recoveryPoint });
         const found = readLogContents(log);
-        // Compare only the records below the recovery point. Above it, a power loss may undo an unflushed truncation
-        // and bring back the truncated records.
+        // Compare only the records below the recovery point. Above the recovery point, a power loss may undo an
+        // unflushed truncation and bring back the truncated records.
         expect(found.slice(0, recoveryPoint)).toEqual(written.slice(0, recoveryPoint));
         expect(found.filter((line) => !everWritten.has(line))).toEqual([]);
         expect(found.map((line) => Number.parseInt(line))).toEqual([...Array(log.logEndOffset).keys()]);

@@ -154,8 +154,8 @@ export class PartitionLog implements FailureListener {
 
   /**
    * Sets the topic id of a log whose partition.metadata was lost or partially written in a power loss, and rewrites the
-   * file. Once the log has been flushed, startup no longer tolerates a damaged partition.metadata, so the file must be
-   * repaired now.
+   * file. The file must be repaired before the log is first flushed, because startup rejects a damaged
+   * partition.metadata in a flushed log.
    */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
@@ -522,8 +522,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Like `close`, but leaves the indexes, the producer snapshot and the leader epochs unsynced if that saves any syncs.
-   * Returns true in that case, and the next start must then recover the log. The records are always synced.
+   * Closes the log with as few disk syncs as possible. The records are always synced. Returns true if the indexes, the
+   * producer snapshot and the leader epochs were left unsynced, in which case the next start must recover the log.
+   * Otherwise it behaves like `close` and returns false.
    */
   closeWithRecordsSynced(): boolean {
     if (this.#isClosed || this.failure !== null || !this.#durability.hasOnlyUnsyncedAppends) {

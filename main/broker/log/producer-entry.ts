@@ -63,8 +63,9 @@ export function findDuplicateBatch(entry: ProducerEntry, batch: RecordBatch): Ba
 }
 
 /**
- * A pending transaction verification. `lowestSequence` is the lowest sequence number submitted for verification. A
- * batch with a higher one is rejected, so that it cannot overtake a batch that still awaits the coordinator.
+ * A transaction verification that is waiting for the coordinator. `lowestSequence` is the lowest sequence number of the
+ * batches that are waiting. A batch with a higher sequence number is rejected, so that it cannot be appended before
+ * those batches.
  */
 export type VerificationState = {
   readonly guard: { readonly producerId: number };
@@ -217,7 +218,8 @@ export class ProducerAppendValidator {
       // A new producer epoch must start at sequence number 0. An unknown producer may start at any number, because its
       // state may have expired or been deleted.
       if (sequence === 0 || known === -1) return;
-      // Kafka's message verbatim, including the missing space, because client libraries and runbooks match on it.
+      // This is Kafka's error message verbatim, including its missing space, because client libraries and runbooks
+      // match on the text.
       throw outOfOrder(
         `Invalid sequence number for new epoch of ${location.replace(' at', 'at')}: ${producerEpoch} (request epoch), ` +
           `${sequence} (seq. number), ${known} (current producer epoch)`,

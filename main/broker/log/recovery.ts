@@ -297,10 +297,12 @@ class Recovery {
   }
 
   /**
-   * Returns the index of the first segment that recovery must read. If the machine has not lost power, a rolled segment
-   * can be skipped when a producer snapshot exists at its end offset and its last batch matches
-   * leader-epoch-checkpoint. The snapshot proves that the segment's indexes are complete: a roll writes the snapshot
-   * after the indexes, and recovery deletes the snapshot before changing the indexes.
+   * Returns the index of the first segment that recovery must read.
+   *
+   * If the machine has not lost power, recovery can skip a rolled segment that meets two conditions: a producer
+   * snapshot exists at its end offset, and its last batch matches leader-epoch-checkpoint. The snapshot proves that the
+   * segment's indexes are complete, because a roll writes the indexes first and recovery deletes the snapshot before
+   * changing them.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;

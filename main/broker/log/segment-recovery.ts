@@ -7,7 +7,10 @@ import { forEachBatchHeader, forEachStoredBatch, readFileRange } from './log-fil
 import type { Segment } from './segment.ts';
 import type { TimestampOffset } from './time-index.ts';
 
-/** Checksums in this many bytes at the end of a segment are verified even if the machine has not lost power. */
+/**
+ * The number of bytes at the end of a segment whose checksums recovery always verifies, even if the machine has not
+ * lost power.
+ */
 const checkedTailBytes = 64 * 1024;
 
 export type SegmentRecoveryOptions = {

@@ -41,7 +41,7 @@ export type SegmentEnvironment = {
   readonly clock: Clock;
   /** Returns a uniform random number in [0, 1), which staggers the rolls of partitions that were created together. */
   readonly jitter: () => number;
-  /** False in simulations, where preallocated files use real memory. */
+  /** Whether to preallocate index files. False in simulations, where preallocated files would use real memory. */
   readonly preallocateIndexes: boolean;
 };
 
@@ -422,7 +422,9 @@ export class Segment {
     this.#lacksIndexFiles = true;
   }
 
-  /** True if the index files are not yet preallocated, so `completeFiles` must follow an append. */
+  /**
+   * True if the segment's index files are not preallocated yet. `completeFiles` must then be called after an append.
+   */
   get isIncomplete(): boolean {
     return !this.#isPreallocated;
   }

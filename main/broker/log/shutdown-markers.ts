@@ -56,14 +56,16 @@ export class ShutdownMarkers {
 
   /** Writes the clean shutdown marker. Call it only after all logs are closed and their records are synced. */
   noteCleanShutdown(brokerEpoch: number, logsToRecover: readonly string[]): void {
-    // The list must be durable before the marker, or the next start could trust the unsynced files.
+    // Sync the list of logs to recover before writing the clean shutdown marker. If only the marker survived a power
+    // loss, the next start would trust the unsynced files of those logs.
     if (logsToRecover.length > 0)
       this.#disk.writeFileAtomic(joinPath(this.#path, logsToRecoverName), Buffer.from(logsToRecover.join('\n')));
     this.#disk.writeFileAtomic(
       joinPath(this.#path, cleanShutdownName),
       Buffer.from(JSON.stringify({ version: 0, brokerEpoch })),
     );
-    // Keep the power marker if there are logs to recover, because it allows the faster kind of recovery.
+    // Keep the power marker if some logs need recovery. It lets the next start detect that no power was lost and skip
+    // most checksum verification.
     if (logsToRecover.length === 0) this.#disk.remove(this.#powerMark);
   }
 
@@ -96,7 +98,10 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
   return epoch === undefined ? -1 : Number(epoch);
 }
 
-/** Reads and deletes the list. The clean shutdown marker must already be deleted, because it relies on the list. */
+/**
+ * Reads and deletes the list of logs to recover. The clean shutdown marker must be deleted first. A marker without the
+ * list would make a later start trust those logs' unsynced files.
+ */
 function takeLogsToRecover(disk: Disk, path: string): Set<string> {
   const list = joinPath(path, logsToRecoverName);
   if (!disk.exists(list)) return new Set();

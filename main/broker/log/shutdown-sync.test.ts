@@ -82,7 +82,7 @@ test.each(['restart', 'power loss', 'torn power loss'])(
   },
 );
 
-test('files that one stop left unsynced are not trusted after a second stop and a power loss', async () => {
+test('files left unsynced by one shutdown are still recovered after a second shutdown and a power loss', async () => {
   for (let seed = 1; seed <= 10; seed++) {
     const { world, directory } = createDirectory(seed, slowSyncMs);
     const before = describeLogs(directory);

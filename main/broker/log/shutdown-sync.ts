@@ -13,10 +13,16 @@ import type { PartitionLog } from './partition-log.ts';
  * keeps its files open while it is being synced.
  */
 const concurrentLogsMax = 256;
-/** A disk counts as slow if syncing the records exceeds both of these times. */
+/**
+ * The disk counts as slow if syncing the records takes longer than `slowTotalMs` in total, and also longer than
+ * `slowPerLogMs` per log with unsynced records.
+ */
 const slowTotalMs = 1000;
 const slowPerLogMs = 2;
-/** On a slow disk, the time after which no further log starts to sync its rebuildable files. */
+/**
+ * On a slow disk, the time allowed for syncing indexes and other rebuildable files after the records are synced. Logs
+ * that are not reached in this time are recovered at the next start.
+ */
 const extraSyncsMs = 300;
 
 /**

@@ -24,11 +24,13 @@ const retentionRatioMax = 2;
  */
 const slabBytes = 64 * 1024;
 /**
- * An append that is too large for a shared slab buffer is cached without copying if its request frame is at most this
- * fraction of the cache size.
+ * The largest request frame, as a fraction of the cache size, that the cache may keep alive instead of copying an
+ * append out of it. Applies only to appends that are too large for a shared slab buffer.
  */
 const framePartMax = 1 / 4;
-/** Above this length, the queue is compacted to remove entries that were dropped out of order. */
+/**
+ * The queue length above which the eviction queue is rebuilt without the entries that their logs have already dropped.
+ */
 const queueEntriesMax = 65_536;
 const nothing = Buffer.alloc(0);
 
@@ -151,7 +153,8 @@ export class LogTailCache {
     }
     const { records: kept, heldBytes } = this.#cache.own(records);
     const entry = { owner: this, records: kept, firstOffset, nextOffset, heldBytes, isDropped: false };
-    // `push` on an empty array reserves 16 extra slots, which adds up over thousands of logs with one batch each.
+    // Use an array literal for the first entry. `push` on an empty array reserves 16 extra slots, which wastes memory
+    // across thousands of logs with one batch each.
     if (this.#entries.length === 0) this.#entries = [entry];
     else this.#entries.push(entry);
     this.#cache.add(entry);

@@ -18,7 +18,10 @@ export class TimeIndex {
     this.#baseOffset = baseOffset;
   }
 
-  /** One slot is reserved for the final entry that a roll or close adds. */
+  /**
+   * Whether the time index is full. One slot stays reserved for the final entry that is added when the segment is
+   * rolled or closed.
+   */
   get isFull(): boolean {
     return this.entries.count >= this.entries.maxEntries - 1;
   }

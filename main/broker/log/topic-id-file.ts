@@ -48,7 +48,7 @@ export class TopicIdFile {
     const isNew = !this.#disk.exists(this.#path);
     const file = this.#disk.open(this.#path, 'create');
     try {
-      // The leading newline ends any partial line left by a crash.
+      // Start with a newline, which terminates any partial line that a crash left at the end of the file.
       file.write(Buffer.from(`\n${textOf(this.#waiting)}`), file.size());
       file.syncNow();
     } finally {

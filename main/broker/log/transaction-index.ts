@@ -57,7 +57,10 @@ export class TransactionIndex {
     return false;
   }
 
-  /** False if the file has a partial entry or an entry that ends before this segment. */
+  /**
+   * Checks the index file's consistency. Returns false if the file has a partial entry, or a transaction that ends
+   * before this segment starts.
+   */
   isSane(): boolean {
     if (this.#isMissing || !this.file.exists()) return true;
     if (this.file.sizeBytes() % entryBytes !== 0) return false;

@@ -53,7 +53,10 @@ export class UnsyncedChangeMarkers {
     this.#hasTruncation = true;
   }
 
-  /** Removes the roll markers in (from, to], whose segments are now synced or deleted. */
+  /**
+   * Removes the marker files of the rolled segments whose end offset is in the range (from, to]. Those segments are now
+   * synced or deleted.
+   */
   removeEnds(from: number, to: number = Number.POSITIVE_INFINITY): void {
     for (const end of this.#ends) {
       if (end <= from || end > to) continue;

@@ -23,7 +23,10 @@ export type SupportedFeature = {
 
 export type BrokerRegistration = {
   readonly id: number;
-  /** The offset of the registration record, which increases with every registration. */
+  /**
+   * The broker epoch. It is the metadata log offset of the broker's registration record, so it increases with every
+   * registration.
+   */
   readonly epoch: number;
   /** A new id for each start of the broker process. */
   readonly incarnationId: string;

@@ -20,7 +20,7 @@ export function mayUseTokenApis({ principal, isByToken }: Requester): boolean {
   return isByToken !== true && principal !== anonymousPrincipal;
 }
 
-/** `principal` has the form `User:name`. */
+/** Whether the principal, in the form `User:name`, owns the token or is one of its renewers. */
 export function isOwnerOrRenewer({ owner, renewers }: DelegationTokenRecord, principal: string): boolean {
   return owner === principal || renewers.includes(principal);
 }

@@ -13,7 +13,7 @@ const metadataVersionNames = [
 
 export const metadataVersionMin = 7;
 export const metadataVersionLatest = 30;
-/** 3.6-IV1, the first level with metadata transactions (KIP-868). */
+/** The feature level of metadata.version 3.6-IV1, the first with metadata transactions (KIP-868). */
 export const metadataTransactionsLevel = 13;
 
 export const supportedFeatures: readonly SupportedFeature[] = [

@@ -90,7 +90,7 @@ describe('MetadataLoader', () => {
     expect(publisher.seen).toEqual([['a'], ['a', 'b']]);
   });
 
-  it('publishes a transaction only after it ends, and never an aborted one', () => {
+  it('publishes a metadata transaction only after it ends, and never publishes an aborted one', () => {
     const log = new Log();
     const publisher = watcher();
     log.loader.install(publisher);

@@ -116,7 +116,7 @@ export class MetadataLoader {
     this.#notifyPublishers(delta);
   }
 
-  /** Images do not depend on which node is the leader. */
+  /** Leader changes are ignored, because metadata images do not depend on which node leads the quorum. */
   onLeaderChange(): void {}
 
   onShutdown(): void {}

@@ -8,7 +8,7 @@ import type {
 } from '../../wire/protocol/messages/metadata-records.ts';
 
 export const metadataVersionFeature = 'metadata.version';
-/** Eligible leader replicas (KIP-966). */
+/** The name of the feature that enables eligible leader replicas (KIP-966). */
 export const elrFeature = 'eligible.leader.replicas.version';
 
 export type FeaturesImage = {

@@ -1,7 +1,7 @@
 // Interns immutable lists. Ten thousand partitions use the same few replica and directory lists, so each is stored
 // once.
 
-/** The cache is cleared at this size. Lists that are in use stay valid. */
+/** The number of distinct lists at which the cache is cleared. Lists that were already returned stay valid. */
 const listsMax = 4096;
 
 export function createListInterner<T extends number | string>(): (list: readonly T[]) => readonly T[] {

@@ -31,19 +31,19 @@ export type PartitionRegistration = {
   readonly lastKnownEligibleLeaders: readonly number[];
   readonly removingReplicas: readonly number[];
   readonly addingReplicas: readonly number[];
-  /** `noLeader` when the partition is offline. */
+  /** The leader's broker id, or `noLeader` if the partition is offline. */
   readonly leader: number;
   readonly leaderRecoveryState: LeaderRecoveryState;
-  /** Incremented by every change record that sets the leader. */
+  /** The leader epoch, which is incremented by every PartitionChangeRecord that sets the leader. */
   readonly leaderEpoch: LeaderEpoch;
-  /** Incremented by every change to the partition. */
+  /** The partition epoch, which is incremented by every change to the partition. */
   readonly partitionEpoch: number;
 };
 
 export type TopicImage = {
   readonly name: string;
   readonly id: TopicId;
-  /** Keyed by partition index. */
+  /** The topic's partitions, keyed by partition index. */
   readonly partitions: ReadonlyMap<number, PartitionRegistration>;
 };
 

@@ -9,7 +9,7 @@ export type MetricLabels = Readonly<Record<string, string>>;
 export type SampleFamily = {
   readonly name: string;
   readonly type: SampleType;
-  /** The name of the MBean and its attribute. */
+  /** The Prometheus help text, which holds the name of the MBean and its attribute. */
   readonly help: string;
   readonly samples: { readonly labels: MetricLabels; readonly value: number }[];
 };

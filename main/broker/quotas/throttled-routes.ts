@@ -21,7 +21,10 @@ const exemptApis: ReadonlySet<string> = new Set([
   'SaslAuthenticate',
 ]);
 const noReplica = -1;
-/** Converts milliseconds of handler time into a percentage of one thread-second. */
+/**
+ * The factor that converts milliseconds of handler time to the unit of the `request_percentage` quota, in which 1,000
+ * ms equals 100 percent.
+ */
 const percentOfThread = 0.1;
 
 export function wrapRoutesWithQuotas(routes: readonly Route[], quotas: ClientQuotas, clock: Clock): Route[] {

@@ -9,15 +9,15 @@ import type { QuorumTimeouts } from './quorum-types.ts';
 
 /**
  * The number of consecutive disk syncs that an election timeout must allow for: one on the candidate and one on a
- * voter. The request and fetch timeouts allow for slightly more, as a margin.
+ * voter. The constants below set slightly higher numbers for the request and fetch timeouts, as a margin.
  */
 const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
 /**
- * The timeouts are based on the slowest of this many recent disk syncs. A single slow sync is enough to extend the
- * timeouts, because an idle cluster syncs only every five seconds and would lose its leader while waiting for a second
- * sample.
+ * The number of recent disk syncs that are remembered. The timeouts are based on the slowest of them, so a single slow
+ * sync extends the timeouts. An idle cluster syncs only every five seconds, and would lose its leader if a second slow
+ * sync were required.
  */
 const syncsRemembered = 8;
 /** Sync times are capped at this value. A slower disk is considered broken. */
@@ -28,8 +28,8 @@ const syncMsMax = 4000;
  */
 const waitsPerLimit = 3;
 /**
- * The timeouts are based on the third-longest scheduling delay within this period. The two longest delays are ignored,
- * so that freezing the process or pausing it in a debugger does not extend the timeouts.
+ * How long a scheduling delay is remembered. The timeouts are based on the third-longest delay in this period. The two
+ * longest are ignored, so that freezing the process or pausing it in a debugger does not extend the timeouts.
  */
 const waitsRememberedMs = 30_000;
 const waitsThatCount = 3;
@@ -38,7 +38,7 @@ const waitsKept = 32;
 /** Scheduling delays shorter than this are normal on any machine and are ignored. */
 const waitMsMin = 50;
 const waitMsMax = 2000;
-/** A change of the fetch timeout by less than this factor is not reported. */
+/** The minimum factor by which the fetch timeout must change before the change is reported. */
 const announcedChange = 1.25;
 
 export type TimeoutChange = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };

@@ -67,7 +67,7 @@ export type CommittedBatch<R> = {
 };
 
 export type SnapshotReader<R> = {
-  /** The snapshot covers all records before this offset. */
+  /** The snapshot's end offset and epoch. The snapshot covers all records before that offset. */
   readonly snapshotId: OffsetAndEpoch;
   readonly lastContainedLogTimestampMs: number;
   readonly sizeBytes: number;
@@ -130,23 +130,26 @@ export type RaftConfig = {
   readonly electionBackoffMaxMs: number;
   readonly requestTimeoutMs: number;
   readonly retryBackoffMs: number;
-  /** controller.quorum.fetch.max.bytes */
+  /** The size limit of a Fetch response (`controller.quorum.fetch.max.bytes`). */
   readonly fetchBytesMax: number;
-  /** controller.quorum.fetch.snapshot.max.bytes */
+  /** The size limit of a FetchSnapshot response (`controller.quorum.fetch.snapshot.max.bytes`). */
   readonly fetchSnapshotBytesMax: number;
-  /** metadata.log.segment.bytes */
+  /** The segment size of the metadata log (`metadata.log.segment.bytes`). */
   readonly segmentBytes: number;
-  /** metadata.log.segment.ms */
+  /** The time after which a segment of the metadata log is rolled (`metadata.log.segment.ms`). */
   readonly segmentMs: number;
   /** metadata.max.retention.bytes, or -1 for no limit. */
   readonly retentionBytes: number;
   /** metadata.max.retention.ms, or -1 for no limit. */
   readonly retentionMs: number;
-  /** metadata.log.max.record.bytes.between.snapshots */
+  /**
+   * The number of committed bytes after which a new snapshot is due
+   * (`metadata.log.max.record.bytes.between.snapshots`).
+   */
   readonly recordBytesBetweenSnapshotsMax: number;
   /** metadata.log.max.snapshot.interval.ms, or 0 to disable time-based snapshots. */
   readonly snapshotIntervalMaxMs: number;
-  /** internal.metadata.max.batch.size.in.bytes */
+  /** The size limit of one batch in the metadata log (`internal.metadata.max.batch.size.in.bytes`). */
   readonly batchBytesMax: number;
 };
 

@@ -52,7 +52,7 @@ export function buildLeaderChangeBatch(
   change: LeaderChange,
   dynamicVoters: DynamicVoters | null,
 ): Buffer {
-  // Written at version 0, as Kafka does, although version 1 is defined.
+  // Write the LeaderChangeMessage at version 0, as Kafka does, although version 1 is defined.
   const value = leaderChangeMessage.encodeToBuffer(0, {
     version: 0,
     leaderId: change.leader,

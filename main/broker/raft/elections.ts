@@ -87,8 +87,8 @@ export class ElectionHandler {
       const { epoch, leader, electionDeadlineMs, tally } = role;
       this.#core.role = new Prospective(epoch, leader, candidate, electionDeadlineMs, tally);
     } else assert(false, `a node in role ${role.name} cannot grant a vote`);
-    // `QuorumCore.emit` persists the new role before the reply is sent. A vote forgotten in a crash could be granted
-    // twice.
+    // The vote is not persisted here. `QuorumCore.emit` persists it before the response is sent, so that a crash cannot
+    // make this node vote twice in the epoch.
   }
 
   #replyVote(token: ReplyToken, request: QuorumVoteRequest, error: RaftError, refusal: string | null): void {

@@ -16,7 +16,7 @@ import type { QuorumCore } from './quorum-core.ts';
 import type { QuorumFetchResponse, QuorumFetchRequest, QuorumSnapshotResponse } from './quorum-types.ts';
 import type { Follower } from './roles/follower.ts';
 
-/** Kafka's MAX_FETCH_WAIT_MS. */
+/** The maximum wait time of a follower's Fetch request, as in Kafka's MAX_FETCH_WAIT_MS. */
 const fetchWaitMaxMs = 500;
 
 export class FollowerReplication {
@@ -54,9 +54,9 @@ export class FollowerReplication {
   }
 
   /**
-   * Asserts that truncating to `endOffset` discards no committed record. If the assertion fails, the leader lacks
-   * committed records because it was elected incorrectly or lost its disk. Stopping this node preserves this node's
-   * copy of those records.
+   * Asserts that truncating to `endOffset` discards no committed record. A failure means that the leader lacks
+   * committed records, because it was elected incorrectly or lost its disk. The node then stops, which preserves its
+   * own copy of those records.
    */
   #requireCommitted(endOffset: number): void {
     const { highWatermark } = this.#core;

@@ -42,11 +42,11 @@ export type QuorumOptions = {
   readonly isReachable: (id: number) => boolean;
   /** The voter entry that this node advertises for itself, or null if it has no advertised address. */
   readonly ownVoter: Voter | null;
-  /** `controller.quorum.auto.join.enable` */
+  /** Whether this node adds itself as a voter once it has caught up (`controller.quorum.auto.join.enable`). */
   readonly autoJoins: boolean;
   readonly timeouts: QuorumTimeouts;
   readonly log: LogView;
-  /** Uniform integer in [0, limit). */
+  /** Returns a uniformly distributed random integer in [0, limit). */
   readonly randomBelow: (limit: number) => number;
   /** The contents of `quorum-state`, or null on a new node. */
   readonly election: ElectionState | null;
@@ -124,10 +124,12 @@ export class QuorumCore {
   }
 
   /**
-   * Whether this node may start an election. Every voter may, and so may a removed voter that does not yet know whether
-   * its removal is committed. The removed voter may be the only node with the removal record. It would then reject
-   * every other candidate for having a shorter log, so no leader could be elected unless the removed voter became a
-   * candidate itself (Raft dissertation, §4.2.2).
+   * Whether this node may start an election. Every voter may. A removed voter also may, as long as it does not know
+   * whether its removal is committed.
+   *
+   * The removed voter may be the only node that has the removal record. It then rejects every other candidate for
+   * having a shorter log, so a leader can be elected only if the removed voter becomes a candidate itself (Raft
+   * dissertation, §4.2.2).
    */
   get mayStartElection(): boolean {
     if (this.isVoter) return true;
@@ -283,8 +285,8 @@ export class QuorumCore {
       const { epoch, leader, votedFor } = role;
       this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
     }
-    // Restart the fetch timeout after a voter change. If this node was an observer whose leader had stopped responding,
-    // the timeout is disabled and must be enabled again.
+    // Restart the fetch timeout after the voter set has changed. The timeout may be disabled at this point, if this
+    // node was an observer whose leader had stopped responding.
     if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 

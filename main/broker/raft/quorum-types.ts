@@ -63,8 +63,9 @@ export type QuorumFetchRequest = {
   readonly fetchOffset: number;
   readonly lastFetchedEpoch: number;
   /**
-   * The high watermark known to the replica, or -1 if it knows none. Fetch versions before 18 lack this field. The
-   * value is then effectively infinite, so that a higher high watermark alone never completes the fetch.
+   * The high watermark known to the replica, or -1 if it knows none. Fetch versions before 18 lack this field and get
+   * an effectively infinite value. An advance of the leader's high watermark therefore never ends their long poll
+   * early.
    */
   readonly highWatermark: number;
   readonly maxWaitMs: number;
@@ -127,14 +128,17 @@ export type QuorumSnapshotResponse = ResponseHeader & {
   readonly position: number;
   readonly chunk: Buffer;
 };
-/** `message` is Kafka's error message, or null to use the error code's default text. */
+/**
+ * The response to a voter change request. `message` is Kafka's error message, or null to use the error code's default
+ * text.
+ */
 export type VoterChangeResponse = ResponseHeader & {
   readonly api: 'addVoter' | 'removeVoter' | 'updateVoter';
   readonly message: string | null;
 };
 export type KraftVersionsResponse = ResponseHeader & {
   readonly api: 'apiVersions';
-  /** Null if the node does not list the kraft.version feature. */
+  /** The kraft.version range that the node supports, or null if the node does not list that feature. */
   readonly kraftVersions: { readonly min: number; readonly max: number } | null;
 };
 export type QuorumResponse =
@@ -152,7 +156,10 @@ export type QuorumInput =
   /** Makes the quorum handle its expired deadlines and send any requests that are due. */
   | { readonly type: 'tick' }
   | { readonly type: 'request'; readonly token: ReplyToken; readonly request: QuorumRequest }
-  /** `correlation` comes from the `send` effect. A response to an abandoned request is ignored. */
+  /**
+   * A response from another node. `correlation` is the id from the request's `send` effect. A response to an abandoned
+   * request is ignored.
+   */
   | {
       readonly type: 'response';
       readonly from: number;

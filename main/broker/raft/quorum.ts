@@ -54,7 +54,7 @@ export class QuorumStateMachine {
     return this.#core.epoch;
   }
 
-  /** Null if no leader is known or this node has resigned. */
+  /** The current leader's node id. Null if no leader is known or this node has resigned as leader. */
   get leader(): number | null {
     return this.#core.leader;
   }
@@ -70,8 +70,8 @@ export class QuorumStateMachine {
   /** The time of the next tick, or Infinity if none is needed before the next input. */
   get deadlineMs(): number {
     const { role, peers, wakeMs, isShuttingDown, isFlushing } = this.#core;
-    // Ignore the role's election or fetch deadline in two cases: during shutdown, when no election may start, and while
-    // a follower is flushing its log, when it has no fetch in flight that could time out.
+    // Ignore the role's election or fetch deadline in two cases. During a shutdown, no election may start. While a
+    // follower is flushing its log, it has no fetch in flight that could time out.
     const isIdle = isShuttingDown || (role.name === 'follower' && isFlushing);
     return Math.min(isIdle ? Infinity : role.deadlineMs, peers.deadlineMs, wakeMs);
   }

@@ -47,8 +47,9 @@ export class RaftResponseValidator {
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // If this node has never fetched from the leader that it follows, that leader's id may have come from a corrupted
-    // response. Switch to the leader named in this response if the sender is either of the two leaders.
+    // This node has never fetched from the leader that it follows, so that leader's id may have come from a corrupted
+    // response. In that case, switch to the leader that this response names, provided that one of the two leaders sent
+    // the response.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);

@@ -3,7 +3,7 @@
 
 export type SnapshotLimits = {
   readonly recordBytesBetweenSnapshotsMax: number;
-  /** 0 disables time-based snapshots. */
+  /** The maximum time between snapshots, or 0 to disable time-based snapshots. */
   readonly snapshotIntervalMaxMs: number;
 };
 

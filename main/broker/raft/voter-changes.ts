@@ -92,7 +92,7 @@ export class VoterChangeHandler {
     const { kraftVersion } = this.#core.options.voters;
     const range = response.kraftVersions;
     if (range === null || range.min > kraftVersion || range.max < kraftVersion) {
-      // Kafka's message verbatim, including the missing closing parenthesis.
+      // This is Kafka's error message verbatim, including its missing closing parenthesis.
       const rangeText = range === null ? '(min: 0, max: 0)' : `(min: ${range.min}, max: ${range.max}`;
       return abort(
         'INVALID_REQUEST',
@@ -210,8 +210,9 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Checks the preconditions that keep majorities overlapping: no pending change, a committed record in this epoch, and
-   * a committed latest voters record. The last check also covers a change whose request has timed out.
+   * Checks that a voter change may start. No other change may be pending, the leader must have committed a record in
+   * its epoch, and the latest voters record must be committed. The last condition also covers an earlier change whose
+   * request has timed out. Together, the conditions ensure that the old and new majorities overlap.
    */
   #readyToChange(what: 'adding' | 'removing'): { role: Leader; voters: VoterSet } | Refusal {
     const { role } = this.#core;

@@ -29,8 +29,8 @@ export type ParsedVoterChange<A> =
   { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
 /**
- * The inputs for checking a voter change request's cluster id and this node's leadership. As in Kafka, the cluster id
- * is checked first.
+ * The information needed to check a voter change request: the expected cluster id, and whether this node is the leader.
+ * As in Kafka, the cluster id is checked first.
  */
 export type VoterChangeContext = { readonly wire: RaftMessageContext; readonly isLeader: boolean };
 

@@ -65,8 +65,9 @@ const principalVersion = 0;
 /** The maximum number of concurrent forwarded requests. Each client connection has at most one in flight. */
 const clientLanesMax = 16;
 /**
- * The maximum number of concurrent requests from the broker itself. It allows one of each kind: heartbeats, ISR
- * changes, directory assignments, producer ids, registrations and topic creation.
+ * The maximum number of concurrent requests that the broker itself sends to the controller. The limit leaves room for
+ * one request of each kind: heartbeats, ISR changes, directory assignments, producer ids, registrations and topic
+ * creation.
  */
 const brokerLanesMax = 16;
 

@@ -29,7 +29,7 @@ export type DirectoryAssignmentSenderOptions = {
   readonly image: () => MetadataImage;
 };
 
-/** Kafka's limit for one request. */
+/** The maximum number of assignments in one AssignReplicasToDirs request, as in Kafka. */
 const assignmentsPerRequestMax = 2250;
 const retryMs = 500;
 const requestTimeoutMs = 10_000;

@@ -32,8 +32,8 @@ const apis: {
 export type NetworkRaftTransport = RaftTransport & { close(): void };
 
 /**
- * During an election, a dead peer is retried constantly and must be reached as soon as it returns, so the backoff stays
- * short.
+ * The delay before reconnecting to a quorum node. It is short, because an election must reach a restarted node as soon
+ * as that node is back.
  */
 const reconnectBackoffMs = 20;
 const reconnectBackoffMsMax = 200;

@@ -1,7 +1,7 @@
-// A lease that limits how long a broker may assume that it still leads its partitions. The controller fences an
-// unresponsive broker no earlier than one session timeout after the broker sent its last acknowledged heartbeat. The
-// lease ends at that same time. A broker that was frozen or cut off from the network therefore stops trusting its
-// leadership even before it learns of new leaders.
+// A lease that limits how long a broker may assume that it still leads its partitions. The lease ends one session
+// timeout after the broker sent its last acknowledged heartbeat, which is the earliest time at which the controller can
+// fence the broker. A broker that was frozen or cut off from the network therefore stops trusting its leadership even
+// before it learns of new leaders.
 
 import type { Clock } from '../../runtime/runtime.ts';
 

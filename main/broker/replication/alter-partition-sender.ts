@@ -49,7 +49,7 @@ export type AlterPartitionOutcome = {
  * controller time. Further changes follow in the next request.
  */
 const perRequestMax = 1000;
-/** The same retry backoff as Kafka's. */
+/** The delay before a failed AlterPartition request is retried, as in Kafka. */
 const retryBackoffMs = 50;
 
 export class AlterPartitionSender {

@@ -143,8 +143,8 @@ export class LeaderAppender {
 }
 
 /**
- * Whether the error is one that Kafka returns without a log start offset and excludes from the failed produce request
- * metric.
+ * Whether Kafka treats this produce error as routine. Kafka returns such an error without a log start offset, and does
+ * not count it in the failed produce request metric.
  */
 function isExpectedError(errorCode: number): boolean {
   switch (errorCode) {

@@ -10,7 +10,10 @@ export type HighWatermarkWaiter = {
   settle(errorCode: number): void;
 };
 
-/** The queue's array is compacted when at least this many slots, and at least half of all slots, have been consumed. */
+/**
+ * The number of consumed slots at the front of the queue's array at which the array is compacted, provided that they
+ * also make up half of the array.
+ */
 const consumedSlotsToCompactMin = 1024;
 
 export class HighWatermarkWaitQueue {

@@ -20,7 +20,7 @@ export type ReplicationConfig = {
   readonly replicaFetchBackoffMs: number;
   /** Upper bound of any Fetch response (`fetch.max.bytes`). */
   readonly fetchMaxBytes: number;
-  /** `max.incremental.fetch.session.cache.slots`. */
+  /** The maximum number of cached fetch sessions (`max.incremental.fetch.session.cache.slots`). */
   readonly fetchSessionSlotsMax: number;
   /**
    * True if `replica.selector.class` is the rack-aware selector, which redirects consumers to a replica in their rack.

@@ -38,7 +38,7 @@ export class DeadlineQueue {
     return deadline;
   }
 
-  /** Safe to call twice, and after the deadline has fired. */
+  /** Cancels a deadline. It is safe to cancel a deadline twice, or after it has fired. */
   cancel(deadline: Deadline): void {
     if (deadline.action === null) return;
     deadline.action = null;

@@ -12,7 +12,7 @@ export const sessionEvictionMs = 120_000;
 export class FetchSessionCache {
   private readonly slotsMax: number;
   private readonly random: Random;
-  /** Ordered from least to most recently used. */
+  /** The cached sessions by id, ordered from least to most recently used. */
   private readonly sessions = new Map<number, FetchSession>();
 
   constructor(slotsMax: number, random: Random) {

@@ -103,7 +103,7 @@ export class FetchEntry implements PartitionWatcher {
 
 /** The partitions of one fetcher. A sessionless fetch uses a temporary instance that ends with the request. */
 export class FetchSession {
-  /** `noSessionId` until the session is added to the cache. */
+  /** The session id, which is `noSessionId` until the session is added to the cache. */
   id = noSessionId;
   /** The epoch that the next request must carry. */
   epoch = 1;
@@ -204,9 +204,9 @@ export class FetchSession {
 
   private leave(entry: FetchEntry): void {
     entry.unwatch();
-    // The session no longer includes this partition, so detach the follower's progress from the session's last fetch
-    // time. Also mark the last fetch as already evaluated for ISR expansion, so that it cannot add a replica that has
-    // since gone offline back to the ISR.
+    // The partition is leaving this fetch session, so the session's later fetches must not count as the follower's
+    // progress on it. Also mark the follower's last fetch as already considered for ISR expansion. Otherwise that fetch
+    // could add the replica back to the ISR after it has gone offline.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

@@ -29,8 +29,9 @@ export type FollowerProgress = {
   brokerEpoch: number;
   contact: FollowerLastFetchTime | null;
   /**
-   * The time of the follower's latest fetch that has already been considered for ISR expansion, or that was sent while
-   * the follower was still in the ISR. Only a fetch after this time can add the follower to the ISR.
+   * The time of the follower's latest fetch that can no longer cause an ISR expansion. That is a fetch that was already
+   * considered for one, or that was sent while the follower was still in the ISR. Only a later fetch can add the
+   * follower to the ISR.
    */
   evaluatedPollMs: number;
 };
@@ -90,8 +91,8 @@ export function updateFollowerProgress(
 }
 
 /**
- * If the follower is at the log end, marks it as caught up at the time of its fetch session's last fetch. Call this
- * function before an append. Fetches that list no partitions do not update per-partition progress, so the follower
+ * If the follower is at the log end, marks it as caught up at the time of its latest Fetch request. Call this function
+ * before an append. An idle follower's incremental fetches list no partitions and do not update its progress, so it
  * would otherwise appear to have lagged since the previous append.
  */
 export function markCaughtUpIfIdle(follower: FollowerProgress, leaderLogEndOffset: number): void {
@@ -139,7 +140,8 @@ export type IsrProposal = {
 };
 
 /**
- * The ISR state, compared by identity: a controller response applies only if its proposal is still the current state.
+ * The leader's ISR state: either the committed ISR or a pending proposal. States are compared by object identity, so a
+ * controller response applies only if its proposal is still the current state.
  */
 export type IsrState = { readonly kind: 'committed'; readonly inSync: readonly BrokerId[] } | IsrProposal;
 

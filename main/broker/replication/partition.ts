@@ -162,8 +162,9 @@ export class Partition {
     const { clock, nodeId, journal } = this.context;
     const nowMs = clock.monotonicMs();
     const before = this.role;
-    // Ignore the metadata if an AlterPartition response has already delivered the same partition epoch. Applying it
-    // would discard any ISR change proposed since that response, which the controller may still accept.
+    // Ignore this metadata if an AlterPartition response has already delivered the same partition epoch. Applying the
+    // metadata would discard any ISR change that was proposed after that response, although the controller may still
+    // accept the change.
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
@@ -446,8 +447,8 @@ export class Partition {
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // If the follower may not join the ISR yet, for example because it is fenced, do not mark its last fetch as
-    // evaluated. That fetch can then add the follower once it becomes eligible.
+    // Do not mark the follower's last fetch as evaluated if the follower may not join the ISR yet, for example because
+    // its broker is fenced. The same fetch can then add the follower once it becomes eligible.
     if (!this.isEligible(follower)) return;
     markPollEvaluated(follower);
     const hasCaughtUp =

@@ -43,7 +43,10 @@ type Followed = {
 
 type SentRequest = { readonly number: number; readonly generation: number; readonly isFull: boolean };
 
-/** One long poll, plus one request that interrupts it when the set of partitions changes. */
+/**
+ * The maximum number of concurrent Fetch requests to the leader: one long poll, plus one request that interrupts it
+ * when the set of partitions changes.
+ */
 const inFlightMax = 2;
 /** The maximum number of partitions of a response that are appended in one event-loop iteration. */
 const partitionsPerIteration = 256;

@@ -87,8 +87,8 @@ describe('replication', () => {
     cluster.world.cutBoth(1, 2);
     cluster.world.cutBoth(1, 3);
     await cluster.world.settle(cluster.produce(1, ['b'], { acks: 1 }));
-    // Give the leader one last fetch from each follower. Both followers have all committed records but remain
-    // unreachable.
+    // Simulate one last fetch from each follower, at an offset that includes all committed records. The followers stay
+    // unreachable afterwards.
     const leader = cluster.node(1).partition();
     await cluster.world.runFor(700);
     const { clock } = cluster.world.runtimeFor(1);
@@ -259,7 +259,8 @@ describe('replication', () => {
     const cluster = new ReplicaCluster({ seed: 12 });
     await cluster.createTopic(3);
     await cluster.world.runFor(5000);
-    // Node 1 takes over partition 1 from node 2 while both followers' polls at node 1 are idle.
+    // Move the leadership of partition 1 from node 2 to node 1, while both followers are waiting in a long poll on node
+    // 1.
     cluster.controller.elect(`${cluster.key.slice(0, -1)}1`, toBrokerId(1));
     await cluster.world.runUntil(() => cluster.node(1).partition(1).isLeader, 100);
     const startMs = cluster.world.nowMs;

@@ -72,7 +72,7 @@ export type ReplicaManagerOptions = {
   readonly brokerEpoch: () => number;
   /** The current limit on the record bytes of one Fetch response. Unlimited if absent. */
   readonly responseBytesMax?: () => number;
-  /** If absent, replication is never throttled. */
+  /** The replication throttles. If absent, replication is never throttled. */
   readonly throttles?: ReplicationThrottles;
   /** Called when a log directory has failed and the broker continues with the others. */
   readonly onDirectoryFailed?: (directory: LogDirectory, error: DiskError) => void;

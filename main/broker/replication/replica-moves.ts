@@ -2,7 +2,8 @@
 // any of them:
 // - `copying`: the future log copies the current log in chunks, between other work.
 // - `assigning`: the copy has caught up, and the new directory is being reported to the controller (KIP-858).
-// - `accepted`: the controller has recorded it. The future log copies the rest and replaces the current log.
+// - `accepted`: the controller has stored the new directory. The future log copies the remaining records and replaces
+//   the current log.
 //
 // The last chunk and the swap happen in one synchronous step, so no append can be lost between them. The controller is
 // informed before the swap, because after a crash during the swap the metadata decides whether the future log is

@@ -69,7 +69,7 @@ describe('acquiring records', () => {
     expect(acquire('c', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 4, lastOffset: 19, deliveryCount: 2 }]);
   });
 
-  it('repeated delivery failures halve the number of records acquired together, down to one on the last attempt', () => {
+  it('repeated delivery failures halve the number of records per acquisition, down to one on the last attempt', () => {
     const sizes: number[] = [];
     for (;;) {
       const given = acquire('a', { size: 100, recordsMax: 500 });

@@ -54,7 +54,7 @@ export type AcknowledgedBatch = {
   readonly types: readonly AcknowledgeType[];
 };
 
-/** The group's current limits. */
+/** The share group's current limits on delivery attempts and on in-flight records. */
 export type DeliveryLimits = { readonly deliveryCountLimit: number; readonly recordLocksMax: number };
 
 export type AcquireRequest = {
@@ -234,7 +234,8 @@ export class InFlightRecords {
   ): void {
     const { batches, memberId, lockedUntilMs, isStrict, recordsPerRange: rowRecords } = wanted;
     if (this.#ranges.length === 0) {
-      // Skip the offsets that compaction removed before the first record.
+      // Move the start offset up to the first record that was read, because compaction has removed any offsets before
+      // it.
       this.startOffset = Math.max(this.startOffset, first);
       this.nextOffset = Math.max(this.nextOffset, first);
     } else if (first > this.nextOffset) {

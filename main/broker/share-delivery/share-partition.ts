@@ -101,7 +101,10 @@ export class SharePartition {
     this.#options.onProgress(this);
   }
 
-  /** Check this after every await, because the partition may have been fenced in the meantime. */
+  /**
+   * Whether this share partition has been fenced. Check it after every await, because the partition may be fenced
+   * during the wait.
+   */
   get #isFenced(): boolean {
     return this.phase === 'fenced';
   }

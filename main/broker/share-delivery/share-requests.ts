@@ -126,8 +126,6 @@ export class ShareRequestHandler {
     return { acquisitionLockTimeoutMs, responses: byTopic(rows) };
   }
 
-  // ── helpers ──
-
   async #read(
     { shareSessionEpoch, maxWaitMs, minBytes, maxBytes, maxRecords, batchSize, shareAcquireMode }: ShareFetchRequest,
     groupId: string,

@@ -93,8 +93,8 @@ export class ShareSessionCache {
   }
 
   /**
-   * Whether to include a partition in the response. A partition with neither records nor an error is included only in
-   * the first response after it was added or after an error.
+   * Whether to include a partition in a ShareFetch response. A partition with records or an error is always included.
+   * Any other partition is included once after it was added to the session, and once after an error.
    */
   includesInResponse(
     groupId: string,

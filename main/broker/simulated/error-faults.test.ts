@@ -89,17 +89,18 @@ function listErrorCodes(value: unknown): unknown[] {
 
 const advertised = listKafkaAdvertisedVersions('broker');
 
-test('every API that clients send after logging in can fail', () => {
+test('every API that clients send after authentication supports error faults', () => {
   const names = advertised.map(({ api }) => api.name);
   expect(names.filter((name) => !errorFaultApis.includes(name) && !/^Sasl|ShareGroupState/.test(name))).toEqual([]);
 });
 
-// The share APIs need a session, and the offset APIs return only the topics of an existing group.
+// ShareFetch and ShareAcknowledge need a share session, and the offset APIs need an existing group. The test therefore
+// injects only whole-request faults for these APIs.
 const needsSession = /^Share(Fetch|Acknowledge)$/;
 const needsGroup = /^(OffsetFetch|DescribeShareGroupOffsets)$/;
 
 test.each(advertised.filter(({ api }) => errorFaultApis.includes(api.name)))(
-  'every version of $api.name carries the error code and counts once',
+  'every version of $api.name returns the injected error code and is counted as one failed request',
   async ({ api, versions }) => {
     const max = api.key === ApiKey.AddPartitionsToTxn ? 3 : versions.max;
     const code = needsSession.test(api.name) ? ErrorCode.SHARE_SESSION_NOT_FOUND : errorCode;
@@ -122,14 +123,14 @@ test('a fault for one topic fails that topic and writes the others', async () =>
   expect(await countWritten(both)).toEqual([0, 1]);
 });
 
-test('a fault that fails only the response lets the record be written', async () => {
+test('a fault that fails only the response still writes the record', async () => {
   inject({ isCarriedOut: true });
   expect(await countWritten(async () => expect(await produce(['orders'])).toEqual({ orders: errorCode }))).toEqual([
     1, 0,
   ]);
 });
 
-test('counts only failed requests, and uses overlapping faults one after the other', async () => {
+test('counts only failed requests, and applies a second fault for the same topic after the first is used up', async () => {
   const added = inject({ topic: 'orders', count: 2 }, { topic: 'orders', count: 1, errorCode: 7 });
   const codes = [await produce(['audit']), await produce(['orders'])];
   // The supervisor sends all faults again whenever one changes, possibly with an outdated total.
@@ -139,12 +140,12 @@ test('counts only failed requests, and uses overlapping faults one after the oth
   expect([...reported.values()]).toEqual([2, 1]);
 });
 
-test('faults for different topics fail one request together', async () => {
+test('two faults for different topics both apply to the same request', async () => {
   inject({ topic: 'orders' }, { topic: 'audit', errorCode: 7 });
   expect(await produce(['orders', 'audit', 'sample'])).toEqual({ orders: errorCode, audit: 7, sample: 0 });
 });
 
-test("never matches brokers, Highwater's own clients or a client with another id", async () => {
+test("faults never apply to brokers, to Highwater's own clients, or to a client id other than the fault's", async () => {
   inject({}, { clientId: 'highwater-ui' });
   for (const id of ['broker-2-fetcher-0', 'highwater-ui', 'highwater-supervisor', 'highwater-drill']) {
     expect(faults.matching(ApiKey.Produce, id)).toEqual([]);
@@ -153,7 +154,7 @@ test("never matches brokers, Highwater's own clients or a client with another id
   expect(await produce(['orders'])).toEqual({ orders: 0 });
 });
 
-test('an incremental fetch fails for a topic that only its session lists, and the session stays valid', async () => {
+test('an incremental fetch fails a topic that is in its session but not in the request, and the session stays valid', async () => {
   const { sessionId } = await cluster.sendVersion(1, fetchApi, 12, { sessionEpoch: 0, topics: [fetched('orders')] });
   inject({ apiKey: ApiKey.Fetch, topic: 'orders', count: 1 });
   const next = (sessionEpoch: number) => cluster.sendVersion(1, fetchApi, 12, { sessionId, sessionEpoch });
@@ -161,7 +162,7 @@ test('an incremental fetch fails for a topic that only its session lists, and th
   expect(listErrorCodes(await next(2)).filter((code) => code !== 0)).toEqual([]);
 });
 
-test('a share fetch fails for each partition, and its session advances', async () => {
+test('a fault fails each partition of a ShareFetch, and the share session epoch still advances', async () => {
   inject({ apiKey: ApiKey.ShareFetch, topic: 'orders', count: 2 });
   const member = { groupId: 'workers', memberId: 'AAAAAAAAAAAAAAAAAAAAAQ', maxRecords: 10, batchSize: 10 };
   const topics = [{ topicId: topicIds.get('orders'), partitions: [{ partitionIndex: 0 }] }];

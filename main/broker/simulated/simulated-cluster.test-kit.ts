@@ -47,7 +47,7 @@ export class SimulatedCluster {
   clusterId = 'simulated-cluster-id-1';
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
   wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
-  /** Lets a test give each broker `error` faults. */
+  /** Lets a test supply each broker's registry of `error` faults. */
   errorFaultsOf: (runtime: Runtime) => ErrorFaultRegistry | null = () => null;
   /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;

@@ -24,7 +24,10 @@ export class SimulatedWriter {
   readonly #brokerIds: readonly number[];
   #isStopped = false;
   #loops: Promise<void>[] = [];
-  /** Rotates metadata requests through the brokers, so that a dead one is not queried forever. */
+  /**
+   * The number of Metadata requests sent so far. It selects the next broker round-robin, so that a dead broker is not
+   * queried forever.
+   */
   #requestCount = 0;
 
   constructor(client: NodeConnections, clock: Clock, brokerIds: readonly number[], topic: string, partitions: number) {

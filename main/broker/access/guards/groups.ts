@@ -87,7 +87,7 @@ const findCoordinatorGuard = defineGuard(findCoordinatorApi, (access, context, r
 const classicGuards: readonly GuardEntry[] = [
   defineGuard(joinGroupApi, (access, context, request, serve) => {
     if (mayReadGroup(access, context, request.groupId)) return serve(request);
-    // The protocol name is null from version 7 on, and empty in earlier versions.
+    // In a JoinGroup error response, the protocol name is null from version 7 on, and empty in earlier versions.
     return { errorCode, protocolName: context.apiVersion >= 7 ? null : '' };
   }),
   defineGuard(syncGroupApi, (access, context, request, serve) =>

@@ -38,7 +38,8 @@ const metadataGuard = defineGuard(metadataApi, (access, context, request, serve)
   const { allowed, refused } = wantsAllTopics
     ? { allowed: null, refused: [] }
     : authorizeTopics(access, context, request.topics ?? [], request.allowAutoTopicCreation);
-  // In version 0, an empty list means all topics.
+  // Metadata version 0 treats an empty topic list as a request for all topics, so a list that is empty because every
+  // topic was denied needs special handling.
   const hasNoAllowedTopics = context.apiVersion === 0 && allowed?.length === 0;
   const served = serve({ ...request, topics: hasNoAllowedTopics ? null : allowed });
   return mapResponse(served, (response) => {
@@ -79,7 +80,8 @@ function authorizeTopics(
     // Let the handler reject an unknown topic id, or a topic id in a request version that does not support ids.
     if (name === null || (byId && context.apiVersion < topicIdsFrom)) allowed.push(topic);
     else if (!access.topic(context, AclOperation.DESCRIBE, name)) {
-      // Echo only what the client sent, so that the response does not reveal which name belongs to which id.
+      // Return only the topic name or the topic id, whichever the client sent, so that the response does not reveal
+      // which name belongs to which id.
       refused.set(name, { errorCode, name: byId ? null : name, topicId: byId ? topic.topicId : zeroUuid });
     } else if (createsMissing && !access.hasTopic(name) && !access.topic(context, AclOperation.CREATE, name)) {
       refused.set(name, { errorCode, name, topicId: zeroUuid });

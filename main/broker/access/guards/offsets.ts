@@ -33,7 +33,10 @@ function failed(partitions: readonly { readonly partitionIndex: number }[], code
   return partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode: code }));
 }
 
-/** An unknown topic id passes the guard, so that the handler can report it. */
+/**
+ * Whether the client may perform the operation on a topic. Returns true for an unknown topic id, so that the handler
+ * can report that error itself.
+ */
 function mayUse(
   access: AccessControl,
   context: GuardContext,
@@ -138,8 +141,9 @@ type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number
 type TopicResponse = NonNullable<GroupResponse['topics']>[number];
 
 /**
- * The result of authorizing one group in an OffsetFetch request. It holds the part of the request to serve (null if the
- * group is denied), and a function that applies the denials to the handler's response.
+ * The result of authorizing one group in an OffsetFetch request. It holds the part of the request to pass to the
+ * handler (null if the group is denied), and a function that applies the authorization errors to the handler's
+ * response.
  */
 type GroupFilter = {
   readonly groupId: string;
@@ -176,7 +180,7 @@ function filterOf(access: AccessControl, context: GuardContext, group: Requested
   return { groupId, allowed: { ...group, topics: allowed }, merge };
 }
 
-/** Before version 8, the request holds a single group in its top-level fields. */
+/** Returns the one group that an OffsetFetch request before version 8 holds in its top-level fields. */
 function singleGroup({ groupId, topics }: OffsetFetchRequest): RequestedGroup {
   const named = topics?.map((topic) => ({ ...topic, topicId: '' })) ?? null;
   return { groupId, memberId: null, memberEpoch: -1, topics: named };

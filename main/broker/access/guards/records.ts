@@ -41,7 +41,7 @@ export const recordGuards: readonly GuardEntry[] = [
     }
     const { allowed, refused } = splitByAuthorization(topicData, ({ name, topicId }) => {
       const topic = context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
-      // An unknown topic id passes the guard, so that the handler can report it.
+      // Allow an unknown topic id here, so that the Produce handler can report that error itself.
       return topic === null || access.topic(context, AclOperation.WRITE, topic);
     });
     if (refused.length === 0) return serve(request);
@@ -167,7 +167,10 @@ function failedTopics(topics: readonly ProducedTopic[], code: number): FailedTop
   }));
 }
 
-/** With acks=0 there is no response, so closing the connection is the only way to signal an error. */
+/**
+ * Returns the Produce response for the denied topics. With acks=0 there is no response, so the connection is closed
+ * instead, which is the only way to signal an error.
+ */
 function respondOrClose({ acks }: ProduceRequest, responses: FailedTopics): Writable<ProduceResponse> {
   if (acks === 0) throw new CloseConnection('a produce request with acks=0 was not allowed; the connection is closed');
   return { responses };

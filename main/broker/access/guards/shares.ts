@@ -52,7 +52,7 @@ function assignedTopics({ members }: DescribedShareGroup): string[] {
 
 const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
 
-/** Like Kafka, deny group members with an error code and no message. */
+/** Like Kafka, reject an unauthorized request from a share group member with an error code and no error message. */
 const withoutMessage = { errorCode: authorizationErrors.group.errorCode } as const;
 
 const memberGuards: readonly GuardEntry[] = [

@@ -131,7 +131,10 @@ function alterable<Resource extends ConfigResource>(
 
 type CreatedTopic = { readonly name?: string | undefined; readonly errorCode?: number | undefined };
 
-/** Permission to create a topic does not imply permission to read its configs. */
+/**
+ * Removes a new topic's configs from the CreateTopics response unless the client has DESCRIBE_CONFIGS. Permission to
+ * create a topic does not imply permission to read its configs.
+ */
 function withoutHiddenConfigs<Topic extends CreatedTopic>(
   access: AccessControl,
   context: GuardContext,

@@ -14,7 +14,7 @@ export type ClassicMemberInfo = {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly clientId: string;
-  /** In Kafka's format, such as `/127.0.0.1`. */
+  /** The client's address in Kafka's format, such as `/127.0.0.1`. */
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number;
   readonly sessionTimeoutMs: number;
@@ -38,8 +38,8 @@ export class ClassicGroupMember {
   /** True until the member's first JoinGroup completes. It cannot send heartbeats before then. */
   isNew = false;
   /**
-   * The callback of the member's pending JoinGroup, or null. Only ClassicGroup may set it, because it keeps a count of
-   * the waiting members.
+   * The callback of the member's pending JoinGroup, or null. Only ClassicGroup may set this field, because ClassicGroup
+   * counts the members that are waiting for a JoinGroup response.
    */
   joinReply: JoinReply | null = null;
   syncReply: SyncReply | null = null;
@@ -68,8 +68,8 @@ export class ClassicGroupMember {
   }
 
   /**
-   * Whether the member may skip heartbeats without expiring. That applies while it waits for a JoinGroup or SyncGroup
-   * response, except during its very first JoinGroup.
+   * Whether the member stays in the group without sending heartbeats. This is true while the member waits for a
+   * JoinGroup or SyncGroup response, except during its very first JoinGroup.
    */
   get isExcusedFromHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);

@@ -32,7 +32,7 @@ const previousStates: Readonly<Record<ClassicGroupState, readonly ClassicGroupSt
   Dead: ['Stable', 'PreparingRebalance', 'CompletingRebalance', 'Empty', 'Dead'],
 };
 
-/** The protocol type of consumers. It is the only type whose subscriptions the coordinator can parse. */
+/** The group protocol type `consumer`. It is the only protocol type whose subscriptions the coordinator can parse. */
 export const consumerProtocolType = 'consumer';
 
 export class ClassicGroup {
@@ -50,7 +50,10 @@ export class ClassicGroup {
    * Set when a member joins during the initial rebalance delay. The coordinator extends the delay if this flag is set.
    */
   newMemberAdded = false;
-  /** Null if the members are not consumers or their subscriptions cannot be parsed. */
+  /**
+   * The topics that the members subscribe to. Null if the members are not consumers or their subscriptions cannot be
+   * parsed.
+   */
   subscribedTopics: ReadonlySet<string> | null = null;
   /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
   lastEvent: EventId | null = null;

@@ -74,8 +74,8 @@ export class ClassicMemberAdapter {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // Allow the lookup to create the member in two cases: it is a dynamic member joining with its issued id, or a
-      // static member without a member id (new, or replacing its previous incarnation).
+      // A new member may be created in two cases: a dynamic member joins with the id that the coordinator issued, or a
+      // static member joins without a member id (for the first time, or after a restart).
       isNew: instanceId === null || isNew,
       isClassic: true,
     };

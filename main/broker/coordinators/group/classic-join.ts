@@ -23,7 +23,10 @@ const skipsAssignmentFrom = 9;
 type Join = {
   readonly client: ClientIdentity;
   readonly request: JoinGroupRequest;
-  /** The request's protocols. They are copies, so they stay valid after the request frame is reused. */
+  /**
+   * The assignment protocols of the JoinGroup request. They are copies, so they stay valid after the request's buffer
+   * is reused.
+   */
   readonly protocols: readonly MemberProtocol[];
   readonly reply: JoinReply;
 };
@@ -148,7 +151,8 @@ export class ClassicJoinHandler {
     const { request, protocols, reply } = join;
     const { memberId, groupInstanceId } = request;
     if (group.isPendingMember(memberId)) {
-      // A static member is never pending, because it joins without first requesting a member id.
+      // Reject a static member that joins with a pending member id. Static members never receive such an id, because
+      // they skip the MEMBER_ID_REQUIRED step.
       if (groupInstanceId !== null) return refuse(join, ErrorCode.UNKNOWN_SERVER_ERROR);
       return this.#addMember(join, group, memberId);
     }

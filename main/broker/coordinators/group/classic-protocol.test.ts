@@ -224,7 +224,7 @@ describe('static members', () => {
     );
   });
 
-  it('before JoinGroup v9, a rejoining leader is given its old id as the leader id, so it computes no assignment', async () => {
+  it('before JoinGroup v9, a rejoining leader computes no assignment because the response names its old member id as leader', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join(asStatic, 5));
     const memberId = first.memberId ?? '';

@@ -30,11 +30,11 @@ export type ConsumerGroupMember = {
   readonly clientHost: string;
   /** The subscribed topic names, sorted and without duplicates. */
   readonly subscribedTopicNames: readonly string[];
-  /** Empty if the member has no regex subscription. */
+  /** The member's regex subscription, or an empty string if it has none. */
   readonly subscribedTopicRegex: string;
   readonly rebalanceTimeoutMs: number;
   readonly serverAssignor: string | null;
-  /** Null for a member that uses the consumer protocol. */
+  /** The metadata of a member that uses the classic protocol. Null for a member that uses the consumer protocol. */
   readonly classic: ClassicMemberMetadata | null;
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;

@@ -55,7 +55,8 @@ export class ConsumerGroup {
   /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
   lastEvent: EventId | null = null;
   /**
-   * The group state that was last compared for the journal. A difference from the current state indicates a transition.
+   * The group's state when the journal last checked it. A different current state means that the group has changed
+   * state since then.
    */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
@@ -277,8 +278,8 @@ export class ConsumerGroup {
   }
 
   setEpoch(epoch: number, metadataHash: bigint): ReplayUndoCallback {
-    // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
-    // change whose record was not written.
+    // If this record is rolled back, also force a topic metadata refresh. The next heartbeat then detects the same
+    // topic change again and retries the write.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);

@@ -189,16 +189,16 @@ export class ConsumerHeartbeatHandler {
         : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // The refresh deadline is not persisted. A new group object is recreated when its first records are replayed and
-    // loses the deadline, so a new group refreshes its topic metadata again at its second heartbeat.
+    // This refresh deadline is kept only in memory. A new group loses it, because replaying the group's first records
+    // creates a new group object. Such a group therefore refreshes its topic metadata again at its second heartbeat.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;
   }
 
   /**
-   * Whether a new target assignment should be computed: `epoch` has none yet, and the assignment interval has passed
-   * since the previous assignment.
+   * Whether a new target assignment should be computed. That is the case if none exists for group epoch `epoch` yet and
+   * the assignment interval has passed since the previous assignment.
    */
   isTargetDue(group: ConsumerGroup, epoch: number): boolean {
     if (epoch <= group.assignmentEpoch) return false;

@@ -67,7 +67,8 @@ export class ConsumerMembership {
   }
 
   /**
-   * Returns the existing member, a new one, or a rejoining static member with the state of its previous incarnation.
+   * Returns the member for a heartbeat or JoinGroup: an existing member, a new member, or a restarted static member
+   * that takes over the state stored under its old member id.
    */
   memberFor(
     group: ConsumerGroup,
@@ -226,8 +227,8 @@ export class ConsumerMembership {
         ...decision,
         onSettled: (errorCode) => {
           decision.onSettled?.(errorCode);
-          // If the removal could not be written, the member is still in the group. Restart its session timer with a
-          // short delay to retry, or the member would never be removed.
+          // If the member's removal could not be written to the log, the member is still in the group. Restart its
+          // session timer with a short timeout to retry the removal, or the member would never be removed.
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
       };

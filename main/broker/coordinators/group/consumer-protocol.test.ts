@@ -38,7 +38,7 @@ async function twoMembers(): Promise<GroupHarness> {
   return harness;
 }
 
-it('the next heartbeat detects added partitions again if the records for that change could not be written', async () => {
+it('added partitions are detected again at the next heartbeat if the first write for them failed', async () => {
   const harness = await withTopic(2);
   await harness.enter('a');
   harness.createTopics({ orders: 5 });
@@ -89,7 +89,7 @@ describe('a joining member', () => {
     expect(harness.kinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
   });
 
-  it('is recorded in the journal as a partition’s new owner only after revocation', async () => {
+  it('is journaled as a partition’s new owner only after the previous owner has revoked the partition', async () => {
     const harness = await twoMembers();
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
@@ -291,7 +291,7 @@ describe('subscribed topics', () => {
 });
 
 describe('offset commits', () => {
-  it('accept any epoch from the partition’s assignment epoch up to the member epoch', async () => {
+  it('accept any epoch between the epoch at which the partition was assigned and the current member epoch', async () => {
     const harness = await withTopic(1);
     await harness.enter('a');
     await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });

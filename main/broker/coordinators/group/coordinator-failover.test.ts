@@ -84,7 +84,7 @@ describe('coordinator failover', () => {
     expect(await harness.settle(harness.commit(6))).toBe(ErrorCode.NONE);
   });
 
-  it('a coordinator that may have lost leadership replicates a no-op record before it responds to OffsetFetch', async () => {
+  it('OffsetFetch waits for a no-op record to replicate if the coordinator may have lost leadership', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.isLeadershipCertain = false;

@@ -324,10 +324,10 @@ export class GroupCoordinator {
         failed,
       );
     }
-    // Run the OffsetFetch as a write operation, so that it waits for in-flight offset commits and includes them. If
-    // this broker may have lost leadership, also append a no-op record, which only the real leader can get replicated.
-    // Without that record, a coordinator resuming from a freeze could return offsets that its successor has already
-    // advanced.
+    // Run the OffsetFetch as a write operation, so that it waits for in-flight offset commits and includes them.
+    //
+    // If this broker may have lost leadership, also append a no-op record. Only the current leader can replicate that
+    // record. Without this check, a coordinator that resumes after a long pause could return stale offsets.
     const operation = (machine: GroupStateMachine): GroupCoordinatorResult<FetchedOffsets> => ({
       records: isCertain ? [] : [leadershipCheckRecord(query.groupId)],
       isReplayed: false,

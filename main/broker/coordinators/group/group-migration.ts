@@ -197,8 +197,8 @@ export class GroupMigration {
   ): GroupCoordinatorResult<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // The records in `before` have already moved the replaced member's state to the joining member's id, so the member
-    // tombstones must use the joining member's id.
+    // The records in `before` have already moved the replaced static member's state to the new member id. The member
+    // tombstones must therefore use the new member id.
     const tombstones = group
       .tombstones()
       .map((record) =>

@@ -26,7 +26,7 @@ export type GroupOffsetFetchQuery = {
   readonly groupId: string;
   readonly memberId: string | null;
   readonly memberEpoch: number;
-  /** Null to fetch all of the group's offsets. */
+  /** The requested topics and partitions, or null to fetch all of the group's offsets. */
   readonly topics:
     readonly { readonly name: string; readonly topicId: string; readonly partitionIndexes: readonly number[] }[] | null;
 };

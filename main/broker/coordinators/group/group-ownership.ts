@@ -73,7 +73,9 @@ export class PartitionOwnershipTracker {
 
   // ── consumer, share and streams groups ──
 
-  /** Called after one of the group's records was applied. */
+  /**
+   * Journals any change of partition ownership caused by `record`. Called after the record was applied to the group.
+   */
   applied(group: NewerGroup, record: GroupCoordinatorRecord): void {
     if (!('memberId' in record.key)) return;
     const { memberId } = record.key;

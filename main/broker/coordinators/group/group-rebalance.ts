@@ -135,7 +135,8 @@ export class GroupRebalance {
       if (!member.isStatic) this.removeMember(group, member, 'did not rejoin within the rebalance timeout');
     }
     if (!group.electJoinedLeader() && group.memberCount > 0) {
-      // Only static members that have not rejoined are left. Keep waiting until they rejoin or their sessions expire.
+      // No member has rejoined, and only static members remain in the group. Keep waiting until they rejoin or their
+      // sessions expire.
       this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
       return noOpResult;
     }

@@ -17,7 +17,10 @@ export const noOpResult: GroupCoordinatorResult<null> = { records: [], response:
 
 const groupMetadataVersion = 3;
 const offsetCommitVersion = 4;
-/** The only record version with an explicit expiry time, which OffsetCommit versions 2 to 4 can request. */
+/**
+ * The only version of the offset commit record that stores an explicit expiry time. Clients can request one with
+ * OffsetCommit versions 2 to 4.
+ */
 const offsetCommitWithExpiryVersion = 1;
 const tombstoneVersion = -1;
 
@@ -106,9 +109,9 @@ export function offsetCommitRecord(
 }
 
 /**
- * Builds a no-op record: an offset tombstone for the empty topic name, which cannot exist. If the high watermark passes
- * this record, the in-sync replicas still follow this leader. Kafka replays the record without effect, and compaction
- * removes it.
+ * Builds a no-op record that checks whether this broker still leads the offsets partition. If the high watermark passes
+ * the record, the in-sync replicas still follow this broker. The record is an offset tombstone for the empty topic
+ * name, which no topic can have, so Kafka replays it without effect and compaction removes it.
  */
 export function leadershipCheckRecord(groupId: string): GroupCoordinatorRecord {
   return offsetTombstone(groupId, '', 0);

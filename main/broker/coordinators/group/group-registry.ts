@@ -11,9 +11,7 @@ export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;
 
 type Undo =
   | { readonly offset: number; readonly groupId: string; readonly before: Group | null }
-  /**
-   * An undo entry for a change within a group. The other kind of entry undoes the addition or removal of a whole group.
-   */
+  /** An entry that undoes a change within one group, as opposed to the addition or removal of a whole group. */
   | { readonly offset: number; readonly groupId: string; readonly undo: () => void };
 
 export class GroupRegistry {

@@ -9,7 +9,7 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import { leaveGroupMemberEpoch, leaveGroupStaticMemberEpoch } from './consumer-group-member.ts';
 
 const space = 0x20;
-/** From this version on, members generate their own ids. */
+/** The first ConsumerGroupHeartbeat version in which members generate their own member ids. */
 const ownMemberIdFrom = 1;
 
 /** Returns an error response, or null if the request is valid. */

@@ -7,7 +7,7 @@ import type { OffsetAndMetadata } from './group-records.ts';
 
 type Entry = {
   newest: OffsetAndMetadata | null;
-  /** Log offset of the record that set `newest`. */
+  /** The offset, in the `__consumer_offsets` log, of the record that set `newest`. */
   newestOffset: number;
   committed: OffsetAndMetadata | null;
 };
@@ -115,7 +115,8 @@ export class OffsetStore {
       change.entry.newestOffset = change.beforeOffset;
       const { groupId, topic, partition, entry } = change;
       change = this.#changes.at(-1);
-      // Drop the entry only if no changes remain, because an earlier uncommitted change may still refer to it.
+      // Remove the partition's empty entry only if no uncommitted changes remain, because an earlier uncommitted change
+      // may still refer to the entry.
       if (change === undefined) this.#dropIfVoid(groupId, topic, partition, entry);
     }
   }

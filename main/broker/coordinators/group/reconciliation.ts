@@ -103,8 +103,8 @@ function advance(input: MemberReconciliationInput, memberEpoch: number): Consume
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // A partition that is pending revocation from this same member does not count as owned by another member, so it can
-    // be assigned again immediately.
+    // This member's own partitions that are pending revocation are not owned by another member, so they can be assigned
+    // back to this member immediately.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

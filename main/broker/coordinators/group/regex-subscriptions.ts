@@ -116,7 +116,10 @@ export class RegexSubscriptions {
     this.#continueMatching({ groupId, mayDescribe, expressions, names: [...topics.byName.keys()], version, at: 0 });
   }
 
-  /** Matches in time slices, so that many topics and regexes do not block other requests. */
+  /**
+   * Continues matching the regexes against the topic names. The work is split into time slices, so that many topics and
+   * regexes do not block other requests.
+   */
   #continueMatching(matching: Matching): void {
     const { clock, timers } = this.#context;
     const { groupId, mayDescribe, expressions, names } = matching;
@@ -136,8 +139,8 @@ export class RegexSubscriptions {
   }
 
   /**
-   * Writes the results. As in Kafka, topics are filtered by the permissions of the member whose heartbeat triggered the
-   * resolution.
+   * Writes the topics that each regex matched. As in Kafka, the topics are filtered by the permissions of the member
+   * whose heartbeat triggered the matching.
    */
   #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupCoordinatorResult<null> {
     const group = this.#context.groups.consumer(groupId);

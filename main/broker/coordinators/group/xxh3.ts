@@ -43,7 +43,7 @@ function times(a: bigint, b: bigint): bigint {
   return (a * b) & mask;
 }
 
-/** Multiplies to 128 bits and XORs the two halves. */
+/** Multiplies two 64-bit numbers and returns the XOR of the high and low halves of the 128-bit product. */
 function fold(a: bigint, b: bigint): bigint {
   const product = a * b;
   return (product & mask) ^ (product >> 64n);

@@ -97,9 +97,11 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   /** Offset of the next record, counting the records in the open batch. */
   #nextOffset = 0;
   /**
-   * The log end offset at load time. Read operations wait until the high watermark reaches this offset. A new leader's
-   * high watermark can lag behind the old leader's, so records below this offset may already have been acknowledged to
-   * clients. A read that ignored those records would return older state than a client has already seen.
+   * The log end offset when the partition was loaded. Read operations wait until the high watermark reaches this
+   * offset.
+   *
+   * A new leader's high watermark can lag behind the old leader's, so the loaded records may already have been
+   * acknowledged to clients. A read without those records could return older state than a client has already seen.
    */
   #readableFrom = 0;
   #batch: OpenBatch | null = null;
@@ -235,8 +237,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /**
-   * Runs an internal operation that must not be rejected during loading, because no client would retry it. While the
-   * partition is loading, the operation is queued and then runs before any other.
+   * Runs an operation that the coordinator initiates itself. If the partition is still loading, the operation is queued
+   * instead of rejected, because no client would retry it. Queued operations run first once loading ends.
    */
   writeOnceLoaded(operation: (machine: M) => CoordinatorResult<R, null>): void {
     if (this.state === 'initial' || this.state === 'loading') this.#onceLoaded.push(operation);
@@ -321,7 +323,10 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#commits.release(this.#highWatermark);
   }
 
-  /** Runs a read-only operation. It waits only after a load, until the high watermark reaches `#readableFrom`. */
+  /**
+   * Runs a read-only operation, normally at once. Just after the partition was loaded, the operation waits until the
+   * high watermark reaches `#readableFrom`.
+   */
   read<Response>(query: (machine: M) => Response, settle: CompletionCallback<Response>): void {
     const now = (errorCode: number): void => {
       const machine = this.#machine;
@@ -452,8 +457,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    */
   #commitFailed(error: unknown): void {
     if (!(error instanceof ReplicationError)) throw error;
-    // With this error the high watermark did pass the records, although the ISR was smaller than `min.insync.replicas`.
-    // As in Kafka, nothing is rolled back.
+    // NOT_ENOUGH_REPLICAS_AFTER_APPEND means that the high watermark did pass the records, although the ISR was smaller
+    // than `min.insync.replicas`. As in Kafka, nothing is rolled back.
     if (error.code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) return;
     this.close();
   }

@@ -1,5 +1,5 @@
-// Timers with one deadline per key. Postponing is cheap: it only stores the later deadline, and the underlying timer is
-// re-armed when it fires early.
+// Timers with one deadline per key. Postponing a deadline is cheap, because only the new time is stored. The underlying
+// timer still fires at the old time, and is then set again for the new time.
 
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 
@@ -21,7 +21,7 @@ export class KeyedTimers {
     return this.#entries.has(key);
   }
 
-  /** Replaces any timer with the same key. */
+  /** Runs `action` after `delayMs`, replacing any timer with the same key. */
   schedule(key: string, delayMs: number, action: () => void): void {
     const deadlineMs = this.#clock.monotonicMs() + Math.max(0, delayMs);
     const known = this.#entries.get(key);

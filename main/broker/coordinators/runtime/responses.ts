@@ -6,7 +6,10 @@ import type { CompletionCallback } from './coordinator-partition.ts';
 
 export type MaybePromise<T> = T | Promise<T>;
 
-/** Runs `start` and returns the response that it settles with, or `failed(errorCode)` on an error. */
+/**
+ * Calls `start` with a completion callback and returns the response that the callback receives. If the callback
+ * receives an error code, returns `failed(errorCode)` instead.
+ */
 export function responseFromCompletionCallback<Response>(
   start: (settle: CompletionCallback<Response>) => void,
   failed: (errorCode: number) => Response,

@@ -277,8 +277,8 @@ export class ShareCoordinator {
   }
 
   /**
-   * The state topic has unlimited retention, so records that newer snapshots have superseded must be deleted
-   * explicitly.
+   * Deletes the records of `__share_group_state` that newer snapshots have superseded. The topic has unlimited
+   * retention, so nothing else would delete them.
    */
   #prune(): void {
     for (const partition of this.#runtime.partitions) {

@@ -145,8 +145,10 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
 
   /**
    * Returns a share partition's state to its new leader and stores that leader's epoch, which fences late writes from
-   * previous leaders. If `mustVerifyLeadership` is true, a record is written even if the epoch is unchanged, because replicating
-   * it proves that this coordinator still leads its own partition.
+   * previous leaders.
+   *
+   * If `mustVerifyLeadership` is true, a record is written even if the epoch is unchanged. Replicating that record
+   * proves that this broker still leads the `__share_group_state` partition.
    */
   read(
     key: SharePartitionKey,
@@ -199,8 +201,8 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // Write nothing if the latest snapshot of every share partition is already a cold snapshot, that is, one written
-    // periodically without a state change. Further snapshots would not allow more of the log to be pruned.
+    // Write nothing if no share partition has changed since its last periodic (cold) snapshot. Further snapshots would
+    // not allow more of the log to be pruned.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
@@ -250,8 +252,8 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
 }
 
 /**
- * Returns the write request with its start offset raised to the stored one, if it was lower. A lower start offset
- * indicates a delayed request from the same leader epoch that later writes have overtaken. The request's state batches
+ * Returns the write request with its start offset raised to the stored start offset, if necessary. A lower start offset
+ * means that the request was delayed and later writes of the same leader have overtaken it. The request's state batches
  * beyond the stored start offset still apply.
  */
 function clampStartOffset(

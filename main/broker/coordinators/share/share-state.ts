@@ -8,7 +8,7 @@ export type SharePartitionKey = { readonly groupId: string; readonly topicId: st
 
 export type ShareState = {
   readonly key: SharePartitionKey;
-  /** Incremented with each snapshot. */
+  /** A counter that increases with each snapshot of this share partition. */
   readonly snapshotEpoch: number;
   /** The group epoch at the last initialization. Writes with an older epoch are fenced. */
   readonly stateEpoch: number;
@@ -29,7 +29,10 @@ export type ShareState = {
   /** The highest leader epoch seen so far. It is tracked separately because a later record may carry a lower epoch. */
   readonly leaderEpochMax: number;
   readonly stateEpochMax: number;
-  /** The number of update records, which triggers a snapshot when it reaches the configured limit. */
+  /**
+   * The number of update records written for this share partition. Once the count reaches the configured limit, the
+   * next write is a snapshot, which resets the count.
+   */
   readonly updateCount: number;
   /** Log offset of the latest snapshot, which supersedes all earlier records for this share partition. */
   readonly snapshotOffset: number;

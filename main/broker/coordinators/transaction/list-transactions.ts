@@ -37,7 +37,10 @@ export function listTransactions(
   };
 }
 
-/** Uses RE2 syntax with linear-time matching, so that a client's pattern cannot stall the broker. */
+/**
+ * Compiles the transactional id pattern of a ListTransactions request. It uses RE2 syntax with linear-time matching, so
+ * that a client's pattern cannot stall the broker.
+ */
 function compiled(pattern: string): { matches(id: string): boolean } | 'broken' {
   try {
     return compileTopicRegex(pattern);

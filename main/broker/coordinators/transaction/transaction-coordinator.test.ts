@@ -231,8 +231,8 @@ describe('timeouts, expiry and write failures', () => {
     await harness.world.runFor(2000);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
-    // The timeout bumped the epoch. As in Kafka, an EndTxn with the previous epoch counts as a retry, and a retried
-    // commit of an aborted transaction gets INVALID_TXN_STATE.
+    // The transaction timeout bumped the producer epoch. As in Kafka, an EndTxn with the previous epoch is treated as a
+    // retry. This one requests a commit although the transaction was aborted, so it gets INVALID_TXN_STATE.
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
   });

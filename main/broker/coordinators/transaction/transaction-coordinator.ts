@@ -245,9 +245,9 @@ export class TransactionCoordinator {
   // ── background operations ──
 
   /**
-   * Starts sending the markers of a prepared transaction. Sending is deferred because this method is called while the
-   * state machine is applying newly replicated records. A transaction without partitions completes at once, and would
-   * otherwise write its next record in the middle of that step.
+   * Starts sending the markers of a prepared transaction, after the current call stack has finished. This method is
+   * called while the state machine is applying replicated records. Without the delay, a transaction that has no
+   * partitions would complete at once and write a new record in the middle of that work.
    */
   #prepared(partition: number, metadata: TransactionMetadata): void {
     this.#options.clock.soon(() => {

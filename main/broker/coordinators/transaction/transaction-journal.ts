@@ -21,7 +21,7 @@ type SamplingState = { isSampled: boolean; untold: number; by: EndedBy };
 export class TransactionJournal {
   readonly #journal: Journal;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  /** Keyed by transactional id, and bounded by the number of ids in the partition. */
+  /** The journal sampling state of each transactional id in this `__transaction_state` partition. */
   readonly #ids = new Map<string, SamplingState>();
   #secondMs = -Infinity;
   #begunInSecond = 0;
@@ -32,8 +32,8 @@ export class TransactionJournal {
   }
 
   /**
-   * Notes what is ending the transaction, such as a timeout or a new producer instance, for use in its journal event.
-   * By default, the event attributes the end to the client.
+   * Stores the cause of a transaction's end, such as a timeout or a new producer instance, for the transaction's
+   * journal event. Without this call, the event names the client as the cause.
    */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#of(transactionalId).by = by;
@@ -93,8 +93,8 @@ export class TransactionJournal {
   }
 
   #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
-    // Detect whether a new producer instance fenced the old one. A producer that bumps its own epoch sets
-    // `lastProducerEpoch` and fences no other instance.
+    // Detect whether a new producer instance fenced the old one. If `lastProducerEpoch` is set, the same producer
+    // bumped its own epoch, so no instance was fenced.
     const isSuccessor = before !== null && before.producerEpoch >= 0 && after.lastProducerEpoch < 0;
     if (!isSuccessor || before.producerEpoch === after.producerEpoch) return;
     const { transactionalId, producerId, producerEpoch } = after;

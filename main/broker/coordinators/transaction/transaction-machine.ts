@@ -66,7 +66,7 @@ export type TransactionIdentity = {
 };
 
 type Entry = {
-  /** Null until the id's first record is committed. */
+  /** The transactional id's replicated state, or null until its first record is committed. */
   committed: TransactionMetadata | null;
   pending: { readonly metadata: TransactionMetadata | null; readonly offset: number } | null;
 };
@@ -182,7 +182,10 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
 
   // ── InitProducerId ──
 
-  /** Whether `init` may need a fresh producer id. It can return true even if the id ends up unused. */
+  /**
+   * Whether `init` may need a new producer id for this request. The caller then allocates one in advance, although
+   * `init` may end up not using it.
+   */
   initNeedsProducerId({ transactionalId }: InitProducerRequest): boolean {
     const known = this.#entries.get(transactionalId)?.committed ?? null;
     return known === null || isEpochExhausted(known.producerEpoch);
@@ -339,7 +342,8 @@ function checked(current: TransactionMetadata | null, producerId: number, produc
 
 /**
  * Whether the request carries the transactional id's current producer id. The previous producer id is also accepted if
- * the request's epoch is exhausted, because an exhausted epoch causes the id to change.
+ * the request has an exhausted epoch, because exhausting the epoch is what makes the coordinator switch to a new
+ * producer id.
  */
 function isKnownProducer(
   known: TransactionMetadata,

@@ -210,7 +210,7 @@ function markerOf({ job, partitions }: Part, coordinatorEpoch: number): Marker {
 function isDone(code: number): boolean {
   return (
     code === ErrorCode.NONE ||
-    // A partition that returns one of these errors cannot contain transactional records, so it needs no marker.
+    // These errors mean that the partition does not support transactional records, so it needs no marker.
     code === ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT ||
     code === ErrorCode.UNSUPPORTED_VERSION
   );

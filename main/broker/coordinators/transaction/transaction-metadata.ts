@@ -59,7 +59,10 @@ export type TransactionMetadata = {
 
 export const noProducerId = -1;
 export const noProducerEpoch = -1;
-/** The highest possible epoch, which is reserved for fencing. */
+/**
+ * The highest possible producer epoch. It is never given to a producer, so that the coordinator can always bump the
+ * epoch once more to fence one.
+ */
 export const producerEpochMax = 0x7fff;
 /** From this transaction version on, every commit or abort bumps the epoch. */
 export const epochBumpTransactionVersion = 2;

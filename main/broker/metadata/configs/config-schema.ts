@@ -48,7 +48,7 @@ export function configDefinitionsForResource(resourceType: number): Table | null
   }
 }
 
-/** `ConfigSource` of DescribeConfigs. */
+/** The config source codes of a DescribeConfigs response. */
 export const ConfigSource = {
   UNKNOWN: 0,
   TOPIC_CONFIG: 1,

@@ -45,9 +45,8 @@ const typeNumbers: Readonly<Record<ConfigType, number>> = {
 const configTypes = Object.keys(typeNumbers) as ConfigType[];
 
 /**
- * Normalizes a described config's value as Kafka's DescribeConfigs does. In the config's list of synonyms, only the
- * entry for the topic's or group's own override is normalized. The other entries keep their values exactly as
- * configured.
+ * Normalizes a config's value as Kafka's DescribeConfigs does. Among the config's synonyms, only the topic's or group's
+ * own override is normalized. The other synonyms keep their values exactly as configured.
  */
 export function normalizeDescribedConfig(described: DescribedConfig): DescribedConfig {
   const { name, value, type: number, synonyms, source } = described;

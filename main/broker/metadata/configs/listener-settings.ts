@@ -38,7 +38,9 @@ const clusterWideSettings: ReadonlySet<string> = new Set([
 export type ListenerSetting = {
   /** The listener name in lower case. */
   readonly listener: string;
-  /** The setting's name without the prefix, which provides the default for all listeners. */
+  /**
+   * The setting's name without the listener prefix. The setting with this name provides the default for all listeners.
+   */
   readonly base: string;
   /** The scope in which the setting can be changed dynamically, or null if a change requires a restart. */
   readonly dynamic: ConfigDefinition['dynamic'] | null;

@@ -89,13 +89,13 @@ export class Leader {
   readonly grantingVoters: readonly number[];
   readonly #timeouts: Pick<QuorumTimeouts, 'fetchTimeoutMs'>;
   readonly #otherVoters = new Map<number, ReplicaProgress>();
-  /** Keyed by node id and directory id. */
+  /** The progress of each observer, keyed by node id and directory id. */
   readonly #observers = new Map<string, ReplicaProgress>();
   readonly #selfKey: ReplicaKey;
   #voterSet: VoterSet;
   /**
-   * Used at kraft.version 0: the configured voters, with the directory id, endpoints and versions that each has
-   * reported in this epoch. An upgrade to kraft.version 1 writes this set to the log.
+   * The configured voters, together with the directory id, endpoints and versions that each has reported to this
+   * leader. Used only at kraft.version 0. An upgrade to kraft.version 1 writes this set to the log.
    */
   reportedVoters: VoterSet;
   pendingChange: PendingVoterChange | null = null;
@@ -149,8 +149,8 @@ export class Leader {
   }
 
   /**
-   * False for a leader that is being removed. It keeps leading until the removal is committed, but does not count
-   * towards a majority.
+   * Whether the leader is in the voter set. A leader that is being removed is not: it keeps leading until the removal
+   * is committed, but does not count towards a majority.
    */
   get isVoter(): boolean {
     return this.#voterSet.isVoter(this.#selfKey);

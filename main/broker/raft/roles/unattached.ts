@@ -5,7 +5,10 @@ import type { QuorumVoteRequest } from '../quorum-types.ts';
 export class Unattached {
   readonly name = 'unattached';
   readonly epoch: number;
-  /** Set only if the epoch's leader is known but cannot be followed, for example because its address is unknown. */
+  /**
+   * The leader of the epoch, if it is known but cannot be followed, for example because its address is unknown.
+   * Otherwise null.
+   */
   readonly leader: number | null;
   readonly votedFor: number | null;
   /** When this node starts an election. Infinity for observers, which never start one. */

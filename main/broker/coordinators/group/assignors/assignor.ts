@@ -6,7 +6,7 @@ import type { TopicPartitions } from '../consumer-group-member.ts';
 export type AssignorMember = {
   readonly memberId: string;
   readonly instanceId: string | null;
-  /** The ids of the subscribed topics, excluding topics that do not exist. */
+  /** The ids of the existing topics that the member subscribes to. */
   readonly subscribedTopicIds: ReadonlySet<string>;
   /** The member's current target assignment. */
   readonly target: TopicPartitions;

@@ -9,8 +9,8 @@ type TopicShare = {
   readonly partitionCount: number;
   memberCount: number;
   /**
-   * How many of the members that have no range yet get one extra partition, because the partitions do not divide
-   * evenly.
+   * The number of members that still have to get one extra partition, because the topic's partitions do not divide
+   * evenly among its subscribers.
    */
   extraCount: number;
   nextPartition: number;

@@ -7,7 +7,7 @@ import { addPartition, type MutableTopicPartitions } from './assignor.ts';
 
 export type ShareAssignorMember = {
   readonly memberId: string;
-  /** The ids of the subscribed topics, excluding topics that do not exist. */
+  /** The ids of the existing topics that the member subscribes to. */
   readonly subscribedTopicIds: ReadonlySet<string>;
   /** The member's current target assignment. */
   readonly target: TopicPartitions;

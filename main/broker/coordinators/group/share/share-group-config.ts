@@ -45,7 +45,9 @@ export type ShareGroupSettings = {
   readonly partitionMaxRecordLocks: number;
   readonly isRenewAllowed: boolean;
   readonly isReadCommitted: boolean;
-  /** `latest`, `earliest`, or `by_duration:` with an ISO 8601 duration. */
+  /**
+   * Where the group starts reading a new partition: `latest`, `earliest`, or `by_duration:` with an ISO 8601 duration.
+   */
   readonly autoOffsetReset: string;
 };
 

@@ -148,8 +148,8 @@ export class ShareGroup {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
-    // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
-    // change whose record was not written.
+    // If this record is rolled back, also force a topic metadata refresh. The next heartbeat then detects the same
+    // topic change again and retries the write.
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 

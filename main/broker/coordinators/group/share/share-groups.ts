@@ -1,5 +1,6 @@
-// The group coordinator's API for share groups (KIP-932), with one method per request type. Delivery progress is stored
-// by the share coordinators, so many operations call them between two writes to the group's own log.
+// The group coordinator's API for share groups (KIP-932), with one method per request type. The share coordinators
+// store each group's delivery progress. Many operations therefore write to `__consumer_offsets`, call the share
+// coordinators, and then write the result to `__consumer_offsets`.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../../../wire/protocol/errors.ts';
@@ -62,8 +63,8 @@ const invalidGroupId = { errorCode: ErrorCode.INVALID_GROUP_ID, errorMessage: 'T
 const noOffsets = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 
 /**
- * Whether a partition list is non-empty and has no negative index. In Kafka, an invalid list fails the request for the
- * whole group, because its share state persister rejects the list.
+ * Whether a partition list is non-empty and has no negative index. As in Kafka, one invalid list fails the request for
+ * the whole group.
  */
 const isValidPartitionList = (partitions: readonly number[]): boolean =>
   partitions.length > 0 && partitions.every((partition) => partition >= 0);

@@ -13,7 +13,7 @@ export type ShareTopicPartitions = {
 };
 
 export type ShareStatePartitionMetadata = {
-  /** Keyed by topic id. */
+  /** The partitions whose share state is being initialized, keyed by topic id. */
   readonly initializing: ReadonlyMap<string, ShareTopicPartitions>;
   readonly initialized: ReadonlyMap<string, ShareTopicPartitions>;
   readonly deleting: ReadonlySet<string>;
@@ -159,8 +159,8 @@ export function hasAnyTopic(topics: ShareStatePartitionMetadata, topicIds: Reado
 }
 
 /**
- * Marks all of the group's state for deletion. Topics that were already being deleted and still exist are included
- * again.
+ * Marks the share state of all of the group's topics as being deleted. A topic that was already marked is included
+ * again if it still exists.
  */
 export function markAllTopicsDeleting(
   topics: ShareStatePartitionMetadata,

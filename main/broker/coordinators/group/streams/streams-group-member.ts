@@ -26,7 +26,9 @@ export type StreamsGroupMember = {
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number;
   readonly topologyEpoch: number;
-  /** Members with the same process id share memory and disk. */
+  /**
+   * Identifies the application process that runs the member. Members with the same process id share memory and disk.
+   */
   readonly processId: string;
   /** The application's endpoint for interactive queries, or null if it has none. */
   readonly userEndpoint: InteractiveQueryEndpoint | null;

@@ -63,7 +63,8 @@ export class StreamsGroup {
   /** The id of the member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
   /**
-   * The group state that was last compared for the journal. A difference from the current state indicates a transition.
+   * The group's state when the journal last checked it. A different current state means that the group has changed
+   * state since then.
    */
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
@@ -140,8 +141,9 @@ export class StreamsGroup {
     const holds = (member: StreamsGroupMember, kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
     const own = this.#members.get(memberId);
-    // The member's assigned tasks count as owned by its process, but its tasks pending revocation do not. This lets the
-    // member receive a revoked task in another role (active or standby) as soon as it reports the revocation.
+    // For this lookup, the member's process owns the member's assigned tasks, but not its tasks that are pending
+    // revocation. The member can therefore receive a revoked task in another role (active or standby) as soon as it
+    // reports the revocation.
     const isAssignedToSelf = (kind: keyof TasksWithEpochs, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {
@@ -260,8 +262,8 @@ export class StreamsGroup {
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
     Object.assign(this, values);
-    // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
-    // change whose record was not written.
+    // If this record is rolled back, also force a topic metadata refresh. The next heartbeat then detects the same
+    // topic change again and retries the write.
     return () =>
       void Object.assign(this, {
         ...epochs,

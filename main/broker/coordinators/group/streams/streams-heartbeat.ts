@@ -180,7 +180,7 @@ export class StreamsHeartbeatHandler {
   #topologyAfter({ group, after, records, status }: StreamsMemberUpdate, requested: Topology | null): Topology {
     const { groupId, topology } = group;
     if (topology === null) {
-      // This cannot happen: the first member had to send a topology when it joined.
+      // The request always has a topology here, because a group's first member must send one when it joins.
       if (requested === null) throw new CoordinatorError(ErrorCode.UNKNOWN_SERVER_ERROR);
       records.push(streamsTopologyRecord(groupId, requested));
       return requested;

@@ -25,7 +25,7 @@ export type StreamsHeartbeatStatus = { readonly statusCode: number; readonly sta
 export type InternalTopic = {
   readonly name: string;
   readonly partitions: number;
-  /** −1 to use the cluster's default. */
+  /** The topic's replication factor, or −1 to use the cluster's default. */
   readonly replicationFactor: number;
   readonly configs: readonly { readonly name: string; readonly value: string }[];
 };
@@ -41,10 +41,13 @@ export type ConfiguredSubtopology = {
 
 export type ConfiguredTopology = {
   readonly epoch: number;
-  /** Keyed and sorted by subtopology id. Null if source topics are missing or partition counts conflict. */
+  /**
+   * The resolved subtopologies, keyed and sorted by subtopology id. Null if source topics are missing or partition
+   * counts conflict.
+   */
   readonly subtopologies: ReadonlyMap<string, ConfiguredSubtopology> | null;
   readonly missingTopics: readonly InternalTopic[];
-  /** Null if the topology is ready to run. */
+  /** The reason why the topology cannot run yet, or null if it is ready. */
   readonly problem: StreamsHeartbeatStatus | null;
 };
 
@@ -90,7 +93,10 @@ export function isSameTopology(a: Topology, b: Topology): boolean {
   return sorted(a) === sorted(b);
 }
 
-/** Throws STREAMS_INVALID_TOPOLOGY if the topology could not run on any cluster. */
+/**
+ * Resolves the topology against the topics in `image`. Throws STREAMS_INVALID_TOPOLOGY if the topology is invalid
+ * regardless of which topics exist.
+ */
 export function configureTopology(topology: Topology, image: MetadataImage): ConfiguredTopology {
   const { epoch } = topology;
   try {
@@ -204,7 +210,7 @@ function copartitioned({ copartitionGroups, sourceTopics, repartitionSourceTopic
   });
 }
 
-/** Co-partitioned topics, such as the inputs of a join, must have the same partition count. */
+/** Checks that co-partitioned topics, such as the inputs of a join, have the same partition count. */
 function enforceCopartitioning(
   group: ReadonlySet<string>,
   fixed: ReadonlySet<string>,
