@@ -299,7 +299,7 @@ export const commands = {
       record: valueOption('TEXT', 'value of the input records; {id} and {number} are replaced'),
       key: valueOption('TEXT', 'key of the input records (default {id})'),
       header: repeatableOption('NAME=TEXT', 'a header of the input records'),
-      ids: valueOption('KIND', 'form of the record ids: text (the default), uuid or integer'),
+      ids: valueOption('KIND', 'form of the record ids: text (the default), uuid, integer or sequential'),
       schema: valueOption('FILE', 'encodes the input records with this Avro, Protobuf or JSON Schema file'),
       message: valueOption('NAME', 'the Protobuf message type (default: the first)'),
       file: valueOption('FILE', 'a project file with other topics, schemas and seed data'),

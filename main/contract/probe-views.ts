@@ -135,6 +135,8 @@ export type ProbeReport = {
   readonly outcome?: ProbeOutcome;
   /** Why the outcome is undecided although the probe did not fail. */
   readonly undecided?: string;
+  /** The text that selected the moments. Absent if the probe was not limited to a selection. */
+  readonly only?: string;
   /** Why the probe could not start or finish, or null if it finished. */
   readonly failure: string | null;
   readonly startedWallMs: number;

@@ -4,6 +4,9 @@ import * as v from 'valibot';
 
 export const portSchema = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535));
 
-/** The forms of input record ids: `record-` followed by digits, a UUID, or a positive 32-bit integer. */
-export const recordIdKinds = ['text', 'uuid', 'integer'] as const;
+/**
+ * The forms of input record ids: `record-` followed by a positive 32-bit integer, a UUID, or that integer alone. These
+ * differ from run to run. Sequential ids count from `record-00001` in every run.
+ */
+export const recordIdKinds = ['text', 'uuid', 'integer', 'sequential'] as const;
 export type RecordIdKind = (typeof recordIdKinds)[number];

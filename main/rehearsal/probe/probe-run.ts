@@ -245,6 +245,7 @@ export class ProbeRun {
       passed: outcome === 'passed',
       outcome,
       ...(outcome === 'undecided' && undecided !== null ? { undecided } : {}),
+      ...(only === null ? {} : { only }),
       failure,
       startedWallMs,
       elapsedMs: Math.round(this.#elapsedMs),

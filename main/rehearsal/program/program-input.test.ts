@@ -5,7 +5,7 @@ import type { InputSchema } from '../drill-environment.ts';
 import { createRecordEncoder } from './input-records.ts';
 import { buildCommand } from './placeholders.ts';
 import { createProgramPlan, type ProgramSettings } from './program-plan.ts';
-import { createRecordIds } from './record-ids.ts';
+import { createRecordIds, type RecordIdSource } from './record-ids.ts';
 
 const noSettings = { env: {}, directory: null };
 const record = `{"name":"O'Neil  & $(echo x) \`echo y\` *"}`;
@@ -35,15 +35,40 @@ test('cmd.exe receives a value through delayed expansion', () => {
   });
 });
 
+const firstIds = (idOf: RecordIdSource): string[] => [idOf(1, null), idOf(2, null)];
+
 test.each([
   ['text', /^record-\d+$/],
   ['uuid', /^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/],
   ['integer', /^[1-9]\d+$/],
 ] as const)('%s ids differ from those of an earlier run', (kind, form) => {
-  const first = [1, 2].map(createRecordIds(kind, 1_800_000_000_000, []));
-  const second = [1, 2].map(createRecordIds(kind, 1_800_000_000_001, first));
+  const first = firstIds(createRecordIds(kind, 1_800_000_000_000, []));
+  const second = firstIds(createRecordIds(kind, 1_800_000_000_001, first));
   expect(new Set([...first, ...second]).size).toBe(4);
   for (const id of second) expect(id).toMatch(form);
+});
+
+test.each([0, 6_999_000, 1_800_000_123_456])('the digits of a text id fit a 32-bit integer at time %i', (wallMs) => {
+  const digits = Number(createRecordIds('text', wallMs, [])(99_999, null).slice('record-'.length));
+  expect(digits).toBeLessThan(2 ** 31);
+  expect(digits % 100_000).toBe(99_999);
+});
+
+test('a control record gets a new id with the same remainders as the record that it repeats', () => {
+  const idOf = createRecordIds('integer', 1_800_000_000_000, []);
+  const ids = [idOf(16, null), idOf(17, 16), idOf(18, 16)].map(Number);
+  expect(new Set(ids).size).toBe(3);
+  for (const id of ids) expect([id % 10, id % 15, id % 100_000]).toEqual([6, 1, 16]);
+});
+
+test('text ids avoid earlier ids that the check lists inside keys', () => {
+  const earlier = createRecordIds('text', 0, [])(1, null);
+  expect(createRecordIds('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
+});
+
+test('sequential ids count from record-00001, and are refused if the sink already contains one', () => {
+  expect(firstIds(createRecordIds('sequential', 5, ['record-300001']))).toEqual(['record-00001', 'record-00002']);
+  expect(() => createRecordIds('sequential', 5, ['record-00007'])).toThrow('record-00007 from an earlier run');
 });
 
 function roundTrip(kind: InputSchema['kind'], text: string, settings: Partial<ProgramSettings>, id: string): unknown {

@@ -9,7 +9,7 @@ import type { InputSchemas } from '../drill-environment.ts';
 import type { HelperCommands } from './helper-commands.ts';
 import { createRecordEncoder, recordTexts, type EncodedRecord, type RecordIdentity } from './input-records.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { createRecordIds } from './record-ids.ts';
+import { createRecordIds, type RecordIdSource } from './record-ids.ts';
 
 export type InputRecord = {
   readonly id: string;
@@ -70,7 +70,7 @@ export class RecordFeed {
   readonly #encoders = new Map<string, (identity: RecordIdentity) => EncodedRecord>();
   /** The running `send` commands, with their start times. */
   readonly #sends = new Map<Promise<void>, number>();
-  #idOf: (number: number) => string = String;
+  #idOf: RecordIdSource = String;
   #count = 0;
   #timer: Timer | null = null;
   #turn = 0;
@@ -99,7 +99,7 @@ export class RecordFeed {
     for (const topic of plan.inputs) {
       const encode = createRecordEncoder(plan, schemas.get(topic));
       // Encode one record now, so that a mistake in a template is reported before the program starts.
-      encode({ id: this.#idOf(1), number: 1, partition: 0 });
+      encode({ id: this.#idOf(1, null), number: 1, partition: 0 });
       this.#encoders.set(topic, encode);
     }
     await this.#producer.start([...plan.inputs]);
@@ -186,7 +186,7 @@ export class RecordFeed {
 
   #createRecord({ topic, partition }: InputPartition, repeatedNumber: number | null): InputRecord {
     const { plan, runtime } = this.#options;
-    const id = this.#idOf(++this.#count);
+    const id = this.#idOf(++this.#count, repeatedNumber);
     const number = repeatedNumber ?? this.#count;
     const record = { id, number, topic, partition, sentMs: runtime.clock.wallMs(), offset: null };
     this.#ids.set(id, id);

@@ -4,38 +4,63 @@
 import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
-const numberDigits = 5;
-/** Text ids start with the last digits of the time. With the record's number, they still fit a JavaScript number. */
-const timeDigits = 10;
-/** Each run takes one block of integers. All blocks fit a signed 32-bit column. */
-const blockSize = 10 ** numberDigits;
-const blockCount = 21_000;
+/**
+ * A text or integer id is the start of a block plus the record's number. The size is a multiple of the usual divisors,
+ * so a program that selects records by a remainder, such as `id % 10` or `id % 15`, selects the same ones in every block.
+ */
+const blockSize = 300_000;
+/** All blocks fit a signed 32-bit integer, because programs parse the digits of an id and store them in such columns. */
+const blockCount = 7000;
 
 /**
- * Returns a function that maps a record's number to its id. `earlier` holds the ids that the sink contained before the
- * run. Integers avoid these ids explicitly, because their range is too small to rely on the time alone.
+ * Returns the id of the record at this position in the run, counted from 1. A control record also passes the number of
+ * the record that it repeats. Call it once per record, because each control record gets a new id.
  */
-export function createRecordIds(
-  kind: RecordIdKind,
-  wallMs: number,
-  earlier: Iterable<string>,
-): (number: number) => string {
+export type RecordIdSource = (position: number, repeatedNumber: number | null) => string;
+
+/**
+ * `earlier` holds the ids or keys that the sink contained before the run. Text and integer ids avoid them explicitly,
+ * because their range is too small to rely on the time alone. Throws if they cannot be avoided.
+ */
+export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   switch (kind) {
-    case 'text': {
-      const time = String(Math.floor(wallMs) % 10 ** timeDigits).padStart(timeDigits, '0');
-      return (number) => `record-${time}${String(number).padStart(numberDigits, '0')}`;
-    }
+    case 'text':
+      return blockIds('record-', wallMs, earlier);
+    case 'integer':
+      return blockIds('', wallMs, earlier);
     case 'uuid':
-      return (number) => uuidOf(seededRandom(wallMs, number).bytes(16));
-    case 'integer': {
-      const taken = new Set([...earlier].map((id) => Math.floor(Number(id) / blockSize)));
-      const start = Math.floor(wallMs / 1000);
-      const blocks = Array.from({ length: blockCount }, (_, index) => 1 + ((start + index) % blockCount));
-      const block = blocks.find((each) => !taken.has(each));
-      if (block === undefined) throw new Error('the check lists too many integer ids of earlier runs; clear its data');
-      return (number) => String(block * blockSize + number);
+      return (position) => uuidOf(seededRandom(wallMs, position).bytes(16));
+    case 'sequential': {
+      const used = [...earlier].find((id) => /record-\d{5}(?!\d)/.test(id));
+      if (used !== undefined) {
+        throw new Error(
+          `the check lists ${used} from an earlier run, and sequential ids are the same in every run; ` +
+            'clear its data with --reset, or use --ids text',
+        );
+      }
+      return (position) => `record-${String(position).padStart(5, '0')}`;
     }
   }
+}
+
+/** The run uses the first free block from the current second on. Its control records use the free blocks after it. */
+function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdSource {
+  const pattern = new RegExp(`${prefix}(\\d+)`, 'g');
+  const taken = new Set(
+    [...earlier].flatMap((id) => [...id.matchAll(pattern)].map(([, digits]) => Math.floor(Number(digits) / blockSize))),
+  );
+  const start = Math.floor(wallMs / 1000);
+  const blocks = Array.from({ length: blockCount }, (_, index) => 1 + ((start + index) % blockCount));
+  const free = blocks.filter((block) => !taken.has(block));
+  const repeats = new Map<number, number>();
+  return (position, repeatedNumber) => {
+    const number = repeatedNumber ?? position;
+    const repeat = repeatedNumber === null ? 0 : (repeats.get(number) ?? 0) + 1;
+    if (repeat > 0) repeats.set(number, repeat);
+    const block = free[repeat];
+    if (block === undefined) throw new Error('the check lists too many ids of earlier runs; clear its data');
+    return `${prefix}${block * blockSize + number}`;
+  };
 }
 
 /** Formats random bytes as a version 4 UUID. */

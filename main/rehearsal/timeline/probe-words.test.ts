@@ -35,3 +35,9 @@ test('probeOutcome derives the outcome of a report that was saved without one', 
   expect(probeOutcome(report({ passed: false, findings: [finding] }))).toBe('broken');
   expect(probeOutcome(report({ passed: false, failure: 'the program keeps exiting' }))).toBe('undecided');
 });
+
+test('a pass states that the probe was limited to a selection of moments', () => {
+  expect(probeVerdictText(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
+    'Kept exactly-once at all 2 moments. The probe was limited to moments that match "SIGTERM".',
+  );
+});

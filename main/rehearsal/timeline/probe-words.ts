@@ -152,7 +152,7 @@ export function probeVerdictTitle(report: ProbeReport): string {
 }
 
 export function probeVerdictText(report: ProbeReport): string {
-  const { moments, notTried, promise, undecided } = report;
+  const { moments, notTried, promise, undecided, only } = report;
   const count = (outcome: ProbeMomentResult['outcome']): number =>
     moments.filter((each) => each.outcome === outcome).length;
   const more = (number: number, state: string): string =>
@@ -161,8 +161,10 @@ export function probeVerdictText(report: ProbeReport): string {
   const tried = broken + count('sound');
   const left = more(count('undecided'), 'undecided') + more(notTried.length, 'not tried');
   switch (probeOutcome(report)) {
-    case 'passed':
-      return `Kept ${promise} at ${tried === 1 ? 'the only moment reached' : `all ${tried} moments`}.${left}`;
+    case 'passed': {
+      const scope = only === undefined ? '' : ` The probe was limited to moments that match "${only}".`;
+      return `Kept ${promise} at ${tried === 1 ? 'the only moment reached' : `all ${tried} moments`}.${left}${scope}`;
+    }
     case 'broken':
       if (broken === 0) return `The order of its commits and writes breaks ${promise}.${left}`;
       return `${broken} of ${tried} moments break ${promise}.${left}`;

@@ -18,7 +18,12 @@
 
   const { cluster, clusterPreferences } = getPage();
 
-  const idLabels: Readonly<Record<RecordIdKind, string>> = { text: 'Text', uuid: 'UUID', integer: 'Integer' };
+  const idLabels: Readonly<Record<RecordIdKind, string>> = {
+    text: 'Text',
+    uuid: 'UUID',
+    integer: 'Integer',
+    sequential: 'Sequential',
+  };
   const textSchema = v.object({
     command: v.string(),
     from: v.string(),

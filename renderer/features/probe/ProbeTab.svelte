@@ -37,8 +37,8 @@
     <section>
       <h2>Find the moment that breaks your program</h2>
       <p>
-        Highwater runs your program against a cluster and disturbs it at each of its requests: lost answers, dead
-        brokers, a killed process. Then it counts what became of every record, and says what to change.
+        Highwater runs your program against a cluster and disturbs it at each of its requests: lost responses, dead
+        brokers, a killed process. Then it counts lost and duplicated records, and suggests a fix.
       </p>
     </section>
     {#if probes.current?.failure}

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 @SpringBootApplication
 public class Billing {
   public static void main(String[] a) { SpringApplication.run(Billing.class, a); }
-  static int number(ConsumerRecord<String, String> r) { return Integer.parseInt(r.value().replaceAll(".*\"number\": ?(\\d+).*", "$1")); }
+  static int number(ConsumerRecord<String, String> r) { return Integer.parseInt(r.key().substring(7)); }
 
   /** Weak: the listener does not wait for the send, and the container commits. */
   @Component @Profile("async") static class Async {
