@@ -6,7 +6,7 @@ import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervi
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import { rackCharactersMax } from '../../main/contract/workspace-views.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
-import { withProject } from '../../main/host/project/project-launch.ts';
+import { mergeProjectOptions } from '../../main/host/project/project-launch.ts';
 import { readProject } from '../../main/host/project/read-project.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import {
@@ -67,7 +67,7 @@ export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Om
   // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir =
     stringOption(parsed, 'data') === undefined && ephemeral ? makeTemporaryDirectory('highwater-') : ownDir;
-  return project === null ? { dataDir, ...options } : withProject(disk, { dataDir, ...options }, project);
+  return project === null ? { dataDir, ...options } : mergeProjectOptions(disk, { dataDir, ...options }, project);
 }
 
 function reportBrokerEnd({ brokerId, message, advice }: UnexpectedBrokerExit): void {

@@ -14,7 +14,7 @@ import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
  */
 export async function connectToRunningCluster(dataDir: string): Promise<ControlConnection> {
   const runtime = nodeRuntime();
-  const running = new ClusterDirectory(dataDir, runtime.disk).readRunner(nodeProcesses());
+  const running = new ClusterDirectory(dataDir, runtime.disk).readLiveSupervisor(nodeProcesses());
   if (running === null) {
     throw new ClusterError(
       'NOT_RUNNING',

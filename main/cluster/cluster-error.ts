@@ -40,18 +40,18 @@ export function clusterErrorFromCode(
 ): ClusterError {
   const name = errorName(errorCode);
   const permission = requestDump.exec(message ?? '')?.[1];
-  const words = permission === undefined ? message : `this user lacks the ${permission} permission on the cluster`;
-  const isWordless = words === null || words === '';
-  return new ClusterError(name, isWordless ? denial(name) : words, isAuthorizationError(name) ? null : advice);
+  const text = permission === undefined ? message : `this user lacks the ${permission} permission on the cluster`;
+  const isEmpty = text === null || text === '';
+  return new ClusterError(name, isEmpty ? defaultMessageFor(name) : text, isAuthorizationError(name) ? null : advice);
 }
 
 /** Whether the code is an authorization error, which retrying cannot fix. */
 export const isAuthorizationError = (code: string): boolean => code.endsWith('_AUTHORIZATION_FAILED');
 
-function denial(code: string): string {
+function defaultMessageFor(code: string): string {
   if (!isAuthorizationError(code)) return code;
-  const what = code.replace('_AUTHORIZATION_FAILED', '').toLowerCase().replaceAll('_', ' ');
-  return `this user lacks a permission on the ${what}`;
+  const resourceType = code.replace('_AUTHORIZATION_FAILED', '').toLowerCase().replaceAll('_', ' ');
+  return `this user lacks a permission on the ${resourceType}`;
 }
 
 /** Matches Kafka's error message for a denied cluster operation, which contains a dump of the whole request. */

@@ -21,7 +21,7 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
   const { engine: first, root, isRootEphemeral } = options;
   const { brokerScript, dataDir, ephemeral = false } = first;
   const { advertise, onBrokerEnd, project } = first;
-  const stays = {
+  const retainedOptions = {
     ...(advertise === undefined ? {} : { advertise }),
     ...(onBrokerEnd === undefined ? {} : { onBrokerEnd }),
     ...(project === undefined ? {} : { project: { project: project.project } }),
@@ -42,7 +42,7 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
       cluster: engine,
       // A persistent cluster reads its options from its directory when it is reopened. An ephemeral cluster's directory
       // has been deleted, so pass the original options again.
-      reopen: () => Engine.prepare(ephemeral ? first : { ...stays, dataDir, brokerScript }),
+      reopen: () => Engine.prepare(ephemeral ? first : { ...retainedOptions, dataDir, brokerScript }),
     },
     open: ({ path, settings }, secrets) =>
       settings.kind === 'external'
@@ -65,8 +65,8 @@ async function prepareWorkspaceCluster(
   { advertise }: LocalSettings,
   brokerScript: string,
 ): Promise<Engine> {
-  const { pendingProject } = await import('./project/dropped-project.ts');
-  const project = pendingProject(new ClusterDirectory(dataDir, nodeRuntime().disk));
+  const { readPendingProject } = await import('./project/dropped-project.ts');
+  const project = readPendingProject(new ClusterDirectory(dataDir, nodeRuntime().disk));
   return Engine.prepare({
     dataDir,
     brokerScript,

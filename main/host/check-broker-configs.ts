@@ -17,29 +17,31 @@ export type ConfigProblem = {
  * Broker configs that Highwater derives from a workspace's other settings, each with the reason why it cannot be set
  * directly.
  */
-const decidedElsewhere: Readonly<Record<string, string>> = {
+const derivedConfigs: Readonly<Record<string, string>> = {
   ...managedSettings,
   'broker.id': 'brokers are numbered from 1',
   'broker.rack': 'racks have their own field',
 };
 
 /** Configs that are read by Kafka's authorizer or plugins, and so are not among the broker's config definitions. */
-const ofParts =
+const pluginConfigPattern =
   /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found|(?:config\.providers|rlmm\.config|rsm\.config)\..+)$/;
-const ofMechanism = /^(?:plain|scram-sha-\d+|oauthbearer|gssapi)\./;
+const mechanismPrefix = /^(?:plain|scram-sha-\d+|oauthbearer|gssapi)\./;
 
 export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): ConfigProblem[] {
   return Object.entries(configs).flatMap(([name, value]): ConfigProblem[] => {
-    const reason = decidedElsewhere[name];
+    const reason = derivedConfigs[name];
     if (reason !== undefined) return [{ name, message: `${name} can’t be set here: ${reason}`, severity: 'error' }];
     // A config may be prefixed with a listener name and a SASL mechanism.
     const base = parseListenerSetting(name)?.base ?? name;
-    const definition = brokerConfigs.get(base) ?? brokerConfigs.get(base.replace(ofMechanism, ''));
-    if (definition === undefined && ofParts.test(name)) return [];
+    const definition = brokerConfigs.get(base) ?? brokerConfigs.get(base.replace(mechanismPrefix, ''));
+    if (definition === undefined && pluginConfigPattern.test(name)) return [];
     if (definition === undefined) {
       const near = findClosestName(name, [...brokerConfigs.keys()]);
-      const meant = near === null ? '' : `; did you mean ${near}?`;
-      return [{ name, message: `Kafka knows no broker config ${name} and ignores it${meant}`, severity: 'warning' }];
+      const suggestion = near === null ? '' : `; did you mean ${near}?`;
+      return [
+        { name, message: `Kafka knows no broker config ${name} and ignores it${suggestion}`, severity: 'warning' },
+      ];
     }
     const message = findConfigValueError(definition, value);
     return message === null ? [] : [{ name, message, severity: 'error' }];

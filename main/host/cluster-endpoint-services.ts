@@ -8,9 +8,9 @@ import type { PresetBenchmarkView } from '../contract/producer-views.ts';
 import { sampleIntervalMs, type ClusterSample } from '../contract/sample-views.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
 import { ClusterAdmin } from '../cluster/admin/cluster-admin.ts';
-import { BrokerInspection } from '../cluster/admin/broker-inspection.ts';
+import { BrokerInspectionHandlers } from '../cluster/admin/broker-inspection.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
-import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
+import { ClusterSampler } from '../cluster/view/cluster-samples.ts';
 import { copyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
@@ -52,13 +52,13 @@ export class ClusterEndpointServices {
   readonly #topics: TopicAdmin;
   readonly #messages: Messages;
   readonly #logs: ReplicaLogHandlers;
-  readonly #samples = new ClusterSamples();
+  readonly #samples = new ClusterSampler();
   readonly #groups: GroupAdmin;
   readonly #lag: LagMonitor;
   readonly #access: AccessAdmin;
   readonly #quorum: QuorumReader;
   readonly #transactions: TransactionAdmin;
-  readonly #brokers: BrokerInspection;
+  readonly #brokers: BrokerInspectionHandlers;
   readonly #health: HealthHandlers;
   readonly #measurements: PresetMeasurements;
   readonly #requests: RequestMonitor;
@@ -102,7 +102,7 @@ export class ClusterEndpointServices {
     this.#access = new AccessAdmin(this.#client, runtime);
     this.#quorum = new QuorumReader(this.#client, runtime, (nodeId) => this.#controllerAddress(nodeId));
     this.#transactions = new TransactionAdmin(this.#client, runtime.clock);
-    this.#brokers = new BrokerInspection(this.#client, runtime, (brokerId) =>
+    this.#brokers = new BrokerInspectionHandlers(this.#client, runtime, (brokerId) =>
       directory.file(`logs/broker-${brokerId}.log`),
     );
     this.#health = new HealthHandlers(

@@ -52,7 +52,7 @@ export class ClusterPublisher {
       state: this.#incidentFilter.state(view.facts.state),
       brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,
-      ...view.userFigures(),
+      ...view.userTopicMetrics(),
       bytesInPerSecond: sum('bytesInPerSecond'),
       residentBytes: sum('residentBytes'),
     };
@@ -79,9 +79,9 @@ export class ClusterPublisher {
         over: (control) => this.#incidentFilter.over(control),
         // Pages still hold the filtered view, so force them to fetch a new snapshot.
         lift: () => {
-          const hid = this.#incidentFilter.lift();
-          if (hid) view.skipNumber();
-          return hid;
+          const wasFiltering = this.#incidentFilter.lift();
+          if (wasFiltering) view.skipNumber();
+          return wasFiltering;
         },
       },
     };
@@ -89,8 +89,8 @@ export class ClusterPublisher {
 
   /** Schedules a delta if any page is subscribed or a drill is recording. */
   changed(): void {
-    const isHeard = this.#recorders.size > 0 || this.#pushes.hasReceivers('cluster.delta');
-    if (!isHeard || this.#timer !== null) return;
+    const hasSubscribers = this.#recorders.size > 0 || this.#pushes.hasReceivers('cluster.delta');
+    if (!hasSubscribers || this.#timer !== null) return;
     this.#timer = this.#clock.at(this.#clock.monotonicMs() + deltaIntervalMs, () => {
       this.#timer = null;
       this.#publishDelta();

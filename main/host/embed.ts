@@ -13,12 +13,12 @@ import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.t
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
 import { Engine, type EngineOptions } from './engine.ts';
-import { withProject } from './project/project-launch.ts';
+import { mergeProjectOptions } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
 import { readProject } from './project/read-project.ts';
 import { createProgramPlan, findPlanProblems } from '../rehearsal/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
-import { choosePartitions, runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
+import { choosePartitionCount, runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 
 export type * from './public-types.ts';
@@ -210,7 +210,7 @@ function probeSettings({ in: from, out, ...options }: ProbeOptions) {
   const names: Readonly<Record<string, string>> = { from: 'in', to: 'out' };
   const [problem] = findPlanProblems(plan, (setting) => `"${names[setting] ?? setting}"`);
   if (problem !== undefined) throw new TypeError(problem.message);
-  return { plan, promise, only, partitions: choosePartitions(plan, options.partitions), forMs };
+  return { plan, promise, only, partitions: choosePartitionCount(plan, options.partitions), forMs };
 }
 
 function securedAccess({ users, tls, secureInternal }: StartClusterOptions): SecuredAccess {
@@ -249,7 +249,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
       offsetsTopic: options.offsetsTopic === true,
     },
   };
-  const engine = await Engine.prepare(project === null ? given : withProject(disk, given, project));
+  const engine = await Engine.prepare(project === null ? given : mergeProjectOptions(disk, given, project));
   let readyMs: number;
   try {
     ({ readyMs } = await engine.start());
@@ -283,7 +283,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     clearFaults: () => supervisor.clearFaults(),
     powerLoss: (brokerId, how) => supervisor.powerLoss(brokerId, how),
     runDrill: (nameOrFile, { seed = 1 } = {}) => engine.runDrill(nameOrFile, seed),
-    probe: async (asked) => runProbeOnExistingCluster(engine.drillWorld(''), probeSettings(asked)),
+    probe: async (requested) => runProbeOnExistingCluster(engine.drillWorld(''), probeSettings(requested)),
     view: () => engine.view(),
     stop: () => engine.stop(),
     [Symbol.asyncDispose]: () => engine.stop(),

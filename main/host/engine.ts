@@ -39,7 +39,7 @@ import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { pause } from '../runtime/pause.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
 import { createStartupTopics, type StartupTopics } from '../cluster/topics/first-topics.ts';
-import type { ProjectStart } from './project/project-launch.ts';
+import type { ProjectStartOptions } from './project/project-launch.ts';
 import type { ProjectReport } from './project/project-report.ts';
 import type { ProjectRun } from './project/project-run.ts';
 import { RehearsalHost, type RehearsalServices } from './rehearse/rehearsal-host.ts';
@@ -57,7 +57,7 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> 
   /** Topics to create before the start completes. */
   readonly firstTopics?: StartupTopics;
   /** A project file's topics, schemas, seeds and ACLs, which are applied before the start completes. */
-  readonly project?: ProjectStart;
+  readonly project?: ProjectStartOptions;
 };
 
 /** Prefix of a drill's topics and groups on a cluster that also has the user's topics. */
@@ -78,7 +78,7 @@ export class Engine implements HostedCluster {
   readonly directory: ClusterDirectory;
   readonly #runtime: Runtime;
   readonly #workload: DemoWorkload;
-  readonly #screens: ClusterEndpointServices;
+  readonly #services: ClusterEndpointServices;
   readonly #fleet: BrokerFleet;
   readonly #drills: DrillHost;
   readonly #probes: ProbeHost;
@@ -86,13 +86,13 @@ export class Engine implements HostedCluster {
   readonly #keyLab: KeyLab;
   readonly #connect: ConnectHandlers;
   readonly #pushes = new PushDispatcher();
-  readonly #shown: ClusterPublisher;
+  readonly #publisher: ClusterPublisher;
   readonly #token: string;
   readonly #socketDirectory: string;
   /** Users who were given a password at this launch. */
   readonly #renewedUsers: readonly string[];
   readonly #firstTopics: StartupTopics;
-  readonly #project: ProjectStart | null;
+  readonly #project: ProjectStartOptions | null;
   #projectRun: ProjectRun | null = null;
   #projectReport: ProjectReport | null = null;
   #control: Listener | null = null;
@@ -116,7 +116,7 @@ export class Engine implements HostedCluster {
     this.#project = project ?? null;
     this.#token = Buffer.from(runtime.random.bytes(24)).toString('base64url');
     const { topology } = this.supervisor;
-    this.#shown = new ClusterPublisher(runtime.clock, this.supervisor, this.#pushes);
+    this.#publisher = new ClusterPublisher(runtime.clock, this.supervisor, this.#pushes);
     this.#fleet = new BrokerFleet({
       runtime,
       supervisor: this.supervisor,
@@ -127,7 +127,7 @@ export class Engine implements HostedCluster {
       onProcess: () => this.#writeRunning(),
       onChange: (fleet) => {
         this.supervisor.view.setFacts({ fleet });
-        this.#shown.changed();
+        this.#publisher.changed();
       },
     });
     this.#workload = new DemoWorkload({
@@ -139,17 +139,17 @@ export class Engine implements HostedCluster {
       untilKnown: (topic) => waitForDemoTopicPropagation(runtime, this.#endpoints, topic),
       onChange: (workload) => {
         this.supervisor.view.setFacts({ workload });
-        this.#shown.changed();
+        this.#publisher.changed();
       },
       record: (entry) => this.supervisor.record(entry),
     });
-    this.#screens = new ClusterEndpointServices({
+    this.#services = new ClusterEndpointServices({
       runtime,
       supervisor: this.supervisor,
       directory: this.directory,
       registry: () => this.#schemaRegistry?.handlers ?? null,
       onSample: (sample) => this.#pushes.push('cluster.sample', sample),
-      onViewChange: () => this.#shown.changed(),
+      onViewChange: () => this.#publisher.changed(),
       onGroupAlert: (alert) => this.#pushes.push('groups.alert', alert),
       onMeasurement: (view) => this.#pushes.push('producers.measurement', view),
       requests: {
@@ -203,22 +203,22 @@ export class Engine implements HostedCluster {
     const runtime = nodeRuntime({ privateSockets: { directory: socketDirectory, ports: [] } });
     // The engine does not exist until `prepareCluster` returns, so the supervisor's callback looks it up in this
     // holder.
-    const box: { engine: Engine | null } = { engine: null };
+    const holder: { engine: Engine | null } = { engine: null };
     const prepared = await prepareCluster(runtime, nodeProcesses(), {
       ...options,
       socketDirectory,
-      onChange: () => box.engine?.onViewChanged(),
+      onChange: () => holder.engine?.onViewChanged(),
     });
-    box.engine = new Engine(runtime, prepared, options, socketDirectory, options.brokerScript);
-    return box.engine;
+    holder.engine = new Engine(runtime, prepared, options, socketDirectory, options.brokerScript);
+    return holder.engine;
   }
 
   /** Starts an ephemeral cluster for one drill or probe. Throws ClusterError if it cannot start. */
   static openFresh(
     { brokers, profile, configs, schemaRegistry, port }: ClusterRequirements,
-    place: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
+    location: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
   ): Promise<TemporaryCluster> {
-    return Engine.#openEphemeral({ ...place, brokers, profile, configs, schemaRegistry }, port);
+    return Engine.#openEphemeral({ ...location, brokers, profile, configs, schemaRegistry }, port);
   }
 
   static rehearsalServices(brokerScript: string): RehearsalServices {
@@ -246,7 +246,7 @@ export class Engine implements HostedCluster {
     const starting = this.supervisor.startAll();
     // Write the pids of the newly spawned broker processes to running.json.
     this.#writeRunning();
-    this.#screens.start();
+    this.#services.start();
     const [started] = await Promise.all([
       starting,
       this.#provideSchemaRegistry(starting),
@@ -265,13 +265,13 @@ export class Engine implements HostedCluster {
       () => this.#projectRun?.stop(),
       () => Promise.all([this.#drills.stop(), this.#probes.stop(), this.#rehearsals.stop()]),
       () => this.#keyLab.stop(),
-      () => this.#screens.stop(),
+      () => this.#services.stop(),
       () => this.#fleet.close(),
       () => this.#workload.stop(),
       () => this.#schemaRegistry?.close(),
       () => this.supervisor.stopAll(),
       () => this.#control?.close(),
-      () => this.#shown.close(),
+      () => this.#publisher.close(),
       () => this.#runtime.disk.removeTree(this.#socketDirectory),
       () => this.directory.release(),
     ]);
@@ -283,8 +283,8 @@ export class Engine implements HostedCluster {
     if (topology.schemaRegistryPort === undefined) return;
     const { SchemaRegistry } = await import('../registry/server/schema-registry.ts');
     await started;
-    const place = buildSchemaRegistryOptions(this.#runtime, topology, this.directory.tls);
-    this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...place, clientId });
+    const location = buildSchemaRegistryOptions(this.#runtime, topology, this.directory.tls);
+    this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...location, clientId });
     await this.#schemaRegistry.start();
   }
 
@@ -361,11 +361,11 @@ export class Engine implements HostedCluster {
   }
 
   view(): ClusterView {
-    return this.#shown.view();
+    return this.#publisher.view();
   }
 
   figures(): WorkspaceMetrics {
-    return this.#shown.figures();
+    return this.#publisher.figures();
   }
 
   get #endpoints(): readonly NodeEndpoint[] {
@@ -387,10 +387,10 @@ export class Engine implements HostedCluster {
       programSetup: this.#programSetup(),
       requests: {
         follow: (receive) => this.#subscribe('requests.clients', receive),
-        details: (id) => this.#screens.requestDetails(id),
+        details: (id) => this.#services.requestDetails(id),
       },
       prefix,
-      ...this.#shown.forDrill(),
+      ...this.#publisher.forDrill(),
       record: (entry) => supervisor.record(entry),
     };
   }
@@ -406,7 +406,7 @@ export class Engine implements HostedCluster {
     const done = (work: Promise<unknown>) => work.then(() => null);
     return {
       handlers: {
-        ...this.#screens.handlers(),
+        ...this.#services.handlers(),
         ...this.#fleet.handlers(),
         ...this.#drills.handlers(),
         ...this.#probes.handlers(),
@@ -414,7 +414,7 @@ export class Engine implements HostedCluster {
         ...this.#keyLab.handlers(),
         ...this.#connect,
         ...createDelegatingSchemaHandlers(() => this.#schemaRegistry?.handlers ?? null),
-        'cluster.snapshot': () => this.#shown.snapshot(),
+        'cluster.snapshot': () => this.#publisher.snapshot(),
         'broker.start': ({ brokerId }) => done(this.#started(supervisor.start(brokerId))),
         'broker.stop': ({ brokerId }) => done(supervisor.stop(brokerId)),
         'broker.kill': ({ brokerId }) => done(supervisor.kill(brokerId)),
@@ -443,20 +443,20 @@ export class Engine implements HostedCluster {
 
   readonly #subscribe: EngineApi['subscribe'] = (channel, receive) => {
     const end = this.#pushes.subscribe(channel, receive);
-    this.#screens.audienceChanged();
+    this.#services.audienceChanged();
     return () => {
       end();
-      this.#screens.audienceChanged();
+      this.#services.audienceChanged();
     };
   };
 
   onViewChanged(): void {
-    this.#shown.changed();
+    this.#publisher.changed();
   }
 
   /** Clears only the visible faults. An incident's hidden faults are neither revealed nor cleared. */
   async #clearKnownFaults(): Promise<{ readonly cleared: number }> {
-    const known = this.#shown.faults().map(({ id }) => id);
+    const known = this.#publisher.faults().map(({ id }) => id);
     await this.supervisor.replaceFaults(known, []);
     return { cleared: known.length };
   }

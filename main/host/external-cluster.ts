@@ -10,12 +10,12 @@ import type { EndpointHandlers, EngineApi } from '../contract/host.ts';
 import { PushDispatcher } from '../contract/pushes.ts';
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
-import { BrokerInspection } from '../cluster/admin/broker-inspection.ts';
+import { BrokerInspectionHandlers } from '../cluster/admin/broker-inspection.ts';
 import { ClusterAdmin } from '../cluster/admin/cluster-admin.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
+import { ClusterSampler } from '../cluster/view/cluster-samples.ts';
 import { copyHandlers } from '../cluster/copy/copy-handlers.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { LagMonitor } from '../cluster/lag/lag-monitor.ts';
@@ -24,7 +24,7 @@ import { describeQuorum } from '../cluster/quorum/quorum-admin.ts';
 import { fetchActiveProducers } from '../cluster/topics/replica-logs.ts';
 import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
-import { ClusterWatch } from '../cluster/external/cluster-watch.ts';
+import { ClusterWatcher } from '../cluster/external/cluster-watch.ts';
 import { localCredentialSources, resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
 import { wrapNetworkWithTls } from '../cluster/external/tls-handshake.ts';
 import { readConnectAccess } from '../connect/connect-file.ts';
@@ -60,14 +60,14 @@ export class ExternalCluster implements HostedCluster {
   readonly #client: ClusterClient;
   /** A separate client for reading messages, because fetches wait in the broker and would block other requests. */
   readonly #readingClient: ClusterClient;
-  readonly #pulseClient: ClusterClient;
+  readonly #healthCheckClient: ClusterClient;
   /**
    * A separate client for requests that brokers forward to the controller. A broker responds in order on each
    * connection, so a request that waits for a dead controller would block the requests behind it.
    */
   readonly #controllerClient: ClusterClient;
-  readonly #watch: ClusterWatch;
-  readonly #samples = new ClusterSamples();
+  readonly #watcher: ClusterWatcher;
+  readonly #samples = new ClusterSampler();
   readonly #topics: TopicAdmin;
   readonly #groups: GroupAdmin;
   readonly #lag: LagMonitor;
@@ -107,11 +107,11 @@ export class ExternalCluster implements HostedCluster {
     this.#client = clientOf('highwater');
     this.#readingClient = clientOf('highwater-messages');
     // A health check that waited for repeated logins would time out and report a live broker as unreachable.
-    this.#pulseClient = clientOf('highwater-pulse', { loginAttempts: 1 });
+    this.#healthCheckClient = clientOf('highwater-pulse', { loginAttempts: 1 });
     this.#controllerClient = clientOf('highwater-controller');
-    this.#watch = new ClusterWatch({
+    this.#watcher = new ClusterWatcher({
       client: this.#client,
-      pulseClient: this.#pulseClient,
+      healthCheckClient: this.#healthCheckClient,
       controllerClient: this.#controllerClient,
       otherClients: [this.#readingClient],
       clock: runtime.clock,
@@ -128,7 +128,7 @@ export class ExternalCluster implements HostedCluster {
         read: () => directory?.readThrottles() ?? { topics: {} },
         write: (record) => directory?.writeThrottles(record),
       },
-      lastEndOf: (topic, partition) => this.#watch.lastEndOf(topic, partition),
+      lastEndOf: (topic, partition) => this.#watcher.lastEndOf(topic, partition),
     });
     this.#groups = new GroupAdmin(this.#client, runtime.clock, {
       read: () => directory?.readOffsetChanges() ?? [],
@@ -137,7 +137,7 @@ export class ExternalCluster implements HostedCluster {
     const lagDirectory = path !== null && keepsLagHistory ? new ClusterDirectory(path, runtime.disk) : null;
     this.#lag = new LagMonitor({
       clock: runtime.clock,
-      view: this.#watch.view,
+      view: this.#watcher.view,
       client: this.#client,
       readingClient: this.#readingClient,
       files: lagDirectory === null ? null : { disk: runtime.disk, pathOf: (name) => lagDirectory.file(name) },
@@ -159,7 +159,7 @@ export class ExternalCluster implements HostedCluster {
           });
     const readConnect = () => (path === null ? null : readConnectAccess(runtime.disk, path));
     const connect = createConnectHandlers(readConnect, { clock: runtime.clock, clusterTls: tls });
-    this.#handlers = guarded({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watch.pollNow());
+    this.#handlers = guardHandlers({ ...this.#ownHandlers(), ...connect }, settings, () => this.#watcher.pollNow());
   }
 
   /** Connects and runs the first poll. Throws ClusterError on failure. */
@@ -168,10 +168,10 @@ export class ExternalCluster implements HostedCluster {
     const { clock } = options.runtime;
     const startedMs = clock.monotonicMs();
     try {
-      await (options.needsView === false ? cluster.#client.refresh([]) : cluster.#watch.start());
+      await (options.needsView === false ? cluster.#client.refresh([]) : cluster.#watcher.start());
     } catch (error) {
       await cluster.stop();
-      throw notReached(error);
+      throw explainUnreachable(error);
     }
     cluster.#readyMs = clock.monotonicMs() - startedMs;
     return cluster;
@@ -183,19 +183,19 @@ export class ExternalCluster implements HostedCluster {
 
   /** Refreshes the view. Returns false if no broker responds or the cluster id has changed. */
   async look(): Promise<boolean> {
-    await this.#watch.pollNow(lookMsMax);
-    return this.#watch.view.facts.problem === null;
+    await this.#watcher.pollNow(refreshTimeoutMs);
+    return this.#watcher.view.facts.problem === null;
   }
 
   /** Closes the connections without affecting the cluster. */
   stop(): Promise<void> {
-    this.#watch.stop();
+    this.#watcher.stop();
     this.#lag.stop();
     this.#health.close();
     this.#topics.close();
     this.#client.close();
     this.#readingClient.close();
-    this.#pulseClient.close();
+    this.#healthCheckClient.close();
     this.#controllerClient.close();
     return this.#rehearsals?.stop() ?? Promise.resolve();
   }
@@ -205,16 +205,16 @@ export class ExternalCluster implements HostedCluster {
       handlers: this.#handlers,
       subscribe: <Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void) => {
         const end = this.#pushes.subscribe(channel, receive);
-        if (channel === 'cluster.delta') this.#watch.soon();
+        if (channel === 'cluster.delta') this.#watcher.soon();
         return end;
       },
     };
   }
 
   figures(): WorkspaceMetrics {
-    const { view } = this.#watch;
+    const { view } = this.#watcher;
     const brokers = view.brokerViews();
-    const users = view.userFigures();
+    const users = view.userTopicMetrics();
     return {
       clusterId: view.facts.clusterId,
       bootstrap: this.#settings.bootstrap,
@@ -222,7 +222,7 @@ export class ExternalCluster implements HostedCluster {
       brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,
       topicCount: users.topicCount,
-      messagesInPerSecond: this.#watch.hasRates ? users.messagesInPerSecond : null,
+      messagesInPerSecond: this.#watcher.hasRates ? users.messagesInPerSecond : null,
       ...(users.isRatePartial === true ? { isRatePartial: true } : {}),
       bytesInPerSecond: null,
       residentBytes: null,
@@ -233,10 +233,14 @@ export class ExternalCluster implements HostedCluster {
   setUiUrl(): void {}
 
   #ownHandlers(): Partial<EndpointHandlers> {
-    const { view } = this.#watch;
+    const { view } = this.#watcher;
     const client = this.#client;
     const messages = new Messages(this.#readingClient, this.#runtime, () => this.#schemas);
-    const { 'broker.logTail': _, ...inspection } = new BrokerInspection(client, this.#runtime, () => '').handlers();
+    const { 'broker.logTail': _, ...inspection } = new BrokerInspectionHandlers(
+      client,
+      this.#runtime,
+      () => '',
+    ).handlers();
     return {
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
@@ -283,9 +287,9 @@ export class ExternalCluster implements HostedCluster {
 
   #publish(): void {
     const { clock } = this.#runtime;
-    const sampled = this.#watch.view.samplingView();
+    const sampled = this.#watcher.view.samplingView();
     this.#lag.observe(sampled);
-    if (this.#watch.hasRates) {
+    if (this.#watcher.hasRates) {
       const sample = this.#samples.add(sampled, clock.wallMs(), clock.monotonicMs());
       this.#pushes.push('cluster.sample', sample);
     }
@@ -293,7 +297,7 @@ export class ExternalCluster implements HostedCluster {
   }
 
   #flushDelta(): void {
-    const delta = this.#watch.view.takeDelta();
+    const delta = this.#watcher.view.takeDelta();
     if (delta !== null) this.#pushes.push('cluster.delta', delta);
   }
 }
@@ -314,30 +318,30 @@ const connectTimeoutMs = 5000;
  * The time limit for refreshing the view. It allows for large clusters, and for trying unresponsive brokers one after
  * another.
  */
-const lookMsMax = 20_000;
+const refreshTimeoutMs = 20_000;
 
-function notReached(error: unknown): unknown {
+function explainUnreachable(error: unknown): unknown {
   if (!(error instanceof ClusterError) || error.code !== 'CLUSTER_UNREACHABLE') return error;
-  const why = error.cause instanceof Error ? `: ${error.cause.message}` : '';
+  const reason = error.cause instanceof Error ? `: ${error.cause.message}` : '';
   return new ClusterError(
     error.code,
-    `no broker answers${why}`,
+    `no broker answers${reason}`,
     'test the connection in its settings: the test names the cause',
     error,
   );
 }
 
 /** Matches the endpoints whose changes affect the cluster view. */
-const inView = /^(topics?|partitions?|groups)\./;
+const viewChangingEndpoint = /^(topics?|partitions?|groups)\./;
 
 /**
  * Wraps the handlers to reject endpoints that need a local cluster. On a read-only connection, it also rejects every
- * change. `showChange` refreshes the view after a change, because the next poll may be a minute away.
+ * change. `refreshView` refreshes the view after a change, because the next poll may be a minute away.
  */
-function guarded(
+function guardHandlers(
   own: Partial<EndpointHandlers>,
   settings: ExternalSettings,
-  showChange: () => Promise<void>,
+  refreshView: () => Promise<void>,
 ): EndpointHandlers {
   type Handler = (input: unknown) => unknown;
   const served = own as Readonly<Record<string, Handler | undefined>>;
@@ -361,12 +365,12 @@ function guarded(
           'disconnect and change its settings to allow it',
         );
       }
-      if (!isChange || !inView.test(endpoint)) return handler(input);
+      if (!isChange || !viewChangingEndpoint.test(endpoint)) return handler(input);
       return Promise.resolve(handler(input)).then(
-        (answer) => showChange().then(() => answer),
+        (response) => refreshView().then(() => response),
         (error: unknown) => {
           // Refresh the view after a failure too, because the request may have been partly applied.
-          void showChange();
+          void refreshView();
           throw error;
         },
       );

@@ -18,7 +18,7 @@ const partitionsDefault = 2;
  * partitions later but cannot remove any, so a smaller count in the file lowers the default. Throws ClusterError or
  * ProjectFileError.
  */
-export function choosePartitions(plan: ProgramPlan, given: number | undefined): number {
+export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramFiles(nodeRuntime().disk, plan);
   const own = project?.topics.filter(({ name }) => [...plan.inputs, ...plan.outputs].includes(name)) ?? [];
   return given ?? Math.min(partitionsDefault, ...own.flatMap(({ partitions }) => partitions ?? []));

@@ -6,11 +6,11 @@ import type { MoveOutputs } from '../../main/contract/endpoints/moves.ts';
 import type { SegmentOutputs } from '../../main/contract/endpoints/segments.ts';
 import type { ConfigKind, ConfigView, TopicOutputs } from '../../main/contract/endpoints/topics.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';
-import { compileMatch } from '../../main/cluster/messages/match.ts';
+import { compileRecordMatcher } from '../../main/cluster/messages/match.ts';
 import { RecordDecoder } from '../../main/cluster/messages/record-decoder.ts';
 import { SearchableRecord } from '../../main/cluster/messages/record-scope.ts';
 import { summarizeImport } from '../../main/cluster/messages/import-records.ts';
-import { messageView } from '../../main/cluster/messages/message-view.ts';
+import { buildMessageView } from '../../main/cluster/messages/message-view.ts';
 import { InspectionError, SegmentInspector } from '../../main/cluster/inspection/segment-inspector.ts';
 import { findConfigValueError } from '../../main/broker/metadata/configs/config-definition.ts';
 import { unpackRecords } from '../../main/serde/records/packed-records.ts';
@@ -278,7 +278,7 @@ export class FixtureData {
       Math.min(until.get(partition) ?? Infinity, endOf(this.#partition(topic, partition)));
     if (Number(input['waitMs']) > 0 && positions.every((one) => one.offset >= endFor(one.partition)))
       await new Promise((resolve) => setTimeout(resolve, 100));
-    const match = compileMatch({ text: String(input['text']), expression: String(input['expression']) });
+    const match = compileRecordMatcher({ text: String(input['text']), expression: String(input['expression']) });
     const decoder = decoderFor(topic, input);
     const messages: MessageOutputs['messages.read']['messages'][number][] = [];
     const share = Math.ceil(Number(input['limit']) / Math.max(1, positions.length));
@@ -334,7 +334,7 @@ export class FixtureData {
     decoder: RecordDecoder,
   ): MessageOutputs['messages.one'] {
     const { batch, record } = this.#record(partition, offset);
-    const view = messageView({ ...partition, transaction: 'none' }, batch, record, previewBytes);
+    const view = buildMessageView({ ...partition, transaction: 'none' }, batch, record, previewBytes);
     return { ...view, decoded: decoder.view(record, previewBytes) };
   }
 

@@ -16,10 +16,10 @@ import {
   readUnfinishedClone,
   requireCloneDestination,
 } from '../../../main/host/clone/unfinished-clone.ts';
-import { convertedProjectText } from '../../../main/host/project/convert/project-text.ts';
+import { renderConvertedProject } from '../../../main/host/project/convert/project-text.ts';
 import { loadProject } from '../../../main/host/project/load-project.ts';
 import { findFreePortRange } from '../../../main/host/workspaces/port-ranges.ts';
-import { rememberedPorts } from '../../../main/host/workspaces/workspace-store.ts';
+import { listWorkspacePorts } from '../../../main/host/workspaces/workspace-store.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
 import { confirmChange, printResult, processConsole, type CommandConsole } from '../console.ts';
@@ -113,7 +113,7 @@ function resumedClone(
 
 function toProjectFile(path: string, prepared: PreparedClone) {
   const conversion = convertCloneToProject(prepared);
-  const text = convertedProjectText(buildProjectHeader(path), conversion);
+  const text = renderConvertedProject(buildProjectHeader(path), conversion);
   // Loading the text proves that "up --file" accepts it.
   loadProject({ where: path, text, read: (file) => nodeRuntime().disk.readFile(file) });
   const { skipped } = conversion;
@@ -162,5 +162,5 @@ async function buildInterruptibly(
 
 function portsOfOthers({ path }: ClusterDirectory): ReadonlySet<number> {
   const others = listSavedClusters().clusters.filter((cluster) => resolve(cluster.path) !== path);
-  return new Set(others.flatMap(({ settings }) => rememberedPorts(settings)));
+  return new Set(others.flatMap(({ settings }) => listWorkspacePorts(settings)));
 }

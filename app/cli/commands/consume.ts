@@ -16,10 +16,10 @@ import { withCluster } from '../open-cluster.ts';
 import { partitionsOption, positiveIntegerOption, rejectCombinedOptions, stringOption } from '../options.ts';
 import { escapeControlCharacters } from '../output/terminal.ts';
 import { parseArguments } from '../parse-options.ts';
-import { rangeOfLast } from '../../../main/cluster/messages/last-records.ts';
+import { findRangeOfLastRecords } from '../../../main/cluster/messages/last-records.ts';
 import { parsePositionOption, type LogPosition } from '../records/log-position.ts';
 import { readRecordLines, type RecordLinesResponse, type RecordLinesQuery } from '../records/read-lines.ts';
-import { offsetsByPartition, rangeBetween, type ReadRange } from '../../../main/cluster/messages/read-range.ts';
+import { offsetsByPartition, resolveReadRange, type ReadRange } from '../../../main/cluster/messages/read-range.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { UsageError } from '../usage.ts';
 
@@ -49,9 +49,9 @@ export async function run(args: string[], io = processConsole()): Promise<number
     if (last !== undefined) {
       const onScanned = (count: number): void =>
         io.progress(`Searching the newest records: ${formatCount(count)} read`);
-      return print(client, query, await rangeOfLast(client, { ...query, count: last }, onScanned), io);
+      return print(client, query, await findRangeOfLastRecords(client, { ...query, count: last }, onScanned), io);
     }
-    const range = await rangeBetween(client, query, from ?? { kind: 'oldest' }, until);
+    const range = await resolveReadRange(client, query, from ?? { kind: 'oldest' }, until);
     if (range.warning !== null) io.note(`highwater: ${range.warning}`);
     return print(client, query, range, io);
   });

@@ -5,7 +5,7 @@
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { recordIdKinds } from '../../../main/contract/program-settings.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
-import { choosePartitions, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
+import { choosePartitionCount, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { generateDrillForFirstFinding } from '../../../main/rehearsal/probe/found-drill.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { renderProbeReportHtml } from '../../../main/rehearsal/probe/report-html.ts';
@@ -28,7 +28,7 @@ export async function run(args: string[]): Promise<number> {
   const plan = planOf(parsed, border < 0 ? [] : args.slice(border + 1));
   const promise = deliveryGuarantees.find((each) => each === (stringOption(parsed, 'expect') ?? 'at-least-once'));
   if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
-  const partitions = choosePartitions(plan, integerOption(parsed, 'partitions'));
+  const partitions = choosePartitionCount(plan, integerOption(parsed, 'partitions'));
   const isJson = parsed.values['json'] === true;
   const end = listenForShutdownSignals();
   const report = await runProbeOnFreshCluster({

@@ -16,7 +16,7 @@ import { withCluster } from '../open-cluster.ts';
 import { choiceOption, integerOption, rejectCombinedOptions, repeatedOptionValues, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { withInputRows, type InputRows } from '../records/input-rows.ts';
-import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
+import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
 import { RecordWriter, type WriteResult } from '../records/record-writer.ts';
 import { checkTimestampRetention } from '../records/retention-check.ts';
 import { TopicSchemas } from '../records/topic-schemas.ts';
@@ -45,7 +45,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
       partitions: partition === undefined ? [] : [partition],
       from: { kind: 'newest' } as const,
     };
-    requireInRange(
+    requireStartInRange(
       destination,
       await client.request('messages.positions', { ...destination, isolation: 'read_uncommitted' }),
     );

@@ -23,7 +23,7 @@ import { displayHeaderName } from '../../../main/core/header-name.ts';
 import { formatIsoTime } from '../../../main/core/iso-time.ts';
 import { decodeAs } from '../../../main/serde/decoders/decoders.ts';
 import { parseTime } from '../records/log-position.ts';
-import { requireInRange } from '../../../main/cluster/messages/read-range.ts';
+import { requireStartInRange } from '../../../main/cluster/messages/read-range.ts';
 
 export type FoundRecords = {
   readonly messages: readonly MessageView[];
@@ -68,7 +68,7 @@ export async function findRecords(
   const isSearch = from.kind !== 'last';
   const partitions = query.partition === undefined ? null : [query.partition];
   const begin = await request('messages.positions', { topic, partitions, isolation, from });
-  requireInRange({ topic, partitions, from }, begin);
+  requireStartInRange({ topic, partitions, from }, begin);
   let positions: readonly PartitionOffset[] = begin.positions;
   const messages: MessageView[] = [];
   let scanned = 0;

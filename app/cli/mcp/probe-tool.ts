@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { recordIdKinds } from '../../../main/contract/program-settings.ts';
-import { choosePartitions, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
+import { choosePartitionCount, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { createProgramPlan, findPlanProblems } from '../../../main/rehearsal/program/program-plan.ts';
 import { brokerScript } from '../options.ts';
 
@@ -57,7 +57,7 @@ export function addProbeTool(server: McpServer, log: (line: string) => void): vo
       const names: Readonly<Record<string, string>> = { from: 'in', to: 'out' };
       const [problem] = findPlanProblems(plan, (setting) => `"${names[setting] ?? setting}"`);
       if (problem !== undefined) throw new Error(problem.message);
-      const partitions = choosePartitions(plan, undefined);
+      const partitions = choosePartitionCount(plan, undefined);
       for (const command of [plan.command, plan.reset, plan.send, plan.check]) {
         if (command !== null) log(`highwater mcp: probe_program ${command.join(' ')}`);
       }

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { openStoreFile } from '../../../main/cluster/external/key-store-file.ts';
+import { convertKeyStoreToPem } from '../../../main/cluster/external/key-store-file.ts';
 import { usesSasl, usesTls, type LoginSource } from '../../../main/contract/connection-views.ts';
 import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -113,7 +113,7 @@ function loadCertificates(config: ConfiguredCertificates, file: string): Certifi
   const read = (path: string): Uint8Array =>
     readBytes(existsSync(path) ? path : resolve(dirname(file), expandHome(path)));
   const open = (store: StoreFile | null) =>
-    store && openStoreFile(read(store.path), store.keyPath === null ? null : read(store.keyPath), store);
+    store && convertKeyStoreToPem(read(store.path), store.keyPath === null ? null : read(store.keyPath), store);
   const keyStore = open(config.keyStore);
   return {
     authority: open(config.trustStore)?.trusted ?? config.authority,

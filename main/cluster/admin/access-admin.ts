@@ -35,7 +35,7 @@ import { ClusterError, requireOk } from '../cluster-error.ts';
 import { buildScramUpsertion } from './scram-upsertion.ts';
 import { pollUntil } from '../client/poll-until.ts';
 
-const any = 1;
+const matchAny = 1;
 /**
  * In DescribeUserScramCredentials, an empty list selects all users. A null list means the same, but if the client is
  * unauthorized, Kafka never responds to a request with a null list.
@@ -67,18 +67,18 @@ export class AccessAdmin {
   }
 
   async #acls(): Promise<AclList> {
-    const answer = await this.#client.sendToAny(describeAclsApi, {
-      resourceTypeFilter: any,
+    const response = await this.#client.sendToAny(describeAclsApi, {
+      resourceTypeFilter: matchAny,
       resourceNameFilter: null,
-      patternTypeFilter: any,
+      patternTypeFilter: matchAny,
       principalFilter: null,
       hostFilter: null,
-      operation: any,
-      permissionType: any,
+      operation: matchAny,
+      permissionType: matchAny,
     });
-    if (answer.errorCode === ErrorCode.SECURITY_DISABLED) return { isOff: true, acls: [] };
-    requireOk(answer.errorCode, answer.errorMessage);
-    const acls = answer.resources.flatMap(({ resourceType, resourceName, patternType, acls: entries }) =>
+    if (response.errorCode === ErrorCode.SECURITY_DISABLED) return { isOff: true, acls: [] };
+    requireOk(response.errorCode, response.errorMessage);
+    const acls = response.resources.flatMap(({ resourceType, resourceName, patternType, acls: entries }) =>
       entries.map((entry): AclView => ({
         resourceType: aclResourceTypes[resourceType] ?? '',
         resourceName,
@@ -104,9 +104,9 @@ export class AccessAdmin {
     }));
     const { results } = await this.#client.sendToAny(createAclsApi, { creations });
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
-    const wanted = acls.map(textOf);
+    const wanted = acls.map(aclKey);
     await pollUntil(this.#runtime.clock, async () => {
-      const known = new Set((await this.#acls()).acls.map(textOf));
+      const known = new Set((await this.#acls()).acls.map(aclKey));
       return wanted.every((each) => known.has(each));
     });
     return null;
@@ -126,15 +126,15 @@ export class AccessAdmin {
     for (const { errorCode, errorMessage } of filterResults) requireOk(errorCode, errorMessage);
     await pollUntil(this.#runtime.clock, async () => {
       const { acls } = await this.#acls();
-      return !acls.some((each) => textOf(each) === textOf(acl));
+      return !acls.some((each) => aclKey(each) === aclKey(acl));
     });
     return null;
   }
 
   async #users(): Promise<readonly ScramUserView[]> {
-    const answer = await this.#client.sendToAny(describeUserScramCredentialsApi, { users: allUsers });
-    requireOk(answer.errorCode, answer.errorMessage);
-    return answer.results.map(({ user, credentialInfos }) => ({
+    const response = await this.#client.sendToAny(describeUserScramCredentialsApi, { users: allUsers });
+    requireOk(response.errorCode, response.errorMessage);
+    return response.results.map(({ user, credentialInfos }) => ({
       user,
       credentials: credentialInfos.map(({ mechanism, iterations }) => ({
         mechanism: scramMechanismOfType(mechanism)?.name ?? String(mechanism),
@@ -183,9 +183,9 @@ export class AccessAdmin {
   }
 
   async #quotas(): Promise<readonly QuotaView[]> {
-    const answer = await this.#client.sendToAny(describeClientQuotasApi, { components: [], strict: false });
-    requireOk(answer.errorCode, answer.errorMessage);
-    return (answer.entries ?? []).map(({ entity, values }) => ({
+    const response = await this.#client.sendToAny(describeClientQuotasApi, { components: [], strict: false });
+    requireOk(response.errorCode, response.errorMessage);
+    return (response.entries ?? []).map(({ entity, values }) => ({
       entity: Object.fromEntries(
         entityParts.flatMap((part) => {
           const found = entity.find(({ entityType }) => entityType === entityTypes[part]);
@@ -229,7 +229,7 @@ function isQuotaKey(key: string): key is QuotaKey {
   return quotaKeys.some((each) => each === key);
 }
 
-function textOf(acl: AclView): string {
+function aclKey(acl: AclView): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permission } = acl;
   return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permission]);
 }

@@ -21,10 +21,10 @@ export async function alterBrokerConfig(
   const resourceName = brokerId === null ? '' : String(brokerId);
   const body = { resources: [{ resourceType: configResourceType.broker, resourceName, configs }], validateOnly };
   if (brokerId !== null) await requireKnownBroker(client, brokerId);
-  const answer = await (brokerId === null
+  const response = await (brokerId === null
     ? client.sendToAny(incrementalAlterConfigsApi, body)
     : client.send(brokerId, incrementalAlterConfigsApi, body));
-  const result = answer.responses[0];
+  const result = response.responses[0];
   requireOk(result?.errorCode, result?.errorMessage ?? null);
 }
 

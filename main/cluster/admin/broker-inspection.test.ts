@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { BrokerInspection } from './broker-inspection.ts';
+import { BrokerInspectionHandlers } from './broker-inspection.ts';
 
 test('broker.logTail returns whole lines, and splits a line that exceeds the response size', async () => {
   const runtime = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const path = '/broker.log';
   const long = 'x'.repeat(100_000);
   runtime.disk.writeFileAtomic(path, Buffer.from(`started\n${long}\nready\nhalf a li`));
-  const handlers = new BrokerInspection({} as ClusterClient, runtime, () => path).handlers();
+  const handlers = new BrokerInspectionHandlers({} as ClusterClient, runtime, () => path).handlers();
   let from = 0;
   let text = '';
   for (let pieces = 0; pieces < 4; pieces++) {

@@ -25,7 +25,7 @@ type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerOutputs>;
 const tailBytes = 64 * 1024;
 const unknownSize = -1;
 
-export class BrokerInspection {
+export class BrokerInspectionHandlers {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #disk: Disk;
@@ -62,9 +62,9 @@ export class BrokerInspection {
   /** Fetches a broker's configs from that broker itself, because no other broker knows its static configs. */
   async #configs(brokerId: number): Promise<readonly ConfigView[]> {
     await requireKnownBroker(this.#client, brokerId);
-    const question = buildDescribeAllConfigsRequest(configResourceType.broker, String(brokerId));
-    const answer = await this.#client.send(brokerId, describeConfigsApi, question);
-    const result = answer.results[0];
+    const request = buildDescribeAllConfigsRequest(configResourceType.broker, String(brokerId));
+    const response = await this.#client.send(brokerId, describeConfigsApi, request);
+    const result = response.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     return (result?.configs ?? []).map(toConfigView).sort((a, b) => (a.name < b.name ? -1 : 1));
   }
@@ -76,31 +76,31 @@ export class BrokerInspection {
     validateOnly: boolean,
   ): Promise<void> {
     await alterBrokerConfig(this.#client, brokerId, { name, value }, validateOnly);
-    if (!validateOnly) await pollUntil(this.#clock, () => this.#isSeen(brokerId, name, value));
+    if (!validateOnly) await pollUntil(this.#clock, () => this.#isConfigChangeVisible(brokerId, name, value));
   }
 
   /**
    * Whether a config change is visible on the given broker or, for a cluster-wide change, on every broker that
    * responds.
    */
-  async #isSeen(brokerId: number | null, name: string, value: string | null): Promise<boolean> {
+  async #isConfigChangeVisible(brokerId: number | null, name: string, value: string | null): Promise<boolean> {
     const source = brokerId === null ? 'cluster' : 'broker';
-    const isShownBy = async (id: number): Promise<boolean> => {
+    const isVisibleOn = async (id: number): Promise<boolean> => {
       const found = (await this.#configs(id)).find((config) => config.name === name);
       const given = found?.synonyms.find((synonym) => synonym.source === source);
       if (given === undefined || value === null) return given === undefined && value === null;
       return found?.sensitive === true || given.value === value;
     };
     const ids = brokerId === null ? this.#client.nodeIds : [brokerId];
-    const shown = await Promise.all(ids.map((id) => isShownBy(id).catch(() => true)));
+    const shown = await Promise.all(ids.map((id) => isVisibleOn(id).catch(() => true)));
     return shown.every(Boolean);
   }
 
   async #logDirs(brokerId: number): Promise<readonly LogDirView[]> {
     await requireKnownBroker(this.#client, brokerId);
-    const answer = await this.#client.send(brokerId, describeLogDirsApi, { topics: null });
-    requireOk(answer.errorCode);
-    return answer.results.map((result) => {
+    const response = await this.#client.send(brokerId, describeLogDirsApi, { topics: null });
+    requireOk(response.errorCode);
+    return response.results.map((result) => {
       const replicas = result.topics.flatMap((topic) =>
         topic.partitions.map((each) => ({
           topic: topic.name,

@@ -38,14 +38,14 @@ export class ClusterAdmin {
     const { topic: name, partitions: numPartitions = brokerDefault, replicationFactor = brokerDefault } = input;
     const configs = Object.entries(input.configs ?? {}).map(([key, value]) => ({ name: key, value }));
     const topics = [{ name, numPartitions, replicationFactor, configs }];
-    const answer = await this.#client.sendToController(createTopicsApi, { topics, timeoutMs }, timeoutMs);
-    const result = answer.topics[0];
+    const response = await this.#client.sendToController(createTopicsApi, { topics, timeoutMs }, timeoutMs);
+    const result = response.topics[0];
     requireOk(result?.errorCode ?? -1, result?.errorMessage ?? null);
     return { topicId: result?.topicId ?? '' };
   }
 
   async #deleteTopics(names: readonly string[]): Promise<ClusterOutputs['topics.delete']> {
-    const answer = await this.#client.sendToController(
+    const response = await this.#client.sendToController(
       deleteTopicsApi,
       (version) => ({
         ...(version < firstDeleteByIdVersion
@@ -55,7 +55,7 @@ export class ClusterAdmin {
       }),
       timeoutMs,
     );
-    const refused = answer.responses
+    const refused = response.responses
       .filter(({ errorCode }) => errorCode !== ErrorCode.NONE)
       .map(({ name, errorCode, errorMessage: message }) => ({
         topic: name ?? '',
@@ -68,8 +68,8 @@ export class ClusterAdmin {
   async #electPreferred(topic: string, partition: number): Promise<null> {
     const topicPartitions = [{ topic, partitions: [partition] }];
     const body = { electionType: preferred, topicPartitions, timeoutMs };
-    const answer = await this.#client.sendToController(electLeadersApi, body, timeoutMs);
-    const result = answer.replicaElectionResults[0]?.partitionResult[0];
+    const response = await this.#client.sendToController(electLeadersApi, body, timeoutMs);
+    const result = response.replicaElectionResults[0]?.partitionResult[0];
     if (result !== undefined) requireOk(result.errorCode, result.errorMessage);
     return null;
   }

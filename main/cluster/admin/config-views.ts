@@ -22,7 +22,7 @@ const kinds: readonly ConfigKind[] = [
 ];
 
 /** First DescribeConfigs version that can include documentation (Kafka 2.6). */
-const documentationFrom = 3;
+const firstVersionWithDocumentation = 3;
 
 /** Builds a request for all configs of one topic or broker. */
 export function buildDescribeAllConfigsRequest(
@@ -33,14 +33,14 @@ export function buildDescribeAllConfigsRequest(
   return (version) => ({
     resources,
     includeSynonyms: true,
-    ...(version < documentationFrom ? {} : { includeDocumentation: true }),
+    ...(version < firstVersionWithDocumentation ? {} : { includeDocumentation: true }),
   });
 }
 
 type DescribedConfig = DescribeConfigsResponse['results'][number]['configs'][number];
 
 /** Returns the values by name. Configs that are sensitive or have no value are omitted. */
-export function toSettings(configs: readonly DescribedConfig[]): Record<string, string> {
+export function toConfigValuesByName(configs: readonly DescribedConfig[]): Record<string, string> {
   return Object.fromEntries(configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])));
 }
 

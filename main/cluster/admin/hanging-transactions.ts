@@ -28,11 +28,11 @@ export async function findHangingTransactions(
   olderThanWallMs: number,
 ): Promise<HangingTransactionSearchResult> {
   await client.refresh(null);
-  const everywhere = client
+  const allPartitions = client
     .topics()
     .flatMap(({ name, partitions }) => partitions.map((_, partition) => ({ topic: name, partition })));
-  const { found, problems } = await findHangingTransactionsIn(client, everywhere, olderThanWallMs);
-  return { found, unseen: countEach(problems.values()) };
+  const { found, problems } = await findHangingTransactionsIn(client, allPartitions, olderThanWallMs);
+  return { found, unseen: countByReason(problems.values()) };
 }
 
 /** Searches only the given partitions, for which the client must already have metadata. */
@@ -46,44 +46,44 @@ export async function findHangingTransactionsIn(
     ({ currentTxnStartOffset, lastTimestamp }) => currentTxnStartOffset >= 0 && lastTimestamp <= olderThanWallMs,
   );
   if (open.length === 0) return { found: [], problems };
-  const verdictOn = await askCoordinators(client, open);
+  const checkTransaction = await queryCoordinators(client, open);
   const found = open.flatMap((each) => {
-    const { goesOn, doubt } = verdictOn(each);
-    if (goesOn) return [];
+    const { isOngoing: isOngoing, doubt } = checkTransaction(each);
+    if (isOngoing) return [];
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = each;
-    const place = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
-    return [{ ...place, firstOffset: each.currentTxnStartOffset, lastWallMs: each.lastTimestamp, doubt }];
+    const identity = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
+    return [{ ...identity, firstOffset: each.currentTxnStartOffset, lastWallMs: each.lastTimestamp, doubt }];
   });
   return { found, problems };
 }
 
 /**
- * The coordinators' view of a transaction that is open in a partition. `goesOn` is true if a coordinator also has the
+ * The coordinators' view of a transaction that is open in a partition. `isOngoing` is true if a coordinator also has the
  * transaction open. `doubt` is a message if a coordinator that could not be queried might own the transaction, and null
  * otherwise.
  */
-type CoordinatorCheck = { readonly goesOn: boolean; readonly doubt: string | null };
+type CoordinatorCheck = { readonly isOngoing: boolean; readonly doubt: string | null };
 
-async function askCoordinators(
+async function queryCoordinators(
   client: ClusterClient,
   open: readonly ActiveProducer[],
 ): Promise<(producer: ActiveProducer) => CoordinatorCheck> {
   const ids = [...new Set(open.map(({ producerId }) => producerId))];
   const { listed, silentBrokers } = await listTransactions(client, ids);
   const { transactions } = await describeListedTransactions(client, listed);
-  const isNamed = (id: number): boolean => listed.some(({ producerId }) => producerId === id);
-  const gap = ids.every(isNamed) ? null : await unqueriedCoordinatorReason(client, silentBrokers);
+  const isListed = (id: number): boolean => listed.some(({ producerId }) => producerId === id);
+  const unlistedReason = ids.every(isListed) ? null : await unqueriedCoordinatorReason(client, silentBrokers);
   return ({ producerId, topic, partition }) => {
     const own = transactions.filter((each) => each.producerId === producerId);
-    const goesOn = own.some(
+    const isOngoing = own.some(
       ({ state, partitions }) =>
         isOpenTransactionState(state) &&
         partitions.some((one) => one.topic === topic && one.partitions.includes(partition)),
     );
-    if (own.length > 0) return { goesOn, doubt: null };
+    if (own.length > 0) return { isOngoing: isOngoing, doubt: null };
     const coordinator = listed.find((each) => each.producerId === producerId)?.coordinator;
-    const isSilent = `its coordinator, broker ${coordinator}, does not describe it`;
-    return { goesOn, doubt: coordinator === undefined ? gap : isSilent };
+    const undescribedReason = `its coordinator, broker ${coordinator}, does not describe it`;
+    return { isOngoing: isOngoing, doubt: coordinator === undefined ? unlistedReason : undescribedReason };
   };
 }
 
@@ -104,11 +104,11 @@ async function unqueriedCoordinatorReason(
   const { transactionStates } = await client.sendToAny(describeTransactionsApi, {
     transactionalIds: [unusedTransactionalId],
   });
-  const isRefused = transactionStates[0]?.errorCode === ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-  return isRefused ? 'this user may not describe every transactional id' : null;
+  const isUnauthorized = transactionStates[0]?.errorCode === ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+  return isUnauthorized ? 'this user may not describe every transactional id' : null;
 }
 
-function countEach(reasons: Iterable<string>): HangingTransactionSearchResult['unseen'] {
+function countByReason(reasons: Iterable<string>): HangingTransactionSearchResult['unseen'] {
   const counts = new Map<string, number>();
   for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   return [...counts].map(([reason, partitions]) => ({ reason, partitions }));

@@ -16,9 +16,9 @@ const operation = { set: 0, delete: 1 } as const;
 /** Returns the broker's loggers sorted by name. Throws ClusterError. */
 export async function fetchBrokerLoggers(client: ClusterClient, brokerId: number): Promise<readonly LoggerView[]> {
   await requireKnownBroker(client, brokerId);
-  const question = buildDescribeAllConfigsRequest(configResourceType.brokerLogger, String(brokerId));
-  const answer = await client.send(brokerId, describeConfigsApi, question);
-  const result = answer.results[0];
+  const request = buildDescribeAllConfigsRequest(configResourceType.brokerLogger, String(brokerId));
+  const response = await client.send(brokerId, describeConfigsApi, request);
+  const result = response.results[0];
   requireOk(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null);
   return (result?.configs ?? [])
     .map(({ name, value }) => ({ name, level: value ?? '' }))
@@ -34,7 +34,7 @@ export async function setLogLevel(
   await requireKnownBroker(client, brokerId);
   const configs = [{ name: logger, value: level, configOperation: level === null ? operation.delete : operation.set }];
   const resources = [{ resourceType: configResourceType.brokerLogger, resourceName: String(brokerId), configs }];
-  const answer = await client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
-  const result = answer.responses[0];
+  const response = await client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
+  const result = response.responses[0];
   requireOk(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null);
 }

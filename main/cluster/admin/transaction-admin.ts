@@ -81,16 +81,16 @@ export class TransactionAdmin {
     if (view === undefined) {
       throw new ClusterError('TRANSACTIONAL_ID_NOT_FOUND', `no coordinator knows ${transactionalId} any more`);
     }
-    const asked = view.partitions.flatMap(({ topic, partitions }) =>
+    const requested = view.partitions.flatMap(({ topic, partitions }) =>
       partitions.map((partition) => ({ topic, partition })),
     );
     await this.#client.refresh(view.partitions.map(({ topic }) => topic));
     const [{ producers, problems }, stable, ends] = await Promise.all([
-      describeProducers(this.#client, asked),
-      this.#endsOf(asked, readCommitted),
-      this.#endsOf(asked, readUncommitted),
+      describeProducers(this.#client, requested),
+      this.#fetchEndOffsets(requested, readCommitted),
+      this.#fetchEndOffsets(requested, readUncommitted),
     ]);
-    return asked.map((each) => {
+    return requested.map((each) => {
       const own = producers.find(
         ({ topic, partition, producerId }) =>
           topic === each.topic && partition === each.partition && producerId === view.producerId,
@@ -136,22 +136,22 @@ export class TransactionAdmin {
       coordinatorEpoch: Math.max(0, coordinatorEpoch),
       topics: [{ name: topic, partitionIndexes: [partition] }],
     };
-    const answer = await this.#client.send(this.#client.leaderOf(topic, partition), writeTxnMarkersApi, {
+    const response = await this.#client.send(this.#client.leaderOf(topic, partition), writeTxnMarkersApi, {
       markers: [marker],
     });
-    const errorCode = answer.markers[0]?.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
+    const errorCode = response.markers[0]?.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
     if (errorCode !== ErrorCode.NONE)
       throw clusterErrorFromCode(errorCode, `the transaction on ${topic}-${partition} could not be aborted`);
   }
 
   async #coordinatorOf(transactionalId: string): Promise<number> {
     await this.#client.refresh([]);
-    const answer = await this.#client.sendToAny(findCoordinatorApi, (version) =>
+    const response = await this.#client.sendToAny(findCoordinatorApi, (version) =>
       version < 4
         ? { keyType: transactionKeyType, key: transactionalId }
         : { keyType: transactionKeyType, coordinatorKeys: [transactionalId] },
     );
-    const found = answer.coordinators[0] ?? answer;
+    const found = response.coordinators[0] ?? response;
     if (found.errorCode !== ErrorCode.NONE) {
       throw clusterErrorFromCode(found.errorCode, found.errorMessage || `${transactionalId} has no coordinator now`);
     }
@@ -159,7 +159,10 @@ export class TransactionAdmin {
   }
 
   /** Returns end offsets, omitting partitions whose leader does not report one. */
-  async #endsOf(partitions: readonly TopicPartition[], isolationLevel: number): Promise<ReadonlyMap<string, number>> {
+  async #fetchEndOffsets(
+    partitions: readonly TopicPartition[],
+    isolationLevel: number,
+  ): Promise<ReadonlyMap<string, number>> {
     const led = partitionsWithLeader(this.#client, partitions);
     const listed = await sendToLeaders(this.#client, led, (leader, topics) =>
       listLeaderOffsets(this.#client, leader, topics, { timestamp: latest, isolationLevel }).catch(() => []),

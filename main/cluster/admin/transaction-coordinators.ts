@@ -11,29 +11,38 @@ export type ListedTransaction = ListTransactionsResponse['transactionStates'][nu
   readonly coordinator: number;
 };
 
-type Listed = { readonly listed: readonly ListedTransaction[]; readonly silentBrokers: readonly number[] };
-type Described = { readonly transactions: readonly TransactionView[]; readonly silentBrokers: readonly number[] };
+type ListTransactionsResult = {
+  readonly listed: readonly ListedTransaction[];
+  readonly silentBrokers: readonly number[];
+};
+type DescribeTransactionsResult = {
+  readonly transactions: readonly TransactionView[];
+  readonly silentBrokers: readonly number[];
+};
 
 /** Lists the transactions of the given producers, or all transactions if the list is empty. */
-export async function listTransactions(client: ClusterClient, producerIds: readonly number[]): Promise<Listed> {
+export async function listTransactions(
+  client: ClusterClient,
+  producerIds: readonly number[],
+): Promise<ListTransactionsResult> {
   const filters = { stateFilters: [], producerIdFilters: producerIds };
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     client.nodeIds.map(async (coordinator) => {
-      const answer = await client.send(coordinator, listTransactionsApi, filters).catch(() => null);
-      const isSilent = answer === null || answer.errorCode !== ErrorCode.NONE;
-      return { coordinator, isSilent, found: isSilent ? [] : answer.transactionStates };
+      const response = await client.send(coordinator, listTransactionsApi, filters).catch(() => null);
+      const hasFailed = response === null || response.errorCode !== ErrorCode.NONE;
+      return { coordinator, isSilent: hasFailed, found: hasFailed ? [] : response.transactionStates };
     }),
   );
   return {
-    listed: answers.flatMap(({ coordinator, found }) => found.map((each) => ({ ...each, coordinator }))),
-    silentBrokers: answers.filter(({ isSilent }) => isSilent).map(({ coordinator }) => coordinator),
+    listed: responses.flatMap(({ coordinator, found }) => found.map((each) => ({ ...each, coordinator }))),
+    silentBrokers: responses.filter(({ isSilent: hasFailed }) => hasFailed).map(({ coordinator }) => coordinator),
   };
 }
 
 export async function describeListedTransactions(
   client: ClusterClient,
   listed: readonly ListedTransaction[],
-): Promise<Described> {
+): Promise<DescribeTransactionsResult> {
   const silentBrokers: number[] = [];
   const coordinators = [...new Set(listed.map(({ coordinator }) => coordinator))];
   const described = await Promise.all(
@@ -58,8 +67,8 @@ export async function describeTransactions(
   coordinator: number,
   transactionalIds: readonly string[],
 ): Promise<readonly TransactionView[]> {
-  const answer = await client.send(coordinator, describeTransactionsApi, { transactionalIds });
-  return answer.transactionStates
+  const response = await client.send(coordinator, describeTransactionsApi, { transactionalIds });
+  return response.transactionStates
     .filter(({ errorCode }) => errorCode === ErrorCode.NONE)
     .map((each) => ({
       transactionalId: each.transactionalId,

@@ -39,7 +39,7 @@ test('a controller request fails after two brokers time out', async () => {
   await world.settle(client.refresh(null));
   for (const id of cluster.ids) world.pause(id);
   const startedMs = runtime.clock.monotonicMs();
-  const question = client.askController(describeQuorumApi, { topics: [] }, 1000);
+  const question = client.sendViaBrokerToController(describeQuorumApi, { topics: [] }, 1000);
   await expect(world.settle(question, 30_000)).rejects.toMatchObject({ code: 'CONTROLLER_UNREACHABLE' });
   expect(runtime.clock.monotonicMs() - startedMs).toBeLessThan(4500);
 });

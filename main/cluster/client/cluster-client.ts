@@ -46,7 +46,7 @@ const defaultRequestTimeoutMs = 10_000;
 /** Timeout for a request that any broker can serve. When it expires, the next broker is tried. */
 const anyNodeTimeoutMs = 3000;
 /** After this many brokers time out on a forwarded request, the controller is considered unreachable. */
-const controllerWaitsMax = 2;
+const controllerTimeoutsMax = 2;
 const coordinatorsMax = 1000;
 /**
  * When a broker throttles this client, the next request's timeout is extended by the throttle time, up to this limit.
@@ -67,9 +67,9 @@ export class ClusterClient {
   readonly #coordinators = new Map<string, number>();
   /**
    * Ids of the brokers that are known to be unresponsive. A request to one of them fails immediately. See {@link
-   * noteSilent}.
+   * setUnresponsive}.
    */
-  readonly #silent = new Set<number>();
+  readonly #unresponsive = new Set<number>();
   /** The monotonic time until which each broker has throttled this client's connection. */
   readonly #throttledUntilMs = new Map<number, number>();
   #clusterId: string | null = null;
@@ -148,27 +148,27 @@ export class ClusterClient {
    */
   async refresh(names: readonly string[] | null): Promise<boolean> {
     const topics = names?.map((name) => ({ name })) ?? null;
-    const answer = await this.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false });
-    return this.#applyMetadata(answer, names);
+    const response = await this.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false });
+    return this.#applyMetadata(response, names);
   }
 
   /** Fetches and returns the full metadata, and updates the cache like {@link refresh}. */
   async metadata(timeoutMs: number): Promise<MetadataResponse> {
-    const answer = await this.sendToAny(metadataApi, { topics: null, allowAutoTopicCreation: false }, timeoutMs);
-    this.#applyMetadata(answer, null);
-    return answer;
+    const response = await this.sendToAny(metadataApi, { topics: null, allowAutoTopicCreation: false }, timeoutMs);
+    this.#applyMetadata(response, null);
+    return response;
   }
 
   /**
    * Marks a broker as unresponsive, or as responsive again, after a health check. A request to an unresponsive broker
    * fails immediately.
    */
-  noteSilent(nodeId: number, isSilent: boolean): void {
+  setUnresponsive(nodeId: number, isSilent: boolean): void {
     if (!isSilent) {
-      this.#silent.delete(nodeId);
+      this.#unresponsive.delete(nodeId);
       return;
     }
-    this.#silent.add(nodeId);
+    this.#unresponsive.add(nodeId);
     // Close the broker's connection, so that its pending requests fail now. Close the bootstrap connections too,
     // because they may lead to the same broker.
     for (const id of [nodeId, ...this.#bootstrapIds]) this.#connections.close(id);
@@ -176,17 +176,17 @@ export class ClusterClient {
   }
 
   isSilent(nodeId: number): boolean {
-    return this.#silent.has(nodeId);
+    return this.#unresponsive.has(nodeId);
   }
 
   /** Replaces the broker addresses with those discovered by another client of the same cluster. */
-  learnNodes(nodes: Iterable<NodeEndpoint & { readonly id: number }>): void {
+  replaceNodes(nodes: Iterable<NodeEndpoint & { readonly id: number }>): void {
     this.#nodes.clear();
     for (const { id, host, port } of nodes) this.#nodes.set(id, { host, port });
   }
 
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options?: SendOptions): Promise<P> {
-    if (this.#silent.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not answer`);
+    if (this.#unresponsive.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not answer`);
     this.#requireSameClusterFor(api as Api);
     if (this.#options.closesBootstrap !== true || nodeId < 0) return this.#sendTo(nodeId, api, body, options);
     this.#closeBootstrap();
@@ -234,27 +234,31 @@ export class ClusterClient {
   async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
     this.#requireSameClusterFor(api as Api);
     if (isNonIdempotent(api)) return this.#sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
-    return this.#sendInTurn(api, body, timeoutMs ?? anyNodeTimeoutMs);
+    return this.#sendWithFailover(api, body, timeoutMs ?? anyNodeTimeoutMs);
   }
 
   /**
    * Sends a request that brokers forward to the controller. After two brokers time out, the controller is considered
    * unreachable and no further broker is tried. Throws ClusterError.
    */
-  async askController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs = anyNodeTimeoutMs): Promise<P> {
+  async sendViaBrokerToController<Q, P>(
+    api: Api<Q, P>,
+    body: RequestBody<Q>,
+    timeoutMs = anyNodeTimeoutMs,
+  ): Promise<P> {
     this.#requireSameClusterFor(api as Api);
-    return this.#sendInTurn(api, body, timeoutMs, controllerWaitsMax);
+    return this.#sendWithFailover(api, body, timeoutMs, controllerTimeoutsMax);
   }
 
   async #sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     await this.refresh([]);
-    const alive = this.#preferred ?? -1;
-    const watched = new SendTrackingBody(body);
+    const respondingNodeId = this.#preferred ?? -1;
+    const trackedBody = new SendTrackingBody(body);
     try {
-      return await this.#connections.send(alive, api, watched.write, { timeoutMs });
+      return await this.#connections.send(respondingNodeId, api, trackedBody.write, { timeoutMs });
     } catch (error) {
-      if (error instanceof UnsupportedVersionError) throw notOffered(api.name, error);
-      if (!watched.isSent) throw unreachable(error);
+      if (error instanceof UnsupportedVersionError) throw unsupportedApiError(api.name, error);
+      if (!trackedBody.isSent) throw clusterUnreachableError(error);
       throw new ClusterError(
         'REQUEST_TIMED_OUT',
         `no answer to ${api.name} arrived; the change may have been made`,
@@ -264,33 +268,38 @@ export class ClusterClient {
     }
   }
 
-  async #sendInTurn<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number, waitsMax = Infinity): Promise<P> {
+  async #sendWithFailover<Q, P>(
+    api: Api<Q, P>,
+    body: RequestBody<Q>,
+    timeoutMs: number,
+    timeoutsMax = Infinity,
+  ): Promise<P> {
     const candidates = new Set([
       ...(this.#preferred === null ? [] : [this.#preferred]),
-      ...[...this.#nodes.keys()].filter((id) => !this.#silent.has(id)),
+      ...[...this.#nodes.keys()].filter((id) => !this.#unresponsive.has(id)),
       ...this.#bootstrapIds,
     ]);
     let lastError: unknown = null;
-    let waits = 0;
+    let timeouts = 0;
     for (const nodeId of candidates) {
       try {
-        const answer = await this.#sendTo(nodeId, api, body, { timeoutMs });
+        const response = await this.#sendTo(nodeId, api, body, { timeoutMs });
         const keepsBroker = this.#options.closesBootstrap === true && nodeId < 0 && this.#isPreferredBrokerConnected;
         if (keepsBroker) this.#closeBootstrap();
         else this.#preferred = nodeId;
-        return answer;
+        return response;
       } catch (error) {
         // Do not try further brokers after a failed login or an unsupported API version, because they would most likely
         // fail in the same way.
-        if (error instanceof LoginError) throw loginFailed(error);
-        if (error instanceof UnsupportedVersionError) throw notOffered(api.name, error);
+        if (error instanceof LoginError) throw loginFailedError(error);
+        if (error instanceof UnsupportedVersionError) throw unsupportedApiError(api.name, error);
         lastError = error;
-        if (error instanceof NetworkError && error.code === 'timeout') waits += 1;
-        if (waits >= waitsMax) throw controllerUnreachable(error);
+        if (error instanceof NetworkError && error.code === 'timeout') timeouts += 1;
+        if (timeouts >= timeoutsMax) throw controllerUnreachableError(error);
       }
     }
     this.#preferred = null;
-    throw unreachable(lastError);
+    throw clusterUnreachableError(lastError);
   }
 
   /**
@@ -300,7 +309,9 @@ export class ClusterClient {
   async sendToController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     if (this.#preferred === null) await this.refresh([]);
     if (this.serves(describeQuorumApi as Api)) {
-      return isNonIdempotent(api) ? this.sendToAny(api, body, timeoutMs) : this.askController(api, body, timeoutMs);
+      return isNonIdempotent(api)
+        ? this.sendToAny(api, body, timeoutMs)
+        : this.sendViaBrokerToController(api, body, timeoutMs);
     }
     await this.refresh([]);
     return this.send(this.#controllerId, api, body, { timeoutMs });
@@ -315,10 +326,10 @@ export class ClusterClient {
   async coordinatorOf(groupId: string): Promise<number> {
     const known = this.#coordinators.get(groupId);
     if (known !== undefined) return known;
-    const answer = await this.sendToAny(findCoordinatorApi, (version) =>
+    const response = await this.sendToAny(findCoordinatorApi, (version) =>
       version < 4 ? { keyType: 0, key: groupId } : { keyType: 0, coordinatorKeys: [groupId] },
     );
-    const found = answer.coordinators[0] ?? answer;
+    const found = response.coordinators[0] ?? response;
     if (found.errorCode !== ErrorCode.NONE) {
       throw clusterErrorFromCode(found.errorCode, found.errorMessage, 'the coordinator may be moving: try again');
     }
@@ -370,18 +381,18 @@ export class ClusterClient {
     if (api !== metadataApi) this.requireSameCluster();
   }
 
-  #applyMetadata(answer: MetadataResponse, names: readonly string[] | null): boolean {
-    let isNews = false;
-    const [known, told] = [this.#clusterId, answer.clusterId];
+  #applyMetadata(response: MetadataResponse, names: readonly string[] | null): boolean {
+    let hasNewLeaderEpoch = false;
+    const [known, reported] = [this.#clusterId, response.clusterId];
     this.#clusterIdMismatch =
-      known === null || told === null || known === told ? null : differentClusterError(known, told);
+      known === null || reported === null || known === reported ? null : differentClusterError(known, reported);
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;
-    this.#clusterId = told ?? known;
-    this.#controllerId = answer.controllerId;
+    this.#clusterId = reported ?? known;
+    this.#controllerId = response.controllerId;
     this.#nodes.clear();
-    for (const { nodeId, host, port } of answer.brokers) this.#nodes.set(nodeId, { host, port });
+    for (const { nodeId, host, port } of response.brokers) this.#nodes.set(nodeId, { host, port });
     if (names === null) this.#topics.clear();
-    for (const each of answer.topics) {
+    for (const each of response.topics) {
       if (each.name === null) continue;
       if (each.errorCode !== ErrorCode.NONE) {
         this.#topics.delete(each.name);
@@ -396,21 +407,21 @@ export class ClusterClient {
       // Keep the cached leader if its epoch is newer, because the responding broker may have stale metadata.
       const newest = partitions.map((partition, index) => {
         const before = known?.topicId === topicId ? known.partitions[index] : undefined;
-        if (before === undefined || before.leaderEpoch < partition.leaderEpoch) isNews = true;
+        if (before === undefined || before.leaderEpoch < partition.leaderEpoch) hasNewLeaderEpoch = true;
         return before !== undefined && before.leaderEpoch > partition.leaderEpoch ? before : partition;
       });
       this.#topics.set(name, { name, topicId, isInternal, partitions: newest });
     }
-    return isNews;
+    return hasNewLeaderEpoch;
   }
 }
 
 /** A missing API does not imply an old Kafka: services such as Azure Event Hubs implement only part of the protocol. */
-function notOffered(api: string, cause: UnsupportedVersionError): ClusterError {
+function unsupportedApiError(api: string, cause: UnsupportedVersionError): ClusterError {
   return new ClusterError('UNSUPPORTED_VERSION', `this cluster does not offer ${api}`, null, cause);
 }
 
-function loginFailed(error: LoginError): ClusterError {
+function loginFailedError(error: LoginError): ClusterError {
   if (error.code === 'transient') {
     const advice = 'the credentials were not rejected: try again in a few seconds';
     return new ClusterError('LOGIN_UNAVAILABLE', error.message, advice, error);
@@ -419,19 +430,19 @@ function loginFailed(error: LoginError): ClusterError {
   return new ClusterError('LOGIN_REFUSED', error.message, advice, error);
 }
 
-function differentClusterError(known: string, told: string): ClusterError {
+function differentClusterError(known: string, reported: string): ClusterError {
   return new ClusterError(
     'DIFFERENT_CLUSTER',
-    `a different cluster answers at this address (id ${told} instead of ${known}): disconnect and connect again to use it`,
+    `a different cluster answers at this address (id ${reported} instead of ${known}): disconnect and connect again to use it`,
   );
 }
 
-function controllerUnreachable(cause: unknown): ClusterError {
+function controllerUnreachableError(cause: unknown): ClusterError {
   const advice = 'start a controller, then try again';
   return new ClusterError('CONTROLLER_UNREACHABLE', 'brokers answer, but no controller does', advice, cause);
 }
 
-function unreachable(cause: unknown): ClusterError {
+function clusterUnreachableError(cause: unknown): ClusterError {
   const advice = 'start a broker, then try again';
   return new ClusterError('CLUSTER_UNREACHABLE', 'no broker of this cluster answers', advice, cause);
 }

@@ -34,20 +34,20 @@ export async function describeProducers(
   for (const each of partitions) {
     if (!hasLeader.has(each)) problems.set(partitionName(each.topic, each.partition), 'no leader');
   }
-  const answers = await sendToLeaders(client, led, async (leader, topics) => {
-    const asked = topics.map((each) => ({ name: each.name, partitionIndexes: each.partitions }));
+  const responses = await sendToLeaders(client, led, async (leader, topics) => {
+    const requested = topics.map((each) => ({ name: each.name, partitionIndexes: each.partitions }));
     try {
-      return (await client.send(leader, describeProducersApi, { topics: asked })).topics;
+      return (await client.send(leader, describeProducersApi, { topics: requested })).topics;
     } catch (error) {
-      const reason = brokerFailureText(leader, error);
+      const reason = describeBrokerFailure(leader, error);
       for (const { name, partitions: own } of topics)
         for (const partition of own) problems.set(partitionName(name, partition), reason);
       return [];
     }
   });
   const producers: ActiveProducer[] = [];
-  for (const { name: topic, partitions: told } of answers.flat()) {
-    for (const { partitionIndex: partition, errorCode, activeProducers } of told) {
+  for (const { name: topic, partitions: results } of responses.flat()) {
+    for (const { partitionIndex: partition, errorCode, activeProducers } of results) {
       if (errorCode !== ErrorCode.NONE) problems.set(partitionName(topic, partition), errorName(errorCode));
       for (const each of activeProducers) producers.push({ ...each, topic, partition });
     }
@@ -56,6 +56,6 @@ export async function describeProducers(
 }
 
 /** Describes why a request to a broker failed. */
-export function brokerFailureText(brokerId: number, error: unknown): string {
+export function describeBrokerFailure(brokerId: number, error: unknown): string {
   return error instanceof NetworkError ? `broker ${brokerId} does not answer` : errorMessage(error);
 }

@@ -15,7 +15,7 @@ export type ListedOffset = TopicPartition & {
   readonly timestamp: number;
 };
 
-type OffsetsAt = {
+type ListOffsetsOptions = {
   /** The ListOffsets timestamp: −1 requests the latest offset, and −2 the earliest. */
   readonly timestamp: number;
   /** Isolation level 1 is read_committed, which makes the latest offset the last stable offset. */
@@ -45,14 +45,14 @@ export function partitionsWithLeader(
 }
 
 /**
- * Groups the partitions by leader and calls the `ask` callback once per leader. Throws ClusterError if a partition has
+ * Groups the partitions by leader and calls the `send` callback once per leader. Throws ClusterError if a partition has
  * no leader.
  */
-export async function sendToLeaders<Answer>(
+export async function sendToLeaders<Result>(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
-  ask: (leader: number, led: readonly LeaderTopicPartitions[]) => Promise<Answer>,
-): Promise<readonly Answer[]> {
+  send: (leader: number, led: readonly LeaderTopicPartitions[]) => Promise<Result>,
+): Promise<readonly Result[]> {
   const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   const leaderless = byLeader.get(-1)?.[0];
   if (leaderless !== undefined) {
@@ -62,16 +62,18 @@ export async function sendToLeaders<Answer>(
       'start a broker that holds an in-sync replica of it',
     );
   }
-  return Promise.all([...byLeader].map(([leader, led]) => ask(leader, byTopic(led))));
+  return Promise.all([...byLeader].map(([leader, led]) => send(leader, byTopic(led))));
 }
 
 export async function listOffsets(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
-  at: OffsetsAt,
+  at: ListOffsetsOptions,
 ): Promise<readonly ListedOffset[]> {
-  const answers = await sendToLeaders(client, partitions, (leader, led) => listLeaderOffsets(client, leader, led, at));
-  return answers.flat();
+  const responses = await sendToLeaders(client, partitions, (leader, led) =>
+    listLeaderOffsets(client, leader, led, at),
+  );
+  return responses.flat();
 }
 
 /** Lists the offsets of partitions that one broker leads. */
@@ -79,16 +81,16 @@ export async function listLeaderOffsets(
   client: ClusterClient,
   leader: number,
   led: readonly LeaderTopicPartitions[],
-  { timestamp, isolationLevel = 0 }: OffsetsAt,
+  { timestamp, isolationLevel = 0 }: ListOffsetsOptions,
 ): Promise<readonly ListedOffset[]> {
-  const asked = led.map(({ name, partitions }) => ({
+  const requested = led.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map((partitionIndex) => ({ partitionIndex, timestamp })),
   }));
   const { topics } = await client.send(leader, listOffsetsApi, {
     replicaId: -1,
     isolationLevel,
-    topics: asked,
+    topics: requested,
     timeoutMs,
   });
   return topics.flatMap(({ name: topic, partitions }) =>

@@ -12,7 +12,7 @@ const byNameVersionMax = 12;
  * the request to the API versions that use topic names. This is needed because brokers with
  * `inter.broker.protocol.version` below 2.8 advertise the newer versions but assign no topic ids.
  */
-export function topicAddress(client: ClusterClient, topic: string): { topicId: string; options: SendOptions } {
+export function topicIdAndSendOptions(client: ClusterClient, topic: string): { topicId: string; options: SendOptions } {
   const topicId = client.topic(topic)?.topicId ?? zeroUuid;
   return { topicId, options: topicId === zeroUuid ? { versionMax: byNameVersionMax } : {} };
 }

@@ -6,7 +6,7 @@ import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { pollUntil } from './poll-until.ts';
 
-const answerWithinMs = 2000;
+const responseTimeoutMs = 2000;
 
 /**
  * Waits until each broker's metadata lists the topic. Skips brokers that are down, and gives up on a broker after about
@@ -17,10 +17,10 @@ export async function waitForTopicPropagation(
   clock: Clock,
   names: readonly string[],
 ): Promise<void> {
-  const question = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
-  const knows = async (brokerId: number): Promise<boolean> => {
+  const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
+  const listsTopics = async (brokerId: number): Promise<boolean> => {
     try {
-      const { topics } = await client.send(brokerId, metadataApi, question, { timeoutMs: answerWithinMs });
+      const { topics } = await client.send(brokerId, metadataApi, request, { timeoutMs: responseTimeoutMs });
       return topics.every(({ partitions }) => partitions.length > 0);
     } catch (error) {
       if (error instanceof NetworkError) return true;
@@ -28,5 +28,5 @@ export async function waitForTopicPropagation(
     }
   };
   await client.refresh([]);
-  await Promise.all(client.nodeIds.map((brokerId) => pollUntil(clock, () => knows(brokerId))));
+  await Promise.all(client.nodeIds.map((brokerId) => pollUntil(clock, () => listsTopics(brokerId))));
 }

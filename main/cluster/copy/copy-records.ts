@@ -6,7 +6,7 @@
 import { groupBy } from '../../core/group-by.ts';
 import { maskRulesProblem, maskSecretLengthMin } from '../../serde/masking/mask-rules.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { endsOf, locate, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
+import { endPositionsOf, resolveStartPositions, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
 import { requireMatchingPaths } from './check-mask-paths.ts';
 import { fingerprintOf, readCheckpoint, recoverTopic, type Checkpoint, type TopicState } from './checkpoint.ts';
 import { resultOf, totalsOf } from './copy-result.ts';
@@ -125,5 +125,7 @@ function restOf({ partitions }: TopicState): ReadRange {
 
 async function targetEndsOf({ target }: CopyOptions, topic: string): Promise<ReadonlyMap<number, number>> {
   const scope = { topic, partitions: null, isolation: 'read_uncommitted' } as const;
-  return offsetsByPartition(endsOf(await locate({ request: target }, scope, { kind: 'newest' })));
+  return offsetsByPartition(
+    endPositionsOf(await resolveStartPositions({ request: target }, scope, { kind: 'newest' })),
+  );
 }

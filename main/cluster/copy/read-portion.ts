@@ -10,7 +10,7 @@ import { RecordMasker, type RecordContents } from '../../serde/masking/record-ma
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { refuseFilter, type Messages } from '../messages/messages.ts';
+import { rethrowAsInvalidFilter, type Messages } from '../messages/messages.ts';
 import type { RecordDecoder } from '../messages/record-decoder.ts';
 import { keyedHashOf } from './mask-secret.ts';
 
@@ -18,7 +18,7 @@ export type SourceRecord = { readonly partition: number; readonly record: Stored
 type Skipped = CopyReadResponse['skipped'];
 
 export async function readRange(messages: Messages, input: InputOf<'copy.read'>): Promise<OutputOf<'copy.read'>> {
-  const read = await messages.search.committedRecords(input).catch(refuseFilter);
+  const read = await messages.search.committedRecords(input).catch(rethrowAsInvalidFilter);
   if (read.failedLookups > 0) throw registryError(input.topic, 'the filter needs a schema that could not be loaded');
   const { positions, atEnd, problems, gaps, scanned, scannedBytes } = read;
   const portion = await pack(messages, input.topic, read.records, input.masking);

@@ -5,8 +5,8 @@ import { copyReadRecordsMax } from '../../contract/endpoints/copy.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 import { pause } from '../../runtime/pause.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { rangeOfLast } from '../messages/last-records.ts';
-import { endsOf, locate, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
+import { findRangeOfLastRecords } from '../messages/last-records.ts';
+import { endPositionsOf, resolveStartPositions, offsetsByPartition, type ReadRange } from '../messages/read-range.ts';
 import type { CopyOptions } from './copy-types.ts';
 
 export type Portion = OutputOf<'copy.read'>;
@@ -33,17 +33,17 @@ export class SourceReader {
     const { count, sinceMs, expression } = this.#options.slice;
     const client = { request: this.#request };
     const scope = { topic, partitions: null, isolation: 'read_committed' } as const;
-    const start = await locate(
+    const start = await resolveStartPositions(
       client,
       scope,
       sinceMs === null ? { kind: 'oldest' } : { kind: 'time', wallMs: sinceMs },
     );
     const starts = offsetsByPartition(start.positions);
-    const until = endsOf(start);
+    const until = endPositionsOf(start);
     const offsets = until.reduce((sum, { partition, offset }) => sum + offset - (starts.get(partition) ?? 0), 0);
     if (count === null || count >= offsets) return { positions: start.positions, until };
     if (count === 0) return { positions: until, until };
-    const last = await rangeOfLast(client, { ...scope, expression, count }, () => undefined);
+    const last = await findRangeOfLastRecords(client, { ...scope, expression, count }, () => undefined);
     const later = ({ partition, offset }: PartitionOffset): PartitionOffset => ({
       partition,
       offset: Math.max(offset, starts.get(partition) ?? 0),

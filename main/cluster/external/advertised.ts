@@ -32,56 +32,56 @@ export async function checkAdvertisedAddresses(
   client: RpcClient,
   brokers: readonly Broker[],
   reached: { readonly where: NodeEndpoint; readonly address: string; readonly protocol: SecurityProtocol },
-  reach: AddressChecker,
+  checker: AddressChecker,
   nowMs: () => number,
 ): Promise<readonly AdvertisedAddressResult[]> {
   return Promise.all(
     brokers.map(async (broker): Promise<AdvertisedAddressResult> => {
       const startedMs = nowMs();
       const target = formatHostAndPort(broker);
-      const cause = await failureOf(broker, reach);
+      const cause = await checkBrokerAddress(broker, checker);
       const tookMs = nowMs() - startedMs;
-      const about = `broker ${broker.nodeId}`;
+      const brokerName = `broker ${broker.nodeId}`;
       if (cause === null) {
-        const message = `${about}: advertised address reachable`;
+        const message = `${brokerName}: advertised address reachable`;
         return {
           broker,
           step: { stage: 'advertised', target, outcome: 'ok', tookMs, message, advice: null, fixes: [] },
         };
       }
-      const message = `${about} advertises ${target}: ${cause.message}`;
+      const message = `${brokerName} advertises ${target}: ${cause.message}`;
       const isSelf = isLoopback(broker.host) && !isLoopback(reached.address);
       const advice = isSelf
         ? 'that is this machine, not the broker: advertised.listeners must name an address that clients can reach'
-        : `advertised.listeners of ${about} must name an address that clients can reach; ${cause.advice}`;
-      const fixes = await fixesOf(client, broker, reached, reach);
+        : `advertised.listeners of ${brokerName} must name an address that clients can reach; ${cause.advice}`;
+      const fixes = await suggestFixes(client, broker, reached, checker);
       return { broker, step: { stage: 'advertised', target, outcome: 'failed', tookMs, message, advice, fixes } };
     }),
   );
 }
 
-async function failureOf({ host, port }: Broker, reach: AddressChecker): Promise<FailureExplanation | null> {
+async function checkBrokerAddress({ host, port }: Broker, checker: AddressChecker): Promise<FailureExplanation | null> {
   try {
-    await reach.resolve(host);
+    await checker.resolve(host);
   } catch (error) {
     return error as FailureExplanation;
   }
-  return reach.tryConnect({ host, port });
+  return checker.tryConnect({ host, port });
 }
 
-async function fixesOf(
+async function suggestFixes(
   client: RpcClient,
   broker: Broker,
   reached: { readonly where: NodeEndpoint; readonly address: string; readonly protocol: SecurityProtocol },
-  reach: AddressChecker,
+  checker: AddressChecker,
 ): Promise<readonly ConnectionFix[]> {
   const { where, address, protocol } = reached;
   const own = await advertisedListeners(client, broker.nodeId);
   // Only the broker that we are connected to reports its `advertised.listeners`. For other brokers, assume that the
   // listener is named after its security protocol.
   const listeners = own ?? `${protocol}://${formatHostAndPort(broker)}`;
-  const here = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
-  const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), here)}`;
+  const reachableAddress = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
+  const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), reachableAddress)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
   // If the broker advertises a loopback address, it may belong to a Highwater cluster, so also suggest the --advertise
   // flag.
@@ -90,8 +90,8 @@ async function fixesOf(
   }
   // If the broker's port is open on the bootstrap host, also suggest a hosts-file entry that maps the broker's name to
   // that host.
-  const isThere = (await reach.tryConnect({ host: where.host, port: broker.port })) === null;
-  if (isIP(broker.host) === 0 && broker.host !== 'localhost' && isThere) {
+  const isOpenOnBootstrapHost = (await checker.tryConnect({ host: where.host, port: broker.port })) === null;
+  if (isIP(broker.host) === 0 && broker.host !== 'localhost' && isOpenOnBootstrapHost) {
     fixes.push({ where: hostsFile, line: `${address} ${broker.host}` });
   }
   return fixes;
@@ -104,10 +104,10 @@ async function fixesOf(
 async function advertisedListeners(client: RpcClient, brokerId: number): Promise<string | null> {
   try {
     const names = ['advertised.listeners'];
-    const answer = await client.send(describeConfigsApi, {
+    const response = await client.send(describeConfigsApi, {
       resources: [{ resourceType: brokerResource, resourceName: String(brokerId), configurationKeys: names }],
     });
-    const result = answer.results[0];
+    const result = response.results[0];
     if (result?.errorCode !== ErrorCode.NONE) return null;
     return result.configs.find(({ name }) => name === 'advertised.listeners')?.value ?? null;
   } catch {

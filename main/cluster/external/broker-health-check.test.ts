@@ -26,7 +26,7 @@ test('a broker with a slow first connection is not reported as unresponsive', as
   const { world, told, pulse } = start(() => (count++ === 0 ? 6000 : 200));
   await world.runFor(20_000);
   expect(told).toEqual([]);
-  expect(pulse.lastAnswerWallMs(1)).not.toBeNull();
+  expect(pulse.lastResponseWallMs(1)).not.toBeNull();
 });
 
 test('a broker is reported as unresponsive within 5 s of freezing, or after 10 s if it never responded', async () => {

@@ -17,17 +17,17 @@ export type BrokerHealthCheckOptions = {
 /**
  * The response timeout of a health check. A frozen broker appears alive for at most this time plus the check interval.
  */
-const answerMsMax = 3000;
+const responseTimeoutMs = 3000;
 /** Timeout until a broker's first response, which includes TCP, TLS and SASL setup over a possibly slow link. */
-const firstAnswerMsMax = 10_000;
+const firstResponseTimeoutMs = 10_000;
 /**
  * The delay before a failed health check is retried. One failure does not prove that the broker is down, because
  * connections close for many reasons.
  */
-const secondTryMs = 200;
+const retryDelayMs = 200;
 
-type Beat = {
-  lastAnswerWallMs: number | null;
+type BrokerHealth = {
+  lastResponseWallMs: number | null;
   /** When the oldest unanswered request was sent. */
   unansweredSinceMs: number | null;
   misses: number;
@@ -36,7 +36,7 @@ type Beat = {
 
 export class BrokerHealthCheck {
   readonly #options: BrokerHealthCheckOptions;
-  readonly #beats = new Map<number, Beat>();
+  readonly #healthByBroker = new Map<number, BrokerHealth>();
 
   constructor(options: BrokerHealthCheckOptions) {
     this.#options = options;
@@ -44,76 +44,78 @@ export class BrokerHealthCheck {
 
   /** Replaces the set of monitored brokers. */
   follow(brokerIds: readonly number[]): void {
-    for (const [id, beat] of this.#beats) {
+    for (const [id, health] of this.#healthByBroker) {
       if (brokerIds.includes(id)) continue;
       const wasSilent = this.isSilent(id);
-      beat.timer?.cancel();
-      this.#beats.delete(id);
+      health.timer?.cancel();
+      this.#healthByBroker.delete(id);
       // Report that this broker no longer counts as unresponsive. It is no longer monitored, so no later health check
       // would clear that status.
       if (wasSilent) this.#options.onChange(id);
     }
     for (const id of brokerIds) {
-      if (this.#beats.has(id)) continue;
-      const beat: Beat = { lastAnswerWallMs: null, unansweredSinceMs: null, misses: 0, timer: null };
-      this.#beats.set(id, beat);
-      this.#ask(id, beat);
+      if (this.#healthByBroker.has(id)) continue;
+      const health: BrokerHealth = { lastResponseWallMs: null, unansweredSinceMs: null, misses: 0, timer: null };
+      this.#healthByBroker.set(id, health);
+      this.#check(id, health);
     }
   }
 
   /** Reschedules the pending checks with the current interval, for example after a page has opened. */
   soon(): void {
-    for (const [id, beat] of this.#beats) if (beat.timer !== null) this.#plan(id, beat, this.#options.everyMs());
+    for (const [id, health] of this.#healthByBroker)
+      if (health.timer !== null) this.#scheduleCheck(id, health, this.#options.everyMs());
   }
 
   isSilent(brokerId: number): boolean {
-    return (this.#beats.get(brokerId)?.misses ?? 0) >= missesMax;
+    return (this.#healthByBroker.get(brokerId)?.misses ?? 0) >= missesMax;
   }
 
   /** Returns when the broker last responded, or null if it never has. */
-  lastAnswerWallMs(brokerId: number): number | null {
-    return this.#beats.get(brokerId)?.lastAnswerWallMs ?? null;
+  lastResponseWallMs(brokerId: number): number | null {
+    return this.#healthByBroker.get(brokerId)?.lastResponseWallMs ?? null;
   }
 
   stop(): void {
     this.follow([]);
   }
 
-  #ask(id: number, beat: Beat): void {
+  #check(id: number, health: BrokerHealth): void {
     const { clock, ask, everyMs, onChange } = this.#options;
     const nowMs = clock.monotonicMs();
     const wasSilent = this.isSilent(id);
-    beat.timer = null;
-    beat.unansweredSinceMs ??= nowMs;
+    health.timer = null;
+    health.unansweredSinceMs ??= nowMs;
     // The retry of a failed health check shares the deadline of the first attempt. Once a broker is marked as
     // unresponsive, each health check gets a new deadline.
-    const answerMs = beat.lastAnswerWallMs === null && !wasSilent ? firstAnswerMsMax : answerMsMax;
-    const deadlineMs = (wasSilent ? nowMs : beat.unansweredSinceMs) + answerMs;
+    const attemptTimeoutMs =
+      health.lastResponseWallMs === null && !wasSilent ? firstResponseTimeoutMs : responseTimeoutMs;
+    const deadlineMs = (wasSilent ? nowMs : health.unansweredSinceMs) + attemptTimeoutMs;
     let isSettled = false;
-    const settle = (answered: boolean): void => {
-      if (isSettled || this.#beats.get(id) !== beat) return;
+    const settle = (responded: boolean): void => {
+      if (isSettled || this.#healthByBroker.get(id) !== health) return;
       isSettled = true;
       deadline.cancel();
-      if (answered) {
-        beat.lastAnswerWallMs = clock.wallMs();
-        beat.unansweredSinceMs = null;
+      if (responded) {
+        health.lastResponseWallMs = clock.wallMs();
+        health.unansweredSinceMs = null;
       }
-      beat.misses = answered ? 0 : clock.monotonicMs() >= deadlineMs ? missesMax : beat.misses + 1;
+      health.misses = responded ? 0 : clock.monotonicMs() >= deadlineMs ? missesMax : health.misses + 1;
       const isSilent = this.isSilent(id);
-      this.#plan(id, beat, answered || isSilent ? everyMs() : secondTryMs);
+      this.#scheduleCheck(id, health, responded || isSilent ? everyMs() : retryDelayMs);
       if (isSilent !== wasSilent) onChange(id);
     };
     const deadline = clock.at(deadlineMs, () => settle(false));
-    ask(id, answerMs).then(
+    ask(id, attemptTimeoutMs).then(
       () => settle(true),
       () => settle(false),
     );
   }
 
-  #plan(id: number, beat: Beat, inMs: number): void {
+  #scheduleCheck(id: number, health: BrokerHealth, inMs: number): void {
     const { clock } = this.#options;
-    beat.timer?.cancel();
-    beat.timer = clock.at(clock.monotonicMs() + inMs, () => this.#ask(id, beat));
+    health.timer?.cancel();
+    health.timer = clock.at(clock.monotonicMs() + inMs, () => this.#check(id, health));
   }
 }
 

@@ -49,11 +49,11 @@ export function explainTlsFailure(where: NodeEndpoint, error: unknown): FailureE
       advice: 'use PLAINTEXT or SASL_PLAINTEXT here, or the port of the TLS listener',
     };
   }
-  if (/certificate required|bad certificate|unknown ca/i.test(text)) return certificateWanted;
+  if (/certificate required|bad certificate|unknown ca/i.test(text)) return clientCertificateRequired;
   return { message: text, advice: 'compare the TLS versions, ciphers and certificates of both sides' };
 }
 
-const certificateWanted: FailureExplanation = {
+const clientCertificateRequired: FailureExplanation = {
   message: 'the broker requires a client certificate that it trusts',
   advice: 'give a certificate with its key, signed by an authority that the broker trusts (ssl.client.auth=required)',
 };
@@ -63,23 +63,24 @@ export function explainCertificateFailure(
   problem: string,
   certificate: PeerCertificate | null,
 ): FailureExplanation {
-  const whose = certificate === null ? 'the certificate' : `the certificate of ${certificate.subject || 'the broker'}`;
+  const certificateName =
+    certificate === null ? 'the certificate' : `the certificate of ${certificate.subject || 'the broker'}`;
   switch (problem) {
     case 'CERT_HAS_EXPIRED':
       return {
-        message: `${whose} has expired`,
+        message: `${certificateName} has expired`,
         advice: 'the broker needs a new one; check the clock of this machine, too',
       };
     case 'CERT_NOT_YET_VALID':
-      return { message: `${whose} is not valid yet`, advice: 'check the clocks of both machines' };
+      return { message: `${certificateName} is not valid yet`, advice: 'check the clocks of both machines' };
     case 'ERR_TLS_CERT_ALTNAME_INVALID':
       return {
-        message: `${whose} is not for ${host}: it names ${certificate?.names.join(', ') || 'nobody'}`,
+        message: `${certificateName} is not for ${host}: it names ${certificate?.names.join(', ') || 'nobody'}`,
         advice: 'connect by one of these names, or add this one to the certificate',
       };
     default:
       return {
-        message: `${whose} is signed by ${certificate?.issuer || 'nobody'}, which is not trusted here (${problem})`,
+        message: `${certificateName} is signed by ${certificate?.issuer || 'nobody'}, which is not trusted here (${problem})`,
         advice: "give that authority's certificate (PEM) as CA",
       };
   }
@@ -97,7 +98,7 @@ export function explainApiVersionsFailure(where: NodeEndpoint, error: unknown, i
     };
   }
   const text = errorMessage(error);
-  if (/certificate required|bad certificate|unknown ca/i.test(text)) return certificateWanted;
+  if (/certificate required|bad certificate|unknown ca/i.test(text)) return clientCertificateRequired;
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'timeout') {
     return {
@@ -123,10 +124,10 @@ export function explainLoginFailure(error: unknown, mechanism: string): FailureE
   }
   switch (error.code) {
     case 'mechanism': {
-      const taken = error.mechanisms.join(', ');
-      return taken === ''
+      const supported = error.mechanisms.join(', ');
+      return supported === ''
         ? { message: 'this listener has no login', advice: 'use PLAINTEXT or SSL here' }
-        : { message: `the listener does not support ${mechanism}`, advice: `choose one of ${taken}` };
+        : { message: `the listener does not support ${mechanism}`, advice: `choose one of ${supported}` };
     }
     case 'refused':
       if (mechanism === 'OAUTHBEARER') {

@@ -14,7 +14,7 @@ import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { unregisterBrokerApi } from '../../wire/protocol/messages/unregister-broker.ts';
-import { ClusterWatch } from './cluster-watch.ts';
+import { ClusterWatcher } from './cluster-watch.ts';
 
 const settings: ExternalSettings = {
   bootstrap: 'node-1:19092,node-2:19093,node-3:19094',
@@ -27,7 +27,7 @@ const settings: ExternalSettings = {
   readOnly: false,
 };
 
-/** Starts a simulated cluster and a ClusterWatch on it. `slowMs` delays the first Metadata request. */
+/** Starts a simulated cluster and a ClusterWatcher on it. `slowMs` delays the first Metadata request. */
 async function watched(seed: number, slowMs = 0) {
   const cluster = new SimulatedCluster(seed);
   await cluster.startAll();
@@ -39,9 +39,9 @@ async function watched(seed: number, slowMs = 0) {
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'watch' });
   const pulseClient = new ClusterClient({ runtime, bootstrap, clientId: 'pulse' });
   const page = { isOpen: true, looks: 0 };
-  const watch = new ClusterWatch({
+  const watch = new ClusterWatcher({
     client,
-    pulseClient,
+    healthCheckClient: pulseClient,
     clock: runtime.clock,
     settings,
     isWatched: () => page.isOpen,
@@ -207,7 +207,7 @@ test('min.insync.replicas is fetched once a topic is under-replicated', async ()
 test('an unreachable controller is reported and does not lengthen the polling interval', async () => {
   const { cluster, watch, page, client } = await watched(9);
   const { clock } = cluster.world.runtimeFor(200);
-  const asked = vi.spyOn(client, 'askController').mockImplementation(async () => {
+  const asked = vi.spyOn(client, 'sendViaBrokerToController').mockImplementation(async () => {
     await pause(clock, 6000);
     throw new ClusterError('CONTROLLER_UNREACHABLE', 'brokers answer, but no controller does');
   });

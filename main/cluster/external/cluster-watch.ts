@@ -12,15 +12,15 @@ import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { BrokerHealthCheck } from './broker-health-check.ts';
-import { eventsBetweenPolls } from './observed-changes.ts';
+import { deriveEventsBetweenPolls } from './observed-changes.ts';
 import { buildBrokerReports, type MessagesInByBroker } from './observed-reports.ts';
 import type { ClusterObservation, ObservedBroker } from './observation.ts';
 import { ClusterObserver } from './observer.ts';
 
-export type ClusterWatchOptions = {
+export type ClusterWatcherOptions = {
   readonly client: ClusterClient;
   /** Client for the per-broker health checks, with its own connections. */
-  readonly pulseClient: ClusterClient;
+  readonly healthCheckClient: ClusterClient;
   /** Client for requests that brokers forward to the controller. Defaults to `client`. */
   readonly controllerClient?: ClusterClient;
   /** Other clients to notify of unresponsive brokers, so that their requests fail fast. */
@@ -33,8 +33,8 @@ export type ClusterWatchOptions = {
   onPoll(): void;
 };
 
-const watchedEveryMs = 2000;
-const unwatchedEveryMs = 30_000;
+const watchedIntervalMs = 2000;
+const unwatchedIntervalMs = 30_000;
 /**
  * The interval of broker health checks. This interval plus the 3 s response timeout is below 5 s, so a frozen broker is
  * shown as unreachable within 5 s.
@@ -45,9 +45,9 @@ const pauseFactor = 9;
 const retryMs = 2000;
 const retryMsMax = 60_000;
 
-export class ClusterWatch {
+export class ClusterWatcher {
   readonly view: ClusterViewState;
-  readonly #options: ClusterWatchOptions;
+  readonly #options: ClusterWatcherOptions;
   readonly #observer: ClusterObserver;
   readonly #messagesIn: MessagesInByBroker = new Map();
   #last: ClusterObservation | null = null;
@@ -57,32 +57,32 @@ export class ClusterWatch {
   /** True if a refresh was requested after the latest poll began. */
   #isStale = false;
   /** Sequence numbers of the last poll started and the last poll finished. */
-  #begun = 0;
-  #over = 0;
+  #lastStartedPoll = 0;
+  #lastFinishedPoll = 0;
   /** Why the last poll failed, or null if it succeeded. */
   #failure: string | null = null;
-  readonly #pulse: BrokerHealthCheck;
+  readonly #healthCheck: BrokerHealthCheck;
   /** The state last published for each broker, as JSON. */
   readonly #published = new Map<number, string>();
   /**
    * The number of times that any broker has become unresponsive. If the count rises during a poll, that poll waited for
    * a timeout, so its duration is not used to set the polling interval.
    */
-  #silences = 0;
+  #brokerFailureCount = 0;
   #failures = 0;
   #events = 0;
   #pollCount = 0;
   #endedMs = 0;
   #tookMs = 0;
 
-  constructor(options: ClusterWatchOptions) {
+  constructor(options: ClusterWatcherOptions) {
     this.#options = options;
     this.#observer = new ClusterObserver(options.client, options.controllerClient ?? options.client);
-    this.#pulse = new BrokerHealthCheck({
+    this.#healthCheck = new BrokerHealthCheck({
       clock: options.clock,
-      ask: (id, timeoutMs) => this.#askBroker(id, timeoutMs),
-      everyMs: () => (options.isWatched() ? healthCheckIntervalMs : unwatchedEveryMs),
-      onChange: (id) => this.#onPulse(id),
+      ask: (id, timeoutMs) => this.#pingBroker(id, timeoutMs),
+      everyMs: () => (options.isWatched() ? healthCheckIntervalMs : unwatchedIntervalMs),
+      onChange: (id) => this.#onHealthChange(id),
     });
     const { bootstrap, environment, readOnly: isReadOnly, registry } = options.settings;
     this.view = new ClusterViewState({
@@ -93,7 +93,7 @@ export class ClusterWatch {
       ...(registry === undefined ? {} : { schemaRegistryLogin: loginOf(registry) }),
       dataDir: null,
       profile: null,
-      external: { environment, isReadOnly, everyMs: watchedEveryMs, lookedWallMs: 0, gaps: [] },
+      external: { environment, isReadOnly, everyMs: watchedIntervalMs, lookedWallMs: 0, gaps: [] },
       ephemeral: false,
       state: 'starting',
       readyMs: null,
@@ -106,7 +106,7 @@ export class ClusterWatch {
   /** Runs the first poll. Throws ClusterError if no broker responds or the login fails. */
   async start(): Promise<void> {
     await this.#poll();
-    this.#plan();
+    this.#schedulePoll();
   }
 
   /**
@@ -114,19 +114,23 @@ export class ClusterWatch {
    * when a page opens.
    */
   soon(): void {
-    if (this.#last !== null && !this.#isPolling) this.#plan();
-    this.#pulse.soon();
+    if (this.#last !== null && !this.#isPolling) this.#schedulePoll();
+    this.#healthCheck.soon();
   }
 
   /**
    * Forces a full poll, for example after a change. Resolves when the poll finishes or after `withinMs` (default 2 s).
    */
   async pollNow(withinMs?: number): Promise<void> {
-    const before = this.#begun;
+    const before = this.#lastStartedPoll;
     this.#isStale = true;
     this.#observer.scheduleFullPoll();
-    if (!this.#isPolling) this.#plan(0);
-    await pollUntil(this.#options.clock, () => Promise.resolve(this.#over > before || this.#isStopped), withinMs);
+    if (!this.#isPolling) this.#schedulePoll(0);
+    await pollUntil(
+      this.#options.clock,
+      () => Promise.resolve(this.#lastFinishedPoll > before || this.#isStopped),
+      withinMs,
+    );
   }
 
   /** Returns the partition's last observed high watermark, or null if none was observed. */
@@ -143,33 +147,33 @@ export class ClusterWatch {
   stop(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
-    this.#pulse.stop();
+    this.#healthCheck.stop();
   }
 
-  #plan(everyMs = this.#everyMs()): void {
+  #schedulePoll(everyMs = this.#pollIntervalMs()): void {
     this.#timer?.cancel();
     if (this.#isStopped) return;
     const { clock } = this.#options;
     if (everyMs > 0) this.#publishInterval(everyMs);
     this.#timer = clock.at(Math.max(clock.monotonicMs(), this.#endedMs + everyMs), () => {
       this.#poll().then(
-        () => this.#plan(this.#isStale ? 0 : undefined),
+        () => this.#schedulePoll(this.#isStale ? 0 : undefined),
         (error: unknown) => {
           // A login that failed for a transient reason is retried at the shortest interval, without a growing backoff.
           const isTransient = error instanceof ClusterError && error.code === 'LOGIN_UNAVAILABLE';
           this.#failures = isTransient ? 1 : this.#failures + 1;
           this.#failure = errorMessage(error);
           this.#publishProblem();
-          this.#plan();
+          this.#schedulePoll();
           this.#options.onPoll();
         },
       );
     });
   }
 
-  #everyMs(): number {
+  #pollIntervalMs(): number {
     if (this.#failures > 0) return Math.min(retryMs * 2 ** (this.#failures - 1), retryMsMax);
-    const wanted = this.#options.isWatched() ? watchedEveryMs : unwatchedEveryMs;
+    const wanted = this.#options.isWatched() ? watchedIntervalMs : unwatchedIntervalMs;
     return Math.max(wanted, this.#tookMs * pauseFactor);
   }
 
@@ -184,79 +188,81 @@ export class ClusterWatch {
   async #poll(): Promise<void> {
     const { clock, onPoll } = this.#options;
     const startedMs = clock.monotonicMs();
-    const silences = this.#silences;
+    const brokerFailureCount = this.#brokerFailureCount;
     this.#isPolling = true;
     this.#isStale = false;
-    const round = ++this.#begun;
+    const round = ++this.#lastStartedPoll;
     try {
-      const seen = await this.#observer.poll();
+      const observation = await this.#observer.poll();
       if (this.#isStopped) return;
-      this.#take(seen);
+      this.#applyObservation(observation);
       this.#failures = 0;
       // The poll's duration sets the polling interval. Ignore the first poll, which also opens the connections, and
       // polls that waited for a timeout.
-      const isMeasure = this.#pollCount > 1 && silences === this.#silences && !seen.gaps.hasWaited;
-      if (isMeasure) this.#tookMs = clock.monotonicMs() - startedMs;
+      const isRepresentative =
+        this.#pollCount > 1 && brokerFailureCount === this.#brokerFailureCount && !observation.gaps.hasWaited;
+      if (isRepresentative) this.#tookMs = clock.monotonicMs() - startedMs;
     } finally {
       this.#isPolling = false;
       this.#endedMs = clock.monotonicMs();
-      this.#over = round;
+      this.#lastFinishedPoll = round;
     }
     onPoll();
   }
 
   /** Rejects only on a network error. An error response still shows that the broker is alive. */
-  async #askBroker(id: number, timeoutMs: number): Promise<void> {
-    const question = { topics: [], allowAutoTopicCreation: false };
+  async #pingBroker(id: number, timeoutMs: number): Promise<void> {
+    const request = { topics: [], allowAutoTopicCreation: false };
     try {
-      await this.#options.pulseClient.send(id, metadataApi, question, { timeoutMs });
+      await this.#options.healthCheckClient.send(id, metadataApi, request, { timeoutMs });
     } catch (error) {
       if (error instanceof NetworkError) throw error;
     }
   }
 
-  #onPulse(id: number): void {
+  #onHealthChange(id: number): void {
     if (this.#isStopped) return;
     const { client, controllerClient = client, otherClients = [], onPoll } = this.#options;
-    const isSilent = this.#pulse.isSilent(id);
-    if (isSilent) this.#silences += 1;
-    for (const each of new Set([client, controllerClient, ...otherClients])) each.noteSilent(id, isSilent);
+    const isSilent = this.#healthCheck.isSilent(id);
+    if (isSilent) this.#brokerFailureCount += 1;
+    for (const each of new Set([client, controllerClient, ...otherClients])) each.setUnresponsive(id, isSilent);
     if (this.#last !== null) this.#publishBrokers(this.#last);
     this.#publishProblem();
     // When a broker responds again, schedule a full poll, because the cached log start offsets and sizes may be stale.
     if (!isSilent) this.#observer.scheduleFullPoll();
-    if (!isSilent && !this.#isPolling) this.#plan(0);
+    if (!isSilent && !this.#isPolling) this.#schedulePoll(0);
     onPoll();
   }
 
   #publishProblem(): void {
     const ids = [...(this.#last?.brokers.keys() ?? [])];
-    const isAlone = ids.length > 0 && ids.every((id) => this.#pulse.isSilent(id));
+    const isEveryBrokerUnreachable = ids.length > 0 && ids.every((id) => this.#healthCheck.isSilent(id));
     const problem =
-      this.#failure ?? (isAlone ? 'No broker answers at the address that the cluster advertises for it.' : null);
+      this.#failure ??
+      (isEveryBrokerUnreachable ? 'No broker answers at the address that the cluster advertises for it.' : null);
     const state = problem === null ? 'ready' : 'degraded';
     if (this.view.facts.problem !== problem || this.view.facts.state !== state) this.view.setFacts({ state, problem });
   }
 
-  #take(seen: ClusterObservation): void {
+  #applyObservation(observation: ClusterObservation): void {
     const { clock } = this.#options;
     const [monotonicMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
     const before = this.#last;
-    this.#last = seen;
+    this.#last = observation;
     this.#pollCount += 1;
     this.#failure = null;
-    this.#options.pulseClient.learnNodes(seen.brokers.values());
-    this.#pulse.follow([...seen.brokers.keys()]);
-    this.#publishFacts(seen);
+    this.#options.healthCheckClient.replaceNodes(observation.brokers.values());
+    this.#healthCheck.follow([...observation.brokers.keys()]);
+    this.#publishFacts(observation);
     this.#publishProblem();
-    this.#publishBrokers(seen);
-    for (const [id, report] of buildBrokerReports(before, seen, this.#messagesIn, monotonicMs)) {
+    this.#publishBrokers(observation);
+    for (const [id, report] of buildBrokerReports(before, observation, this.#messagesIn, monotonicMs)) {
       this.view.applyTelemetry(id, report, wallMs);
     }
-    this.view.setQuorum(seen.quorum);
+    this.view.setQuorum(observation.quorum);
     if (before === null) return;
     this.view.addEvents(
-      eventsBetweenPolls(before, seen).map((entry) => {
+      deriveEventsBetweenPolls(before, observation).map((entry) => {
         const sequence = ++this.#events;
         return { id: `observer:${sequence}`, source: 'observer', sequence, wallMs, monotonicMs, cause: null, entry };
       }),
@@ -266,9 +272,9 @@ export class ClusterWatch {
   #publishFacts({ clusterId, gaps, isControllerSilent }: ClusterObservation): void {
     const { external } = this.view.facts;
     if (external === null) return;
-    const told = [...gaps].map(([what, reason]) => ({ what, reason }));
+    const current = [...gaps].map(([what, reason]) => ({ what, reason }));
     const lookedWallMs = this.#options.clock.wallMs();
-    const changed = { ...external, lookedWallMs, gaps: told, isControllerSilent };
+    const changed = { ...external, lookedWallMs, gaps: current, isControllerSilent };
     // Publish after every poll, even without changes, so that the page knows the age of its data.
     this.view.setFacts({ clusterId, external: changed });
   }
@@ -279,13 +285,13 @@ export class ClusterWatch {
     );
     for (const id of new Set([...brokers.keys(), ...assigned, ...this.#published.keys()])) {
       const now = brokers.get(id);
-      const isSilent = this.#pulse.isSilent(id);
-      const told = JSON.stringify([now, isSilent]);
-      if (this.#published.get(id) === told) continue;
-      this.#published.set(id, told);
+      const isSilent = this.#healthCheck.isSilent(id);
+      const current = JSON.stringify([now, isSilent]);
+      if (this.#published.get(id) === current) continue;
+      this.#published.set(id, current);
       const known = now ?? this.view.brokerFacts(id) ?? { host: '', port: 0, rack: null };
       const { host, port, rack }: Pick<ObservedBroker, 'host' | 'port' | 'rack'> = known;
-      const lastSeenWallMs = isSilent ? this.#pulse.lastAnswerWallMs(id) : null;
+      const lastSeenWallMs = isSilent ? this.#healthCheck.lastResponseWallMs(id) : null;
       this.view.setProcess(
         { id, host, port, rack, controllerPort: null, metricsPort: null, logDir: null, lastSeenWallMs },
         {

@@ -40,7 +40,7 @@ export type ConnectionSettings = {
 export function resolveConnectionSettings(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
-  places: CredentialSources = localCredentialSources(),
+  sources: CredentialSources = localCredentialSources(),
 ): ConnectionSettings {
   const { protocol, authority, certificate } = settings;
   const bootstrap = parseBootstrap(settings.bootstrap);
@@ -49,19 +49,19 @@ export function resolveConnectionSettings(
     settings,
     secrets,
     { host: bootstrap[0]?.host ?? '', trusted: tls?.trusted ?? null },
-    places,
+    sources,
   );
   return { bootstrap, protocol, credentials, tls };
 }
 
-type GivenTls = {
+type TlsInput = {
   readonly authority: string | null;
   readonly certificate: string | null;
   readonly privateKey: string | null;
 };
 
 /** Normalizes user-supplied certificates and keys to PEM. Throws ClusterError if one is unusable. */
-export function normalizeClientTls({ authority, certificate, privateKey }: GivenTls): ClientTls {
+export function normalizeClientTls({ authority, certificate, privateKey }: TlsInput): ClientTls {
   if ((certificate === null) !== (privateKey === null)) {
     throw new ClusterError(
       'HALF_A_CERTIFICATE',

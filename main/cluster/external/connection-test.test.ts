@@ -17,7 +17,7 @@ import { createCertificatePrincipalMapper } from '../../wire/net/tls/listener-tl
 import { compilePrincipalMappingRules } from '../../wire/net/tls/principal-mapping.ts';
 import type { ClientTls, ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
-import { speaksTls } from './tls-handshake.ts';
+import { acceptsTlsHandshake } from './tls-handshake.ts';
 
 const runtime = nodeRuntime();
 const servers: { close(): unknown }[] = [];
@@ -114,7 +114,7 @@ const surroundings = {
     isIP(host) === 0 && host !== 'localhost'
       ? Promise.reject(Object.assign(new Error('no such name'), { code: 'ENOTFOUND' }))
       : Promise.resolve([host === 'localhost' ? '127.0.0.1' : host]),
-  speaksTls,
+  speaksTls: acceptsTlsHandshake,
 };
 
 function run(port: number, changes: Partial<ConnectionSettings> = {}, timeoutMs = 2000) {

@@ -31,7 +31,7 @@ import {
   type FailureExplanation,
 } from './causes.ts';
 import { formatHostAndPort, type ConnectionSettings } from './connection-settings.ts';
-import { wrapNetworkWithTls, tlsHandshake, speaksTls } from './tls-handshake.ts';
+import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-handshake.ts';
 
 /** DNS lookup and TLS detection, which tests can replace. */
 export type DnsAndTlsLookups = {
@@ -40,9 +40,9 @@ export type DnsAndTlsLookups = {
   speaksTls(where: ConnectOptions): Promise<boolean>;
 };
 
-const thisMachine: DnsAndTlsLookups = {
+const systemLookups: DnsAndTlsLookups = {
   resolve: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
-  speaksTls,
+  speaksTls: acceptsTlsHandshake,
 };
 
 export type ConnectionTestOptions = {
@@ -59,7 +59,7 @@ const defaultTimeoutMs = 4000;
 const clientId = 'highwater-doctor';
 const dayMs = 86_400_000;
 const brokersTriedMax = 500;
-const triedAtOnce = 50;
+const concurrentChecksMax = 50;
 
 /** Thrown when a stage fails, which ends the test of that bootstrap address. */
 class StageFailed extends Error {
@@ -97,12 +97,12 @@ class ConnectionTest {
   readonly #options: ConnectionTestOptions;
   readonly #timeoutMs: number;
   readonly #network: Network;
-  readonly #surroundings: DnsAndTlsLookups;
+  readonly #lookups: DnsAndTlsLookups;
 
   constructor(options: ConnectionTestOptions) {
     this.#options = options;
     this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
-    this.#surroundings = options.surroundings ?? thisMachine;
+    this.#lookups = options.surroundings ?? systemLookups;
     const { network } = options.runtime;
     const { tls } = options.settings;
     this.#network = tls === null ? network : wrapNetworkWithTls(network, tls);
@@ -135,16 +135,16 @@ class ConnectionTest {
       const metadata = await this.#stage('metadata', target, () => this.#metadata(client, where));
       const { protocol } = settings;
       const reached = { where, address: addresses[0] ?? where.host, protocol };
-      const reach = {
+      const checker = {
         resolve: (host: string) => this.#resolve(host),
-        tryConnect: (place: NodeEndpoint) => this.#tryConnect(place),
+        tryConnect: (endpoint: NodeEndpoint) => this.#tryConnect(endpoint),
       };
       const tried: AdvertisedAddressResult[] = [];
       // Test only the first `brokersTriedMax` brokers, because a Metadata response can list any number of them.
       const named = metadata.brokers.slice(0, brokersTriedMax);
-      for (let from = 0; from < named.length; from += triedAtOnce) {
-        const some = named.slice(from, from + triedAtOnce);
-        tried.push(...(await checkAdvertisedAddresses(client, some, reached, reach, () => this.#nowMs())));
+      for (let from = 0; from < named.length; from += concurrentChecksMax) {
+        const chunk = named.slice(from, from + concurrentChecksMax);
+        tried.push(...(await checkAdvertisedAddresses(client, chunk, reached, checker, () => this.#nowMs())));
       }
       for (const { step } of tried) this.#addStep(step);
       const brokers = tried.map(({ broker, step }) => ({
@@ -162,21 +162,21 @@ class ConnectionTest {
 
   async #resolve(host: string): Promise<readonly string[]> {
     const { clock } = this.#options.runtime;
-    const late: { timer: Timer | null } = { timer: null };
-    const tooLate = new Promise<never>((_, reject) => {
-      late.timer = clock.at(clock.monotonicMs() + this.#timeoutMs, () => reject(new Error('DNS does not respond')));
+    const timeout: { timer: Timer | null } = { timer: null };
+    const timedOut = new Promise<never>((_, reject) => {
+      timeout.timer = clock.at(clock.monotonicMs() + this.#timeoutMs, () => reject(new Error('DNS does not respond')));
     });
     try {
-      return [...new Set(await Promise.race([this.#surroundings.resolve(host), tooLate]))];
+      return [...new Set(await Promise.race([this.#lookups.resolve(host), timedOut]))];
     } catch (error) {
       const { code } = error as { code?: unknown };
       return fail(explainDnsFailure(host, typeof code === 'string' ? code : errorMessage(error)));
     } finally {
-      late.timer?.cancel();
+      timeout.timer?.cancel();
     }
   }
 
-  async #tcp(where: NodeEndpoint): Promise<Found<null>> {
+  async #tcp(where: NodeEndpoint): Promise<StageResult<null>> {
     try {
       const connection = await this.#options.runtime.network.connect({ ...where, timeoutMs: this.#timeoutMs });
       const message = `connected to ${connection.remoteAddress}`;
@@ -187,19 +187,19 @@ class ConnectionTest {
     }
   }
 
-  async #tls(where: NodeEndpoint): Promise<Found<null>> {
+  async #tls(where: NodeEndpoint): Promise<StageResult<null>> {
     const { tls } = this.#options.settings;
     if (tls === null) return { value: null, message: 'not encrypted' };
-    const hands = await tlsHandshake({ ...where, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
+    const handshake = await tlsHandshake({ ...where, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
       fail(
         error instanceof NetworkError && error.code === 'refused'
           ? explainTcpFailure(where, error)
           : explainTlsFailure(where, error),
       ),
     );
-    hands.socket.on('error', () => undefined);
-    hands.socket.destroy();
-    const { problem, certificate, version } = hands;
+    handshake.socket.on('error', () => undefined);
+    handshake.socket.destroy();
+    const { problem, certificate, version } = handshake;
     if (problem !== null) return fail(explainCertificateFailure(where.host, problem, certificate));
     if (certificate === null) return { value: null, message: version };
     const days = Math.floor((certificate.endsMs - this.#options.runtime.clock.wallMs()) / dayMs);
@@ -208,30 +208,30 @@ class ConnectionTest {
     return { value: null, message: `${version}: ${subject}, signed by ${issuer}, until ${until} (${days} days)` };
   }
 
-  async #versions(where: NodeEndpoint): Promise<Found<RpcClient>> {
+  async #versions(where: NodeEndpoint): Promise<StageResult<RpcClient>> {
     try {
       const client = await this.#connect(where);
       return { value: client, message: brokerText(client.apiVersions) };
     } catch (error) {
       const isTls =
         this.#options.settings.tls === null &&
-        (await this.#surroundings.speaksTls({ ...where, timeoutMs: this.#timeoutMs }));
+        (await this.#lookups.speaksTls({ ...where, timeoutMs: this.#timeoutMs }));
       return fail(explainApiVersionsFailure(where, error, isTls));
     }
   }
 
-  async #metadata(client: RpcClient, where: NodeEndpoint): Promise<Found<MetadataResponse>> {
+  async #metadata(client: RpcClient, where: NodeEndpoint): Promise<StageResult<MetadataResponse>> {
     try {
-      const answer = await client.send(metadataApi, { topics: [], allowAutoTopicCreation: false });
-      const count = answer.brokers.length;
+      const response = await client.send(metadataApi, { topics: [], allowAutoTopicCreation: false });
+      const count = response.brokers.length;
       // With KRaft, the controller id in a Metadata response names an arbitrary broker, so show that id only for
       // ZooKeeper clusters.
-      const isNamed = !client.serves(describeQuorumApi as Api);
-      const named = answer.controllerId < 0 ? ', no controller reported' : `, controller ${answer.controllerId}`;
-      const cluster = answer.clusterId ?? 'without an id';
+      const showsController = !client.serves(describeQuorumApi as Api);
+      const named = response.controllerId < 0 ? ', no controller reported' : `, controller ${response.controllerId}`;
+      const cluster = response.clusterId ?? 'without an id';
       return {
-        value: answer,
-        message: `cluster ${cluster}: ${count} ${count === 1 ? 'broker' : 'brokers'}${isNamed ? named : ''}`,
+        value: response,
+        message: `cluster ${cluster}: ${count} ${count === 1 ? 'broker' : 'brokers'}${showsController ? named : ''}`,
       };
     } catch (error) {
       const isAnonymous = this.#options.settings.credentials === null;
@@ -261,7 +261,7 @@ class ConnectionTest {
       if (this.#options.settings.tls !== null) await this.#tls(where);
       return null;
     } catch (error) {
-      if (error instanceof CauseFound) return error;
+      if (error instanceof ExplainedFailure) return error;
       throw error;
     }
   }
@@ -279,7 +279,7 @@ class ConnectionTest {
     });
   }
 
-  async #stage<T>(stage: ConnectionStage, target: string, work: () => Promise<Found<T>>): Promise<T> {
+  async #stage<T>(stage: ConnectionStage, target: string, work: () => Promise<StageResult<T>>): Promise<T> {
     const startedMs = this.#nowMs();
     const took = () => this.#nowMs() - startedMs;
     try {
@@ -287,7 +287,7 @@ class ConnectionTest {
       this.#addStep({ stage, target, outcome: 'ok', tookMs: took(), message, advice: null, fixes: [] });
       return value;
     } catch (error) {
-      if (!(error instanceof CauseFound)) throw error;
+      if (!(error instanceof ExplainedFailure)) throw error;
       const { message, advice } = error;
       this.#addStep({ stage, target, outcome: 'failed', tookMs: took(), message, advice, fixes: [] });
       throw new StageFailed(stage, error);
@@ -304,9 +304,9 @@ class ConnectionTest {
   }
 }
 
-type Found<T> = { readonly value: T; readonly message: string };
+type StageResult<T> = { readonly value: T; readonly message: string };
 
-class CauseFound extends Error implements FailureExplanation {
+class ExplainedFailure extends Error implements FailureExplanation {
   override readonly name = 'CauseFound';
   readonly advice: string;
   constructor({ message, advice }: FailureExplanation) {
@@ -316,11 +316,11 @@ class CauseFound extends Error implements FailureExplanation {
 }
 
 function fail(cause: FailureExplanation): never {
-  throw new CauseFound(cause);
+  throw new ExplainedFailure(cause);
 }
 
-function brokerText(answer: ApiVersionsResponse | null): string {
-  const { apiKeys = [], finalizedFeatures = [] } = answer ?? {};
+function brokerText(response: ApiVersionsResponse | null): string {
+  const { apiKeys = [], finalizedFeatures = [] } = response ?? {};
   const fetch = apiKeys.find(({ apiKey }) => apiKey === fetchApi.key);
   const level = finalizedFeatures.find(({ name }) => name === 'metadata.version')?.maxVersionLevel;
   const feature = level === undefined ? 'no metadata.version (before KRaft)' : `metadata.version ${level}`;

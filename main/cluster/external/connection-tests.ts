@@ -42,12 +42,12 @@ export class ConnectionTestRunner {
       test.steps.push(step);
       wake();
     };
-    const whole = async (): Promise<ConnectionReport> => {
+    const runAllSteps = async (): Promise<ConnectionReport> => {
       const report = await testConnection({ runtime: this.#runtime, settings, onStep });
       await last?.(onStep);
       return report;
     };
-    whole().then(
+    runAllSteps().then(
       (report) => {
         test.report = report;
         wake();
@@ -65,11 +65,11 @@ export class ConnectionTestRunner {
   async progress(testId: string, seen: number): Promise<ConnectionProgress> {
     const test = this.#tests.get(testId);
     if (test === undefined) throw new ClusterError('UNKNOWN_TEST', 'this test has expired', 'start a new test');
-    if (test.steps.length <= seen && test.report === null) await this.#news(test);
+    if (test.steps.length <= seen && test.report === null) await this.#waitForProgress(test);
     return { steps: test.steps.slice(seen), report: test.report };
   }
 
-  #news(test: Test): Promise<void> {
+  #waitForProgress(test: Test): Promise<void> {
     const { clock } = this.#runtime;
     return new Promise((resolve) => {
       const timer: Timer = clock.at(clock.monotonicMs() + waitMs, () => done());

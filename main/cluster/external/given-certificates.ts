@@ -12,37 +12,37 @@ type CertificateInput = string | Uint8Array;
 const pemOf = (given: CertificateInput): string | null =>
   typeof given === 'string' ? normalizePemText(given) : fileToPem(given);
 
-/** Returns the certificates as PEM, or throws ClusterError. `what` names the field or file in the error message. */
-export function certificatesToPem(given: CertificateInput, what: string): string {
+/** Returns the certificates as PEM, or throws ClusterError. `sourceName` names the field or file in the error message. */
+export function certificatesToPem(given: CertificateInput, sourceName: string): string {
   const pem = pemOf(given) ?? '';
   const found = pem.match(certificate) ?? [];
   for (const each of found) {
     try {
       void new X509Certificate(each);
     } catch (error) {
-      throw unreadable('certificate', what, error);
+      throw unreadablePemError('certificate', sourceName, error);
     }
   }
-  if (found.length === 0) throw unreadable('certificate', what);
+  if (found.length === 0) throw unreadablePemError('certificate', sourceName);
   return pem;
 }
 
 /** Returns the private key as PEM, or throws ClusterError. */
-export function privateKeyToPem(given: CertificateInput, what: string): string {
+export function privateKeyToPem(given: CertificateInput, sourceName: string): string {
   const pem = pemOf(given);
   try {
     if (pem !== null) return (void createPrivateKey(pem), pem);
   } catch (error) {
-    throw unreadable('private key', what, error);
+    throw unreadablePemError('private key', sourceName, error);
   }
-  throw unreadable('private key', what);
+  throw unreadablePemError('private key', sourceName);
 }
 
-function unreadable(kind: 'certificate' | 'private key', what: string, cause?: unknown): ClusterError {
+function unreadablePemError(kind: 'certificate' | 'private key', sourceName: string, cause?: unknown): ClusterError {
   const isEncrypted = kind === 'private key' && /passphrase|interrupted or cancelled/i.test(String(cause));
   return new ClusterError(
     kind === 'certificate' ? 'BAD_CERTIFICATE' : 'BAD_PRIVATE_KEY',
-    isEncrypted ? `the private key in ${what} is encrypted` : `no ${kind} can be read in ${what}`,
+    isEncrypted ? `the private key in ${sourceName} is encrypted` : `no ${kind} can be read in ${sourceName}`,
     isEncrypted
       ? 'decrypt it first: openssl pkey -in key.pem -out plain-key.pem'
       : `give the ${kind} as PEM or DER; openssl can convert other forms, such as PKCS #12 and Java key stores`,

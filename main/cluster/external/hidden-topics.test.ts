@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { HiddenTopics } from './hidden-topics.ts';
+import { HiddenTopicDetector } from './hidden-topics.ts';
 
 test('a topic that disappears counts as hidden only if requesting it by name is denied', async () => {
   const refused = new Set(['payments']);
@@ -17,7 +17,7 @@ test('a topic that disappears counts as hidden only if requesting it by name is 
       });
     },
   } as unknown as ClusterClient;
-  const hidden = new HiddenTopics(client);
+  const hidden = new HiddenTopicDetector(client);
   const look = async (...listed: readonly string[]) => [...(await hidden.poll(new Set(listed)))];
   expect(await look('orders', 'payments', 'ledger')).toEqual([]);
   expect(await look('orders')).toEqual(['payments']);

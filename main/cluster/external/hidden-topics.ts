@@ -9,9 +9,9 @@ import type { ClusterClient } from '../client/cluster-client.ts';
  * The maximum number of disappeared topics that one poll requests by name. Disappeared topics beyond this limit are
  * assumed to be deleted.
  */
-const askedMax = 100;
+const requestedTopicsMax = 100;
 
-export class HiddenTopics {
+export class HiddenTopicDetector {
   readonly #client: ClusterClient;
   #listed: ReadonlySet<string> = new Set();
   #hidden: ReadonlySet<string> = new Set();
@@ -22,19 +22,19 @@ export class HiddenTopics {
 
   /** Returns the previously listed topics that are now hidden. */
   async poll(listed: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    const vanished = [...this.#listed].filter((name) => !listed.has(name)).slice(0, askedMax);
+    const vanished = [...this.#listed].filter((name) => !listed.has(name)).slice(0, requestedTopicsMax);
     this.#listed = listed;
-    const refused = vanished.length === 0 ? [] : await this.#refused(vanished);
-    this.#hidden = new Set([...this.#hidden, ...refused].filter((name) => !listed.has(name)));
+    const unauthorized = vanished.length === 0 ? [] : await this.#findUnauthorized(vanished);
+    this.#hidden = new Set([...this.#hidden, ...unauthorized].filter((name) => !listed.has(name)));
     return this.#hidden;
   }
 
-  async #refused(names: readonly string[]): Promise<readonly string[]> {
+  async #findUnauthorized(names: readonly string[]): Promise<readonly string[]> {
     const topics = names.map((name) => ({ name }));
-    const answer = await this.#client
+    const response = await this.#client
       .sendToAny(metadataApi, { topics, allowAutoTopicCreation: false })
       .catch(() => null);
-    return (answer?.topics ?? []).flatMap(({ name, errorCode }) =>
+    return (response?.topics ?? []).flatMap(({ name, errorCode }) =>
       name !== null && errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED ? [name] : [],
     );
   }

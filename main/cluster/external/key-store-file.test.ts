@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createAuthority } from '../security/certificates.ts';
-import { openStoreFile } from './key-store-file.ts';
+import { convertKeyStoreToPem } from './key-store-file.ts';
 
 const stores = new URL('../../wire/net/tls/key-stores/fixtures/', import.meta.url);
 const store = (name: string): Uint8Array => readFileSync(new URL(name, stores));
@@ -12,13 +12,13 @@ test.each([
   ['broker.jks', 'other1'],
   ['broker.p12', null],
 ])('%s yields a certificate and its key', (name, keyPassword) => {
-  const { chain, privateKey } = openStoreFile(store(name), null, { password: 'secret', keyPassword });
+  const { chain, privateKey } = convertKeyStoreToPem(store(name), null, { password: 'secret', keyPassword });
   expect(subject(chain)).toBe('CN=broker');
   expect(privateKey).toMatch(/^-----BEGIN PRIVATE KEY-----/);
 });
 
 test.each(['trust.jks', 'trust.p12'])('%s yields its trusted certificates', (name) => {
-  const opened = openStoreFile(store(name), null, { password: 'secret', keyPassword: null });
+  const opened = convertKeyStoreToPem(store(name), null, { password: 'secret', keyPassword: null });
   expect(subject(opened.trusted)).toBe('CN=Test authority');
   expect(opened).toMatchObject({ chain: null, privateKey: null });
 });
@@ -26,15 +26,15 @@ test.each(['trust.jks', 'trust.p12'])('%s yields its trusted certificates', (nam
 test('a PEM certificate can be combined with a separate key file', async () => {
   const { certificate, privateKey } = await createAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
   const none = { password: null, keyPassword: null };
-  expect(openStoreFile(Buffer.from(certificate), null, none)).toMatchObject({ chain: null, privateKey: null });
-  const opened = openStoreFile(Buffer.from(certificate), Buffer.from(privateKey), none);
+  expect(convertKeyStoreToPem(Buffer.from(certificate), null, none)).toMatchObject({ chain: null, privateKey: null });
+  const opened = convertKeyStoreToPem(Buffer.from(certificate), Buffer.from(privateKey), none);
   expect(subject(opened.chain)).toBe('CN=a');
   expect(opened.privateKey).toMatch(/^-----BEGIN PRIVATE KEY-----/);
 });
 
 test('a wrong or missing password gives a readable error', () => {
   const open = (password: string | null) => () =>
-    openStoreFile(store('broker.p12'), null, { password, keyPassword: null });
+    convertKeyStoreToPem(store('broker.p12'), null, { password, keyPassword: null });
   expect(open('guessed')).toThrow(/password was incorrect/);
   expect(open(null)).not.toThrow(/undefined/);
 });

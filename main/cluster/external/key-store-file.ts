@@ -14,13 +14,17 @@ export type KeyStorePem = {
   readonly privateKey: string | null;
 };
 
-export type StorePasswords = { readonly password: string | null; readonly keyPassword: string | null };
+export type KeyStorePasswords = { readonly password: string | null; readonly keyPassword: string | null };
 
 /**
  * Converts a key store or PEM file to PEM text. `key` is a separate key file, for a PEM file that does not include the
  * key. Throws ClusterError.
  */
-export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwords: StorePasswords): KeyStorePem {
+export function convertKeyStoreToPem(
+  bytes: Uint8Array,
+  key: Uint8Array | null,
+  passwords: KeyStorePasswords,
+): KeyStorePem {
   const pem = fileToPem(bytes);
   if (pem !== null) return openPem(pem + (key === null ? '' : (fileToPem(key) ?? '')), passwords);
   const { password, keyPassword } = passwords;
@@ -40,7 +44,7 @@ export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwor
   }
 }
 
-function openPem(pem: string, { password, keyPassword }: StorePasswords): KeyStorePem {
+function openPem(pem: string, { password, keyPassword }: KeyStorePasswords): KeyStorePem {
   const blocks = pem.match(/-----BEGIN [A-Z0-9 ]+-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g) ?? [];
   const isKey = (each: string): boolean => /^-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----/.test(each);
   const certificates = blocks.filter((each) => !isKey(each)).join('') || null;

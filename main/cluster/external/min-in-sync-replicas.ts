@@ -21,10 +21,10 @@ export async function fetchMinInSyncReplicas(
   topics: ClusterObservation['topics'],
   gaps: MissingPollData,
 ): Promise<ReadonlyMap<string, number>> {
-  const short = [...topics.values()].filter(({ partitions }) =>
+  const underReplicated = [...topics.values()].filter(({ partitions }) =>
     partitions.some(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length),
   );
-  const resources = short.slice(0, topicsMax).map(({ topic: resourceName }) => {
+  const resources = underReplicated.slice(0, topicsMax).map(({ topic: resourceName }) => {
     return { resourceType: configResourceType.topic, resourceName, configurationKeys: [setting] };
   });
   const minima = new Map<string, number>();

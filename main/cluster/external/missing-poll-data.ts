@@ -13,9 +13,14 @@ export class MissingPollData extends Map<string, string> {
 
   /** Marks the data named `what` as missing, with `error` as the reason. */
   fail(what: string, error: unknown): void {
-    this.hasWaited ||= error instanceof NetworkError || (error instanceof ClusterError && silences.has(error.code));
+    this.hasWaited ||=
+      error instanceof NetworkError || (error instanceof ClusterError && noResponseCodes.has(error.code));
     this.set(what, errorMessage(error));
   }
 }
 
-const silences: ReadonlySet<string> = new Set(['CLUSTER_UNREACHABLE', 'CONTROLLER_UNREACHABLE', 'REQUEST_TIMED_OUT']);
+const noResponseCodes: ReadonlySet<string> = new Set([
+  'CLUSTER_UNREACHABLE',
+  'CONTROLLER_UNREACHABLE',
+  'REQUEST_TIMED_OUT',
+]);

@@ -1,7 +1,7 @@
 // Checks the journal events and view reports derived from two consecutive polls.
 
 import { expect, test } from 'vitest';
-import { eventsBetweenPolls } from './observed-changes.ts';
+import { deriveEventsBetweenPolls } from './observed-changes.ts';
 import { buildBrokerReports } from './observed-reports.ts';
 import { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
@@ -56,23 +56,23 @@ function look({
 
 test('a broker leaving and returning produces fencing, leader and ISR events', () => {
   const after = look({ alive: [2, 3], leader: 2, inSyncReplicas: [2, 3] });
-  expect(eventsBetweenPolls(look(), after)).toMatchObject([
+  expect(deriveEventsBetweenPolls(look(), after)).toMatchObject([
     { kind: 'broker.fenced', brokerId: 1 },
     { kind: 'partition.leaderElected', topic: 'orders', partition: 0, leader: 2, previousLeader: 1 },
     { kind: 'partition.isrShrunk', changed: [1], inSyncReplicas: [2, 3] },
   ]);
-  expect(eventsBetweenPolls(after, look({ leader: 2 }))).toMatchObject([
+  expect(deriveEventsBetweenPolls(after, look({ leader: 2 }))).toMatchObject([
     { kind: 'broker.unfenced', brokerId: 1 },
     { kind: 'partition.isrExpanded', changed: [1] },
   ]);
 });
 
 test('writing records produces no events', () => {
-  expect(eventsBetweenPolls(look(), look({ end: 500 }))).toEqual([]);
+  expect(deriveEventsBetweenPolls(look(), look({ end: 500 }))).toEqual([]);
 });
 
 test('a topic recreated between two polls produces a deletion and a creation', () => {
-  expect(eventsBetweenPolls(look(), look({ topicId: 'b' })).map(({ kind }) => kind)).toEqual([
+  expect(deriveEventsBetweenPolls(look(), look({ topicId: 'b' })).map(({ kind }) => kind)).toEqual([
     'topic.deleted',
     'topic.created',
   ]);
@@ -80,16 +80,16 @@ test('a topic recreated between two polls produces a deletion and a creation', (
 
 test('a temporarily hidden topic is reported as neither deleted nor created', () => {
   const hidden = { ...look(), topics: new Map(), hiddenTopics: new Set(['orders']) };
-  expect(eventsBetweenPolls(look(), hidden)).toEqual([]);
-  expect(eventsBetweenPolls(hidden, look())).toEqual([]);
+  expect(deriveEventsBetweenPolls(look(), hidden)).toEqual([]);
+  expect(deriveEventsBetweenPolls(hidden, look())).toEqual([]);
 });
 
 test('members joining and leaving produce events', () => {
-  expect(eventsBetweenPolls(look({ members: ['m-1'] }), look({ members: ['m-2'] }))).toMatchObject([
+  expect(deriveEventsBetweenPolls(look({ members: ['m-1'] }), look({ members: ['m-2'] }))).toMatchObject([
     { kind: 'group.memberRemoved', memberId: 'm-1' },
     { kind: 'group.memberJoined', memberId: 'm-2', clientId: 'app' },
   ]);
-  expect(eventsBetweenPolls(look({ members: ['m-1'] }), look()).at(-1)).toMatchObject({
+  expect(deriveEventsBetweenPolls(look({ members: ['m-1'] }), look()).at(-1)).toMatchObject({
     kind: 'group.empty',
     groupId: 'billing',
   });

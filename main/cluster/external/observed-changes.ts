@@ -8,7 +8,10 @@ import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 
-export function eventsBetweenPolls(before: ClusterObservation, after: ClusterObservation): readonly JournalEntry[] {
+export function deriveEventsBetweenPolls(
+  before: ClusterObservation,
+  after: ClusterObservation,
+): readonly JournalEntry[] {
   return [
     ...quorumChanges(before, after),
     ...brokerChanges(before, after),
@@ -60,8 +63,8 @@ function* topicChanges(earlier: ClusterObservation, later: ClusterObservation): 
       continue;
     }
     for (const [index, partition] of partitions.entries()) {
-      const was = known.partitions[index];
-      if (was !== undefined) yield* partitionChanges(topic, was, partition);
+      const previous = known.partitions[index];
+      if (previous !== undefined) yield* partitionChanges(topic, previous, partition);
     }
   }
 }
@@ -72,14 +75,14 @@ function* partitionChanges(topic: string, before: Partition, after: Partition): 
     const previousLeader = before.leader;
     // Report every election as clean, because polling cannot show whether the new leader was in the ISR when it was
     // elected.
-    const seen = { topic, partition, leader, previousLeader, leaderEpoch, inSyncReplicas, unclean: false };
-    yield { kind: 'partition.leaderElected', ...seen };
+    const election = { topic, partition, leader, previousLeader, leaderEpoch, inSyncReplicas, unclean: false };
+    yield { kind: 'partition.leaderElected', ...election };
   }
   const left = before.inSyncReplicas.filter((id) => !inSyncReplicas.includes(id));
   const joined = inSyncReplicas.filter((id) => !before.inSyncReplicas.includes(id));
-  const place = { topic, partition, inSyncReplicas, leaderEpoch };
-  if (left.length > 0) yield { kind: 'partition.isrShrunk', changed: left, ...place };
-  if (joined.length > 0) yield { kind: 'partition.isrExpanded', changed: joined, ...place };
+  const isrChange = { topic, partition, inSyncReplicas, leaderEpoch };
+  if (left.length > 0) yield { kind: 'partition.isrShrunk', changed: left, ...isrChange };
+  if (joined.length > 0) yield { kind: 'partition.isrExpanded', changed: joined, ...isrChange };
 }
 
 function* groupChanges(

@@ -8,7 +8,7 @@ import {
   extractCommittedOffsets,
   buildOffsetFetchRequest,
   firstMultiGroupOffsetFetchVersion,
-  type GroupOffsets,
+  type OffsetFetchGroupResponse,
 } from '../groups/committed-offsets.ts';
 import { toClassicMemberDetail } from '../groups/group-description.ts';
 import { describeNonClassicGroups, nonClassicGroupTypes } from '../groups/non-classic-groups.ts';
@@ -21,7 +21,7 @@ import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 /** Number of groups per DescribeGroups or OffsetFetch request. */
-const groupsAtOnce = 50;
+const groupsPerRequest = 50;
 
 type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
@@ -38,62 +38,62 @@ const orphanPollsMax = 15;
  */
 export class GroupObserver {
   #last: ClusterObservation['groups'] = new Map();
-  readonly #orphanLooks = new Map<string, number>();
+  readonly #orphanPolls = new Map<string, number>();
 
   async poll(client: ClusterClient, gaps: MissingPollData): Promise<ClusterObservation['groups']> {
     const { groups, answered, loading } = await observeGroups(client, gaps);
     for (const [groupId, group] of this.#last) {
-      const looks = (this.#orphanLooks.get(groupId) ?? 0) + 1;
+      const polls = (this.#orphanPolls.get(groupId) ?? 0) + 1;
       const isGone = answered.has(group.coordinator) && !loading.has(groupId);
-      if (groups.has(groupId) || isGone || looks > orphanPollsMax) {
-        this.#orphanLooks.delete(groupId);
+      if (groups.has(groupId) || isGone || polls > orphanPollsMax) {
+        this.#orphanPolls.delete(groupId);
         continue;
       }
       groups.set(groupId, group);
       // Count this poll towards the group's removal only if its coordinator has left the cluster metadata. A
       // coordinator that is still listed is merely unresponsive.
-      if (!client.nodeIds.includes(group.coordinator)) this.#orphanLooks.set(groupId, looks);
+      if (!client.nodeIds.includes(group.coordinator)) this.#orphanPolls.set(groupId, polls);
     }
     this.#last = groups;
     return groups;
   }
 }
 
-type SeenGroups = Map<string, { coordinator: number; report: ObservedGroup }>;
-type Seen = {
-  readonly groups: SeenGroups;
+type ObservedGroups = Map<string, { coordinator: number; report: ObservedGroup }>;
+type GroupPollResult = {
+  readonly groups: ObservedGroups;
   /** Coordinators that listed their groups. */
   readonly answered: ReadonlySet<number>;
   /** Groups that their coordinator lists but has not finished loading. */
   readonly loading: ReadonlySet<string>;
 };
 
-async function observeGroups(client: ClusterClient, gaps: MissingPollData): Promise<Seen> {
+async function observeGroups(client: ClusterClient, gaps: MissingPollData): Promise<GroupPollResult> {
   const nameOf = new Map(client.topics().map(({ topicId, name }) => [topicId, name]));
-  const groups: SeenGroups = new Map();
+  const groups: ObservedGroups = new Map();
   const answered = new Set<number>();
   const loading = new Set<string>();
   await Promise.all(
     client.nodeIds.map(async (coordinator) => {
       try {
-        const answer = await client.send(coordinator, listGroupsApi, {});
-        if (answer.errorCode !== ErrorCode.NONE) {
-          if (!isTransient(answer.errorCode)) gaps.set('groups', errorName(answer.errorCode));
+        const response = await client.send(coordinator, listGroupsApi, {});
+        if (response.errorCode !== ErrorCode.NONE) {
+          if (!isTransient(response.errorCode)) gaps.set('groups', errorName(response.errorCode));
           return;
         }
-        for (let from = 0; from < answer.groups.length; from += groupsAtOnce) {
-          const some = answer.groups.slice(from, from + groupsAtOnce);
-          const described = await describeListedGroups(client, coordinator, some);
-          const offsets = await fetchListedOffsets(client, coordinator, some);
-          const shared = await shareOffsetsOf(client, coordinator, some, gaps);
-          for (const group of some) {
+        for (let from = 0; from < response.groups.length; from += groupsPerRequest) {
+          const chunkOfGroups = response.groups.slice(from, from + groupsPerRequest);
+          const described = await describeListedGroups(client, coordinator, chunkOfGroups);
+          const offsets = await fetchListedOffsets(client, coordinator, chunkOfGroups);
+          const shared = await shareOffsetsOf(client, coordinator, chunkOfGroups, gaps);
+          for (const group of chunkOfGroups) {
             const { groupId } = group;
-            const seen = report(group, described.get(groupId) ?? null, offsets.get(groupId) ?? null, nameOf, gaps);
-            if (seen === null) loading.add(groupId);
+            const observed = report(group, described.get(groupId) ?? null, offsets.get(groupId) ?? null, nameOf, gaps);
+            if (observed === null) loading.add(groupId);
             else
               groups.set(groupId, {
                 coordinator,
-                report: { ...seen, shareOffsets: shared.get(groupId)?.offsets ?? [] },
+                report: { ...observed, shareOffsets: shared.get(groupId)?.offsets ?? [] },
               });
           }
         }
@@ -106,22 +106,22 @@ async function observeGroups(client: ClusterClient, gaps: MissingPollData): Prom
   return { groups, answered, loading };
 }
 
-type Answers = ReadonlyMap<string, { readonly errorCode: number; readonly detail: Described }>;
+type DescribedGroups = ReadonlyMap<string, { readonly errorCode: number; readonly detail: Described }>;
 
 /** Describes groups of any type that one broker coordinates, with one request per type. */
 export async function describeListedGroups(
   client: ClusterClient,
   coordinator: number,
   groups: readonly Listed[],
-): Promise<Answers> {
+): Promise<DescribedGroups> {
   const described = new Map<string, { errorCode: number; detail: Described }>();
   const idsOf = (...types: readonly string[]): string[] =>
     groups.filter(({ groupType }) => types.includes(groupType.toLowerCase())).map(({ groupId }) => groupId);
   // Older brokers report no group type, and have only classic groups.
   const classic = idsOf('', 'classic');
   if (classic.length > 0) {
-    const answer = await client.send(coordinator, describeGroupsApi, { groups: classic });
-    for (const { groupId, errorCode, groupState: state, protocolType, members: each } of answer.groups) {
+    const response = await client.send(coordinator, describeGroupsApi, { groups: classic });
+    for (const { groupId, errorCode, groupState: state, protocolType, members: each } of response.groups) {
       const members = each.map((member) => toClassicMemberDetail(member, protocolType));
       described.set(groupId, { errorCode, detail: { protocolType, state, members } });
     }
@@ -141,21 +141,21 @@ export async function fetchListedOffsets(
   client: ClusterClient,
   coordinator: number,
   groups: readonly Listed[],
-): Promise<ReadonlyMap<string, GroupOffsets>> {
+): Promise<ReadonlyMap<string, OffsetFetchGroupResponse>> {
   const [first, ...others] = groups.filter((each) => each.protocolType !== 'share').map(({ groupId }) => groupId);
   if (first === undefined) return new Map();
-  let together = true;
-  const answer = await client.send(coordinator, offsetFetchApi, (version) => {
-    together = version >= firstMultiGroupOffsetFetchVersion;
+  let isBatched = true;
+  const response = await client.send(coordinator, offsetFetchApi, (version) => {
+    isBatched = version >= firstMultiGroupOffsetFetchVersion;
     return buildOffsetFetchRequest(first, false, others)(version);
   });
-  if (together) return new Map(answer.groups.map((group) => [group.groupId, group]));
-  const offsets = new Map<string, GroupOffsets>([[first, answer]]);
+  if (isBatched) return new Map(response.groups.map((group) => [group.groupId, group]));
+  const offsets = new Map<string, OffsetFetchGroupResponse>([[first, response]]);
   const fetchOne = async (groupId: string): Promise<void> => {
     offsets.set(groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false)));
   };
   // A connection allows only a limited number of requests in flight.
-  for (const chunk of splitIntoChunks(others, groupsAtOnce)) await Promise.all(chunk.map(fetchOne));
+  for (const chunk of splitIntoChunks(others, groupsPerRequest)) await Promise.all(chunk.map(fetchOne));
   return offsets;
 }
 
@@ -186,13 +186,13 @@ async function shareOffsetsOf(
  */
 function report(
   { groupId, protocolType, groupState }: Listed,
-  answer: { readonly errorCode: number; readonly detail: Described } | null,
-  offsets: GroupOffsets | null,
+  response: { readonly errorCode: number; readonly detail: Described } | null,
+  offsets: OffsetFetchGroupResponse | null,
   nameOf: ReadonlyMap<string, string>,
   gaps: MissingPollData,
 ): ObservedGroup | null {
-  if (answer !== null && isTransient(answer.errorCode)) return null;
-  const described = answer?.errorCode === ErrorCode.NONE ? answer.detail : null;
+  if (response !== null && isTransient(response.errorCode)) return null;
+  const described = response?.errorCode === ErrorCode.NONE ? response.detail : null;
   const committed =
     offsets === null ? null : extractCommittedOffsets(offsets, (topicId) => nameOf.get(topicId) ?? null);
   if (committed !== null && committed.errorCode !== ErrorCode.NONE) {
@@ -216,10 +216,10 @@ function report(
 
 /** Whether the error is transient and likely to be gone by the next poll. */
 function isTransient(errorCode: number): boolean {
-  return passing.has(errorCode);
+  return transientErrors.has(errorCode);
 }
 
-const passing: ReadonlySet<number> = new Set([
+const transientErrors: ReadonlySet<number> = new Set([
   ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
   ErrorCode.COORDINATOR_NOT_AVAILABLE,
   ErrorCode.NOT_COORDINATOR,

@@ -23,7 +23,7 @@ export class ReassignmentObserver {
     this.#client = controllerClient;
   }
 
-  get isAnyUnderWay(): boolean {
+  get hasActiveReassignments(): boolean {
     return this.#last.size > 0;
   }
 
@@ -69,9 +69,11 @@ function withMove(partition: Partition, reported: Move | undefined, earlier: Mov
   // The broker's metadata may still show a reassignment that the controller has ended. Treat that reassignment as in
   // progress while one of its added replicas is out of sync.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
-  const move = [reported, unfinished].find((each) => each !== undefined && areSame(each.replicas, partition.replicas));
+  const move = [reported, unfinished].find(
+    (each) => each !== undefined && haveSameIds(each.replicas, partition.replicas),
+  );
   return move === undefined ? partition : { ...partition, move: { adding: move.adding, removing: move.removing } };
 }
 
-const areSame = (some: readonly number[], others: readonly number[]): boolean =>
+const haveSameIds = (some: readonly number[], others: readonly number[]): boolean =>
   some.length === others.length && some.every((id) => others.includes(id));

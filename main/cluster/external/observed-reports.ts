@@ -23,19 +23,19 @@ export function buildBrokerReports(
 ): ReadonlyMap<number, ClusterReport> {
   const replicas = new Map<number, ObservedReplica[]>();
   const removed = new Map<number, string[]>();
-  const [leading, telling] = [new Set<number>(), new Set<number>()];
+  const [leading, reporting] = [new Set<number>(), new Set<number>()];
   for (const topic of after.topics.values()) {
     for (const partition of topic.partitions) {
       const name = partitionName(topic.topic, partition.partition);
-      count(messagesIn, partition.leader, before?.ends.get(name)?.end, after.ends.get(name)?.end);
+      addLogGrowth(messagesIn, partition.leader, before?.ends.get(name)?.end, after.ends.get(name)?.end);
       leading.add(partition.leader);
-      if (after.ends.has(name)) telling.add(partition.leader);
+      if (after.ends.has(name)) reporting.add(partition.leader);
       const known = before?.topics.get(topic.topic);
       const was = known?.topicId === topic.topicId ? known.partitions[partition.partition] : undefined;
       for (const id of was?.replicas ?? []) if (!partition.replicas.includes(id)) add(removed, id, name);
       for (const id of partition.replicas) {
-        if (isSame(before, after, { topic: topic.topic, name, was, is: partition }, id)) continue;
-        add(replicas, id, replicaOf(after, topic, partition, id, name));
+        if (isReplicaUnchanged(before, after, { topic: topic.topic, name, was, is: partition }, id)) continue;
+        add(replicas, id, buildReplicaReport(after, topic, partition, id, name));
       }
     }
   }
@@ -59,7 +59,7 @@ export function buildBrokerReports(
         quorum: null,
         // If a broker leads partitions but reported offsets for none of them, it did not respond. Omit its message
         // count, which is unknown.
-        counters: leading.has(id) && !telling.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
+        counters: leading.has(id) && !reporting.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
         groups: changedGroups(before, after, id),
         removedGroups: [...(before?.groups ?? [])]
           .filter(([groupId, { coordinator }]) => coordinator === id && !after.groups.has(groupId))
@@ -73,7 +73,7 @@ export function buildBrokerReports(
   );
 }
 
-function count(
+function addLogGrowth(
   messagesIn: MessagesInByBroker,
   leader: number,
   before: number | undefined,
@@ -97,7 +97,7 @@ type Compared = {
   readonly is: Partition;
 };
 
-function isSame(
+function isReplicaUnchanged(
   before: ClusterObservation | null,
   after: ClusterObservation,
   { topic, name, was, is }: Compared,
@@ -112,7 +112,7 @@ function isSame(
 }
 
 /** Builds a replica's report. A follower's offsets are null, because Kafka does not report them to clients. */
-function replicaOf(
+function buildReplicaReport(
   { ends, inSyncMinima, sizes }: ClusterObservation,
   { topic, topicId }: TopicReport,
   { partition, leader, leaderEpoch, replicas, inSyncReplicas }: Partition,

@@ -19,12 +19,12 @@ import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { MissingPollData } from './missing-poll-data.ts';
-import { HiddenTopics } from './hidden-topics.ts';
+import { HiddenTopicDetector } from './hidden-topics.ts';
 import { fetchMinInSyncReplicas } from './min-in-sync-replicas.ts';
 import { GroupObserver } from './observed-groups.ts';
 import { ReassignmentObserver } from './observed-moves.ts';
 import type { ClusterObservation, PartitionOffsetRange, ObservedBroker } from './observation.ts';
-import { quorumRoleOf } from './quorum-role.ts';
+import { deriveQuorumRole } from './quorum-role.ts';
 
 const latest = -1;
 const sizesOnDisk = 'sizes on disk';
@@ -32,8 +32,8 @@ const earliest = -2;
 /** Maximum number of partitions per ListOffsets request. */
 const partitionsMax = 5000;
 /** Slowly changing data (log start offsets and sizes) is fetched once in this many polls, and when a topic appears. */
-const slowRounds = 10;
-const fencedFrom = 2;
+const fullPollInterval = 10;
+const firstVersionWithFencedBrokers = 2;
 const timeoutMs = 30_000;
 /** Kafka does not report the partition epoch to clients. */
 const unknownEpoch = -1;
@@ -42,9 +42,9 @@ export class ClusterObserver {
   readonly #client: ClusterClient;
   readonly #controllerClient: ClusterClient;
   readonly #groups = new GroupObserver();
-  readonly #hidden: HiddenTopics;
+  readonly #hidden: HiddenTopicDetector;
   readonly #moves: ReassignmentObserver;
-  #rounds = 0;
+  #pollCount = 0;
   #topics: ReadonlySet<string> = new Set();
   #sizes: ClusterObservation['sizes'] = new Map();
   #sizesGap: string | null = null;
@@ -57,13 +57,13 @@ export class ClusterObserver {
   constructor(client: ClusterClient, controllerClient: ClusterClient) {
     this.#client = client;
     this.#controllerClient = controllerClient;
-    this.#hidden = new HiddenTopics(client);
+    this.#hidden = new HiddenTopicDetector(client);
     this.#moves = new ReassignmentObserver(controllerClient);
   }
 
   /** Makes the next poll also fetch log start offsets and log sizes, which most polls skip. */
   scheduleFullPoll(): void {
-    this.#rounds = 0;
+    this.#pollCount = 0;
   }
 
   /** Polls the cluster once. Throws ClusterError if no broker responds or the login fails. */
@@ -73,22 +73,22 @@ export class ClusterObserver {
     const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic)));
     const hasNewTopic = [...topics.keys()].some((name) => !this.#topics.has(name));
     this.#topics = new Set(topics.keys());
-    const isSlowRound = this.#rounds++ % slowRounds === 0 || hasNewTopic;
+    const isFullPoll = this.#pollCount++ % fullPollInterval === 0 || hasNewTopic;
     const quorum = this.#quorum(metadata, gaps);
-    const tellsMoves = this.#client.serves(listPartitionReassignmentsApi as Api);
+    const listsReassignments = this.#client.serves(listPartitionReassignmentsApi as Api);
     const polledGroups = this.#groups.poll(this.#client, gaps);
     const [brokers, ends, minima, groups, { isControllerSilent, ...view }, moves, hiddenTopics] = await Promise.all([
       this.#brokers(metadata),
       // Fetch the log ends after the commits. Otherwise a consumer that keeps up would seem to be beyond the end.
-      polledGroups.then(() => this.#ends(topics, isSlowRound, gaps)),
+      polledGroups.then(() => this.#ends(topics, isFullPoll, gaps)),
       fetchMinInSyncReplicas(this.#client, topics, gaps),
       polledGroups,
       quorum,
       // Skip listing the reassignments if the quorum request timed out, because both requests need the controller.
-      quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.poll(gaps))),
+      quorum.then((observed) => (observed.isControllerSilent || !listsReassignments ? null : this.#moves.poll(gaps))),
       this.#hidden.poll(this.#topics),
       // During a reassignment, fetch log sizes on every poll, because they are the only measure of its progress.
-      isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
+      isFullPoll || this.#moves.hasActiveReassignments || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
     this.#rememberEnds(topics, ends);
@@ -135,31 +135,33 @@ export class ClusterObserver {
       rack,
       fenced: false,
     }));
-    const seen = new Map<number, ObservedBroker>(alive.map((broker) => [broker.id, broker]));
-    if (!this.#client.serves(describeClusterApi as Api)) return seen;
-    const answer = await this.#client
-      .sendToAny(describeClusterApi, (version) => (version < fencedFrom ? {} : { includeFencedBrokers: true }))
+    const brokersById = new Map<number, ObservedBroker>(alive.map((broker) => [broker.id, broker]));
+    if (!this.#client.serves(describeClusterApi as Api)) return brokersById;
+    const response = await this.#client
+      .sendToAny(describeClusterApi, (version) =>
+        version < firstVersionWithFencedBrokers ? {} : { includeFencedBrokers: true },
+      )
       .catch(() => null);
-    for (const { brokerId: id, host, port, rack, isFenced } of answer?.brokers ?? []) {
-      if (isFenced) seen.set(id, { id, host, port, rack, fenced: true });
+    for (const { brokerId: id, host, port, rack, isFenced } of response?.brokers ?? []) {
+      if (isFenced) brokersById.set(id, { id, host, port, rack, fenced: true });
     }
-    return seen;
+    return brokersById;
   }
 
   async #ends(
     topics: ClusterObservation['topics'],
-    isSlowRound: boolean,
+    isFullPoll: boolean,
     gaps: MissingPollData,
   ): Promise<ClusterObservation['ends']> {
     const all = [...topics.values()].flatMap(({ topic, partitions }) =>
       partitions.filter(({ leader }) => leader >= 0).map(({ partition, leader }) => ({ topic, partition, leader })),
     );
     const ends = await this.#offsets(all, latest, gaps);
-    const unknown = isSlowRound
+    const unknown = isFullPoll
       ? all
       : all.filter((each) => !this.#starts.has(partitionName(each.topic, each.partition)));
     const starts = await this.#offsets(unknown, earliest, gaps);
-    this.#starts = new Map([...(isSlowRound ? [] : this.#starts), ...starts]);
+    this.#starts = new Map([...(isFullPoll ? [] : this.#starts), ...starts]);
     return new Map<string, PartitionOffsetRange>(
       [...ends].map(([name, end]) => [name, { start: this.#starts.get(name) ?? null, end }]),
     );
@@ -178,20 +180,20 @@ export class ClusterObserver {
         .map(async ([leader, led]) => {
           for (let from = 0; from < led.length; from += partitionsMax) {
             const byTopic = groupBy(led.slice(from, from + partitionsMax), ({ topic }) => topic);
-            const question = [...byTopic].map(([name, own]) => ({
+            const request = [...byTopic].map(([name, own]) => ({
               name,
               partitions: own.map(({ partition }) => ({ partitionIndex: partition, timestamp })),
             }));
-            const answer = await this.#client.send(leader, listOffsetsApi, { replicaId: -1, topics: question });
-            for (const topic of answer.topics) {
+            const response = await this.#client.send(leader, listOffsetsApi, { replicaId: -1, topics: request });
+            for (const topic of response.topics) {
               for (const { partitionIndex, errorCode, offset } of topic.partitions) {
                 if (errorCode === ErrorCode.NONE) offsets.set(partitionName(topic.name, partitionIndex), offset);
-                else if (!passing.has(errorCode)) gaps.set(`offsets of ${topic.name}`, errorName(errorCode));
+                else if (!transientErrors.has(errorCode)) gaps.set(`offsets of ${topic.name}`, errorName(errorCode));
               }
             }
           }
         })
-        .map((asked) => asked.catch((error: unknown) => gaps.fail('offsets of some partitions', error))),
+        .map((pending) => pending.catch((error: unknown) => gaps.fail('offsets of some partitions', error))),
     );
     return offsets;
   }
@@ -201,17 +203,18 @@ export class ClusterObserver {
     this.#areSizesMissing = false;
     const sizes = await Promise.all(
       this.#client.nodeIds.map(async (id) => {
-        const ofBroker = new Map<string, number>();
+        const brokerSizes = new Map<string, number>();
         try {
-          const answer = await this.#client.send(id, describeLogDirsApi, { topics: null }, { timeoutMs });
-          const lost = answer.results.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
-          if (lost !== undefined) this.#sizesGap = `${errorName(lost.errorCode)} of ${lost.logDir} on broker ${id}`;
-          if (answer.errorCode !== ErrorCode.NONE) this.#sizesGap = errorName(answer.errorCode);
+          const response = await this.#client.send(id, describeLogDirsApi, { topics: null }, { timeoutMs });
+          const failedLogDir = response.results.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
+          if (failedLogDir !== undefined)
+            this.#sizesGap = `${errorName(failedLogDir.errorCode)} of ${failedLogDir.logDir} on broker ${id}`;
+          if (response.errorCode !== ErrorCode.NONE) this.#sizesGap = errorName(response.errorCode);
           // Before DescribeLogDirs version 3, an unauthorized client gets an empty list instead of an error.
-          else if (answer.results.length === 0) this.#sizesGap = errorName(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
-          for (const { name, partitions } of answer.results.flatMap(({ topics }) => topics)) {
+          else if (response.results.length === 0) this.#sizesGap = errorName(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+          for (const { name, partitions } of response.results.flatMap(({ topics }) => topics)) {
             for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
-              if (!isFutureKey) ofBroker.set(partitionName(name, partitionIndex), partitionSize);
+              if (!isFutureKey) brokerSizes.set(partitionName(name, partitionIndex), partitionSize);
             }
           }
         } catch (error) {
@@ -219,44 +222,45 @@ export class ClusterObserver {
           this.#areSizesMissing ||= !this.#client.isSilent(id);
           this.#sizesGap = errorMessage(error);
         }
-        return [id, ofBroker] as const;
+        return [id, brokerSizes] as const;
       }),
     );
     this.#sizes = new Map(sizes);
   }
 
-  async #quorum(metadata: MetadataResponse, gaps: MissingPollData): Promise<SeenQuorum> {
-    const nobody = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
+  async #quorum(metadata: MetadataResponse, gaps: MissingPollData): Promise<ObservedQuorum> {
+    const emptyQuorum = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
     // Before KRaft, the controller is the broker that Metadata names.
-    if (!this.#client.serves(describeQuorumApi as Api)) return { ...nobody, leaderId: named(metadata.controllerId) };
+    if (!this.#client.serves(describeQuorumApi as Api))
+      return { ...emptyQuorum, leaderId: nodeIdOrNull(metadata.controllerId) };
     try {
       const { leaderId, epoch, highWatermark, replicas } = await describeQuorum(this.#controllerClient);
       const nodes = replicas.map((replica) => ({
         id: replica.id,
-        role: quorumRoleOf(replica, leaderId, replicas),
+        role: deriveQuorumRole(replica, leaderId, replicas),
         epoch,
         votedFor: null,
         logEndOffset: replica.logEndOffset,
         deadlineInMs: null,
       }));
-      return { leaderId: named(leaderId), epoch, highWatermark, nodes, isControllerSilent: false };
+      return { leaderId: nodeIdOrNull(leaderId), epoch, highWatermark, nodes, isControllerSilent: false };
     } catch (error) {
       gaps.fail('the metadata quorum', error);
       const isControllerSilent = error instanceof ClusterError && error.code === 'CONTROLLER_UNREACHABLE';
-      return { ...nobody, leaderId: null, isControllerSilent };
+      return { ...emptyQuorum, leaderId: null, isControllerSilent };
     }
   }
 }
 
 /** Converts Kafka's −1 ("no node") to null. */
-const named = (nodeId: number): number | null => (nodeId < 0 ? null : nodeId);
+const nodeIdOrNull = (nodeId: number): number | null => (nodeId < 0 ? null : nodeId);
 
-type SeenQuorum = QuorumView & Pick<ClusterObservation, 'isControllerSilent'>;
+type ObservedQuorum = QuorumView & Pick<ClusterObservation, 'isControllerSilent'>;
 
 const endKey = (topicId: string, partition: number): string => `${topicId} ${partition}`;
 
 /** Errors that occur briefly during a leader change. They are not reported as missing data. */
-const passing: ReadonlySet<number> = new Set([
+const transientErrors: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
   ErrorCode.LEADER_NOT_AVAILABLE,
   ErrorCode.OFFSET_NOT_AVAILABLE,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { quorumRoleOf } from './quorum-role.ts';
+import { deriveQuorumRole } from './quorum-role.ts';
 
 function roles(...fetchTimes: (number | null)[]): string[] {
   const replicas = fetchTimes.map((lastFetchMs, id) => ({ id, isVoter: true, lastFetchMs }));
-  return replicas.map((replica) => quorumRoleOf(replica, 0, replicas));
+  return replicas.map((replica) => deriveQuorumRole(replica, 0, replicas));
 }
 
 test('a voter that has stopped fetching, or never fetched, is not a follower', () => {

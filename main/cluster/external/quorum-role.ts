@@ -5,12 +5,12 @@ import type { QuorumDescription } from '../../contract/quorum-views.ts';
 type Replica = Pick<QuorumDescription['replicas'][number], 'id' | 'isVoter' | 'lastFetchMs'>;
 
 /** Nodes fetch at least twice per second, and Kafka's controller.quorum.fetch.timeout.ms defaults to 2 s. */
-const silentFromMs = 5000;
+const unreachableAfterMs = 5000;
 
-export function quorumRoleOf(replica: Replica, leaderId: number, replicas: readonly Replica[]): string {
+export function deriveQuorumRole(replica: Replica, leaderId: number, replicas: readonly Replica[]): string {
   if (replica.id === leaderId) return 'leader';
   // The leader reports the current time on its own clock as its last fetch. Version 0 of the response has no times.
   const nowMs = replicas.find(({ id }) => id === leaderId)?.lastFetchMs ?? null;
-  if (nowMs !== null && nowMs - (replica.lastFetchMs ?? -Infinity) >= silentFromMs) return 'unreachable';
+  if (nowMs !== null && nowMs - (replica.lastFetchMs ?? -Infinity) >= unreachableAfterMs) return 'unreachable';
   return replica.isVoter ? 'follower' : 'observer';
 }

@@ -59,7 +59,7 @@ function contextOf(tls: ClientTls): SecureContext {
 }
 
 /** Whether the server completes a TLS handshake, regardless of its certificate. Never throws. */
-export async function speaksTls(where: ConnectOptions): Promise<boolean> {
+export async function acceptsTlsHandshake(where: ConnectOptions): Promise<boolean> {
   try {
     const { socket } = await tlsHandshake(where, { trusted: null, certificateChain: null, privateKey: null });
     socket.destroy();
@@ -88,9 +88,9 @@ export function wrapNetworkWithTls(network: Network, tls: ClientTls): Network {
 }
 
 function certificateOf(socket: TLSSocket): PeerCertificate | null {
-  const met = socket.getPeerX509Certificate();
-  if (met === undefined) return null;
-  const { subject, issuer, subjectAltName, validTo } = new X509Certificate(met.raw);
+  const peerCertificate = socket.getPeerX509Certificate();
+  if (peerCertificate === undefined) return null;
+  const { subject, issuer, subjectAltName, validTo } = new X509Certificate(peerCertificate.raw);
   const names = (subjectAltName ?? '').split(', ').map((name) => name.replace(/^(DNS|IP Address):/, ''));
   return {
     subject: oneLine(subject),

@@ -5,7 +5,7 @@ import type { ActiveFault, Fault, HeldMessage } from '../../core/faults.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { faultsToApplyOnBroker, affectedBrokers, findFaultValidationError } from './fault-plan.ts';
+import { faultsToApplyOnBroker, listBrokersAffectedByFault, findFaultValidationError } from './fault-plan.ts';
 
 /** The maximum number of active faults, which guards against runaway scripts. */
 const activeFaultsMax = 200;
@@ -29,7 +29,7 @@ export class ActiveFaults {
   /** Throws ClusterError if a fault is invalid for this cluster or the limit would be exceeded. */
   check(faults: readonly Fault[]): void {
     for (const fault of faults) {
-      const problem = problemOf(fault, this.#brokerIds());
+      const problem = findFaultProblem(fault, this.#brokerIds());
       if (problem !== null) throw new ClusterError('BAD_FAULT', problem);
     }
     if (this.#faults.length + faults.length > activeFaultsMax) {
@@ -84,12 +84,12 @@ export class ActiveFaults {
   }
 
   concerned(fault: Fault): number[] {
-    return affectedBrokers(fault, this.#brokerIds());
+    return listBrokersAffectedByFault(fault, this.#brokerIds());
   }
 }
 
 /** Returns why the fault is invalid for this cluster, or null if it is valid. */
-function problemOf(fault: Fault, brokerIds: readonly number[]): string | null {
+function findFaultProblem(fault: Fault, brokerIds: readonly number[]): string | null {
   const known = brokerIds.join(', ');
   if (!brokerIds.includes(fault.brokerId)) return `there is no broker ${fault.brokerId}: this cluster has ${known}`;
   if ('peer' in fault && typeof fault.peer === 'number') {

@@ -37,14 +37,14 @@ const confirmTimeoutMs = 2000;
 const waitForMessageMs = 120_000;
 const usedUpFaultsMax = 1000;
 
-type Waiting = { readonly brokerId: number; readonly number: number; readonly done: () => void };
+type PendingConfirmation = { readonly brokerId: number; readonly number: number; readonly done: () => void };
 
 export class FaultControl {
   readonly #options: FaultControlOptions;
   readonly #active: ActiveFaults;
-  readonly #waiting = new Set<Waiting>();
+  readonly #pendingConfirmations = new Set<PendingConfirmation>();
   /** Expiry timers of `hold` faults, by fault id. */
-  readonly #limits = new Map<string, Timer>();
+  readonly #expiryTimers = new Map<string, Timer>();
   readonly #messages = new Map<string, HeldMessageReport>();
   /** The ids of the latest `error` faults that were used up. */
   #usedUp: readonly string[] = [];
@@ -103,7 +103,7 @@ export class FaultControl {
   /** Drops the held message and breaks its connection. Throws ClusterError if the fault holds no message. */
   async drop(faultId: string): Promise<void> {
     const active = this.#active.find(faultId);
-    if (active?.held === undefined) throw noMessage(faultId);
+    if (active?.held === undefined) throw noHeldMessageError(faultId);
     const { fault } = active;
     this.#options.send(fault.brokerId, { type: 'drop-message', faultId });
     this.#end(faultId, 'fault.drop', 'message.dropped');
@@ -117,7 +117,7 @@ export class FaultControl {
   message(faultId: string): MessageTree | null {
     const fault = this.#active.find(faultId)?.fault;
     const report = this.#messages.get(faultId);
-    if (fault?.kind !== 'hold' || report === undefined) throw noMessage(faultId);
+    if (fault?.kind !== 'hold' || report === undefined) throw noHeldMessageError(faultId);
     return decodeHeldMessage(fault, report, this.#options.topicNames());
   }
 
@@ -133,7 +133,7 @@ export class FaultControl {
     const since = { sinceWallMs: clock.wallMs(), sinceMonotonicMs: clock.monotonicMs() };
     const held: HeldMessage = { ...since, from, clientId, apiVersion, bytes, subject, givenUpAfterMs: null };
     this.#messages.set(faultId, report);
-    this.#limit(faultId, fault.forMs);
+    this.#scheduleExpiry(faultId, fault.forMs);
     this.#noteHeld(faultId, held);
     this.#noteMessage('message.held', faultId, fault, held, faultId);
   }
@@ -157,7 +157,7 @@ export class FaultControl {
 
   /** Handles a broker's confirmation that it has applied all fault updates up to sequence number `number`. */
   confirmed(brokerId: number, number: number): void {
-    for (const each of this.#waiting) if (each.brokerId === brokerId && each.number <= number) each.done();
+    for (const each of this.#pendingConfirmations) if (each.brokerId === brokerId && each.number <= number) each.done();
   }
 
   /** Handles the exit of a broker process, and stops waiting for its confirmations. */
@@ -171,13 +171,13 @@ export class FaultControl {
 
   /** Clears all `hold` faults before the cluster shuts down, because a held message could block the shutdown. */
   async releaseMessages(): Promise<void> {
-    await this.#apply([...this.#limits.keys()].map((id) => this.#end(id, 'cluster.stop').fault));
+    await this.#apply([...this.#expiryTimers.keys()].map((id) => this.#end(id, 'cluster.stop').fault));
   }
 
   #begin(fault: Fault, cause: string): ActiveFault {
     const active = this.#active.add(fault);
     this.#note('fault.added', active, cause);
-    if (fault.kind === 'hold') this.#limit(active.id, waitForMessageMs);
+    if (fault.kind === 'hold') this.#scheduleExpiry(active.id, waitForMessageMs);
     return active;
   }
 
@@ -185,19 +185,19 @@ export class FaultControl {
   #end(faultId: string, cause: string, fate: 'message.released' | 'message.dropped' = 'message.released'): ActiveFault {
     const removed = this.#active.remove(faultId);
     const { fault, held } = removed;
-    this.#limits.get(faultId)?.cancel();
-    this.#limits.delete(faultId);
+    this.#expiryTimers.get(faultId)?.cancel();
+    this.#expiryTimers.delete(faultId);
     this.#messages.delete(faultId);
     if (fault.kind === 'hold' && held !== undefined) this.#noteMessage(fate, faultId, fault, held, cause);
     this.#note('fault.cleared', removed, cause);
     return removed;
   }
 
-  #limit(faultId: string, forMs: number): void {
+  #scheduleExpiry(faultId: string, forMs: number): void {
     const { clock } = this.#options;
-    this.#limits.get(faultId)?.cancel();
+    this.#expiryTimers.get(faultId)?.cancel();
     const end = (): void => void this.#apply([this.#end(faultId, 'time').fault]);
-    this.#limits.set(faultId, clock.at(clock.monotonicMs() + forMs, end));
+    this.#expiryTimers.set(faultId, clock.at(clock.monotonicMs() + forMs, end));
   }
 
   #note(kind: 'fault.added' | 'fault.cleared', { id, fault }: ActiveFault, cause: string): void {
@@ -222,8 +222,8 @@ export class FaultControl {
   }
 
   async #apply(changed: readonly Fault[]): Promise<void> {
-    const concerned = new Set(changed.flatMap((fault) => this.#active.concerned(fault)));
-    await Promise.all([...concerned].map((brokerId) => this.#applyTo(brokerId)));
+    const affected = new Set(changed.flatMap((fault) => this.#active.concerned(fault)));
+    await Promise.all([...affected].map((brokerId) => this.#applyTo(brokerId)));
   }
 
   #applyTo(brokerId: number): Promise<void> {
@@ -231,21 +231,21 @@ export class FaultControl {
     const { clock, send } = this.#options;
     if (!send(brokerId, { type: 'faults', number, faults: this.#active.of(brokerId) })) return Promise.resolve();
     return new Promise((resolve) => {
-      const waiting: Waiting = {
+      const waiting: PendingConfirmation = {
         brokerId,
         number,
         done: () => {
           timer.cancel();
-          this.#waiting.delete(waiting);
+          this.#pendingConfirmations.delete(waiting);
           resolve();
         },
       };
       const timer = clock.at(clock.monotonicMs() + confirmTimeoutMs, waiting.done);
-      this.#waiting.add(waiting);
+      this.#pendingConfirmations.add(waiting);
     });
   }
 }
 
-function noMessage(faultId: string): ClusterError {
+function noHeldMessageError(faultId: string): ClusterError {
   return new ClusterError('NO_MESSAGE', `${faultId} holds no message`, 'it was released, or none has arrived yet');
 }

@@ -3,7 +3,7 @@ import type { ActiveFault, Fault } from '../../core/faults.ts';
 import { noFaults } from '../../runtime/faulty/broker-faults.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { ActiveFaults } from './active-faults.ts';
-import { faultsToApplyOnBroker, affectedBrokers } from './fault-plan.ts';
+import { faultsToApplyOnBroker, listBrokersAffectedByFault } from './fault-plan.ts';
 
 const brokerIds = [1, 2, 3];
 const active = (...faults: Fault[]): ActiveFault[] =>
@@ -20,7 +20,7 @@ test('a one-way network cut is enforced by the brokers at both ends', () => {
   expect(links(1, cut)).toEqual([[2, true, false]]);
   expect(links(2, cut)).toEqual([[1, false, true]]);
   expect(links(3, cut)).toEqual([]);
-  expect(affectedBrokers(cut, brokerIds)).toEqual([1, 2]);
+  expect(listBrokersAffectedByFault(cut, brokerIds)).toEqual([1, 2]);
 });
 
 test('a cut from "everyone" isolates one broker from all brokers and clients without affecting the other brokers', () => {
@@ -82,7 +82,7 @@ test('a hold fault is enforced by the broker that receives the message, even if 
   const wanted = { holdId: 'fault-0', peer: 2, clientId: null, apiKey: 1, message: 'answer' };
   expect(faultsToApplyOnBroker(1, active(hold), brokerIds)).toEqual({ ...noFaults, holds: [wanted] });
   expect(faultsToApplyOnBroker(2, active(hold), brokerIds)).toEqual(noFaults);
-  expect(affectedBrokers(hold, brokerIds)).toEqual([1]);
+  expect(listBrokersAffectedByFault(hold, brokerIds)).toEqual([1]);
 });
 
 const hold = {

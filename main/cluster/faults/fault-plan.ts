@@ -27,7 +27,7 @@ export function faultsToApplyOnBroker(
 }
 
 /** Returns the brokers that take part in enforcing the fault. */
-export function affectedBrokers(fault: Fault, brokerIds: readonly number[]): number[] {
+export function listBrokersAffectedByFault(fault: Fault, brokerIds: readonly number[]): number[] {
   if (!isNetworkFault(fault)) return [fault.brokerId];
   return brokerIds.filter((id) => id === fault.brokerId || faultPeerIncludes(fault.peer, id));
 }

@@ -6,7 +6,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 
 /** First OffsetFetch version that takes several groups in one request. */
 export const firstMultiGroupOffsetFetchVersion = 8;
-const stableFrom = 7;
+const firstVersionWithRequireStable = 7;
 
 export type CommittedOffset = {
   readonly topic: string;
@@ -30,12 +30,12 @@ export function buildOffsetFetchRequest(
     ...(version < firstMultiGroupOffsetFetchVersion
       ? { groupId, topics: null }
       : { groups: [groupId, ...others].map((each) => ({ groupId: each, topics: null })) }),
-    ...(version < stableFrom ? {} : { requireStable }),
+    ...(version < firstVersionWithRequireStable ? {} : { requireStable }),
   });
 }
 
 /** One group's offsets: either an entry of a batched response, or a whole response of an older version. */
-export type GroupOffsets = OffsetFetchResponse | OffsetFetchResponse['groups'][number];
+export type OffsetFetchGroupResponse = OffsetFetchResponse | OffsetFetchResponse['groups'][number];
 
 /**
  * Extracts the committed offsets, resolving topic ids and omitting partitions without a commit. The returned
@@ -43,7 +43,7 @@ export type GroupOffsets = OffsetFetchResponse | OffsetFetchResponse['groups'][n
  * for a missing offset.
  */
 export function extractCommittedOffsets(
-  group: GroupOffsets,
+  group: OffsetFetchGroupResponse,
   nameOf: (topicId: string) => string | null,
 ): { readonly errorCode: number; readonly offsets: readonly CommittedOffset[] } {
   const offsets = group.topics.flatMap((topic) => {
@@ -59,8 +59,11 @@ export function extractCommittedOffsets(
         metadata: metadata ?? '',
       }));
   });
-  const refused = group.topics
+  const failedPartition = group.topics
     .flatMap(({ partitions }) => partitions)
     .find(({ errorCode }) => errorCode !== ErrorCode.NONE);
-  return { errorCode: group.errorCode === ErrorCode.NONE ? (refused?.errorCode ?? 0) : group.errorCode, offsets };
+  return {
+    errorCode: group.errorCode === ErrorCode.NONE ? (failedPartition?.errorCode ?? 0) : group.errorCode,
+    offsets,
+  };
 }

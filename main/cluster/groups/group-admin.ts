@@ -12,7 +12,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { GroupCoordinatorClient, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
 import { describeGroup } from './group-description.ts';
-import { planOffsetReset, type PartitionOffsets } from './offset-reset.ts';
+import { planOffsetReset, type PartitionResetInput } from './offset-reset.ts';
 import { OffsetUndo, type OffsetChangeStore } from './offset-undo.ts';
 import { listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
 
@@ -36,14 +36,14 @@ export class GroupAdmin {
   readonly #coordinator: GroupCoordinatorClient;
   readonly #undo: OffsetUndo;
 
-  constructor(client: ClusterClient, clock: Clock, memory: OffsetChangeStore) {
+  constructor(client: ClusterClient, clock: Clock, store: OffsetChangeStore) {
     this.#client = client;
     this.#clock = clock;
     this.#coordinator = new GroupCoordinatorClient(client, clock);
     this.#undo = new OffsetUndo({
       client,
       clock,
-      memory,
+      memory: store,
       coordinator: this.#coordinator,
       membersOf: async (groupId) => (await this.#describe(groupId)).members.length,
     });
@@ -66,7 +66,10 @@ export class GroupAdmin {
   }
 
   async #plan(input: OffsetResetInput, committed: CommittedOffsets): Promise<OffsetResetPlan> {
-    const [partitions, blocked] = [await this.#offsetsOf(input, committed), await this.#blockedBy(input.groupId)];
+    const [partitions, blocked] = [
+      await this.#offsetsOf(input, committed),
+      await this.#findResetBlocker(input.groupId),
+    ];
     return planOffsetReset(partitions, input.target, blocked);
   }
 
@@ -89,10 +92,10 @@ export class GroupAdmin {
   }
 
   async delete(groupId: string): Promise<void> {
-    const change = this.#undo.remember(groupId, 'deletion', await this.#committedIfTold(groupId));
+    const change = this.#undo.remember(groupId, 'deletion', await this.#fetchCommittedOrEmpty(groupId));
     const body = { groupsNames: [groupId] };
-    const answer = await this.#coordinator.ask(groupId, deleteGroupsApi, body, (each) => each.results[0]);
-    const errorCode = answer.results[0]?.errorCode;
+    const response = await this.#coordinator.ask(groupId, deleteGroupsApi, body, (each) => each.results[0]);
+    const errorCode = response.results[0]?.errorCode;
     if (errorCode !== ErrorCode.NONE) this.#undo.forget(change);
     requireGroupOk(errorCode);
     this.#client.forgetCoordinator(groupId);
@@ -103,7 +106,7 @@ export class GroupAdmin {
    * empty map on failure, because the deletion must work even if the user may not read the offsets or a transaction is
    * committing them.
    */
-  async #committedIfTold(groupId: string): Promise<CommittedOffsets> {
+  async #fetchCommittedOrEmpty(groupId: string): Promise<CommittedOffsets> {
     try {
       return await this.#coordinator.committed(groupId, { requireStable: false });
     } catch (error) {
@@ -113,12 +116,12 @@ export class GroupAdmin {
   }
 
   async deleteOffsets(groupId: string, topic: string): Promise<void> {
-    const ofTopic = (await this.#coordinator.committed(groupId)).get(topic);
-    if (ofTopic === undefined) {
+    const topicOffsets = (await this.#coordinator.committed(groupId)).get(topic);
+    if (topicOffsets === undefined) {
       throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `group ${groupId} has no offsets for ${topic}`);
     }
-    const change = this.#undo.remember(groupId, 'deletion', new Map([[topic, ofTopic]]));
-    const errors = await this.#coordinator.deleteOffsets(groupId, [...ofTopic.values()]);
+    const change = this.#undo.remember(groupId, 'deletion', new Map([[topic, topicOffsets]]));
+    const errors = await this.#coordinator.deleteOffsets(groupId, [...topicOffsets.values()]);
     this.#undo.answered(change, errors);
     for (const errorCode of errors) requireGroupOk(errorCode);
   }
@@ -128,7 +131,7 @@ export class GroupAdmin {
   }
 
   /** Returns why the offsets cannot be reset, worded like kafka-consumer-groups, or null if they can. */
-  async #blockedBy(groupId: string): Promise<string | null> {
+  async #findResetBlocker(groupId: string): Promise<string | null> {
     const { type, state, members } = await this.#describe(groupId);
     if (type === 'share') return `Group '${groupId}' is a share group: it commits no offsets that could be reset`;
     if (state === 'Empty' || state === 'Dead') return null;
@@ -136,10 +139,10 @@ export class GroupAdmin {
     return `Assignments can only be reset if the group '${groupId}' is inactive, but the current state is ${state} (members: ${names})`;
   }
 
-  async #offsetsOf(input: OffsetResetInput, committed: CommittedOffsets): Promise<PartitionOffsets[]> {
+  async #offsetsOf(input: OffsetResetInput, committed: CommittedOffsets): Promise<PartitionResetInput[]> {
     const names = input.topic === null ? [...committed.keys()] : [input.topic];
     await this.#client.refresh(names);
-    const asked = names.flatMap((topic) => {
+    const requested = names.flatMap((topic) => {
       const count = this.#client.topic(topic)?.partitions.length ?? 0;
       const all = Array.from({ length: count }, (_, partition) => partition);
       // If no topic is given, reset only the partitions for which the group has committed offsets.
@@ -148,11 +151,11 @@ export class GroupAdmin {
         .filter((partition) => input.partitions?.includes(partition) ?? true)
         .map((partition) => ({ topic, partition }));
     });
-    const starts = await this.#listOffsets(asked, earliest);
-    const ends = await this.#listOffsets(asked, latest);
+    const starts = await this.#listOffsets(requested, earliest);
+    const ends = await this.#listOffsets(requested, latest);
     const timeMs = this.#timeOf(input.target);
-    const atTimes = timeMs === null ? null : await this.#listOffsets(asked, timeMs);
-    return asked.map(({ topic, partition }) => {
+    const atTimes = timeMs === null ? null : await this.#listOffsets(requested, timeMs);
+    return requested.map(({ topic, partition }) => {
       const key = partitionName(topic, partition);
       const atTime = atTimes?.get(key) ?? -1;
       return {

@@ -15,7 +15,7 @@ import { findTopicInResponse } from '../client/topic-in-response.ts';
 import { ClusterError, isAuthorizationError, requireOk } from '../cluster-error.ts';
 import { extractCommittedOffsets, buildOffsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
 
-const tries = 8;
+const attemptsMax = 8;
 const retryMs = 150;
 /** The generation and member id of a commit from outside the group (a "simple" commit in Kafka). */
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
@@ -33,34 +33,34 @@ export class GroupCoordinatorClient {
   }
 
   /**
-   * Sends a request to the group's coordinator, with retries. The `part` callback picks the element of the response
+   * Sends a request to the group's coordinator, with retries. The `errorSource` callback picks the element of the response
    * whose error code shows whether the coordinator has moved or is loading.
    */
   async ask<Q, P>(
     groupId: string,
     api: Api<Q, P>,
     body: RequestBody<Q>,
-    part: (answer: P) => { readonly errorCode: number } | undefined,
+    errorSource: (response: P) => { readonly errorCode: number } | undefined,
   ): Promise<P> {
-    let last: unknown = null;
-    for (let count = 0; count < tries; count++) {
+    let lastError: unknown = null;
+    for (let count = 0; count < attemptsMax; count++) {
       try {
-        const answer = await this.#client.send(await this.#client.coordinatorOf(groupId), api, body);
-        const errorCode = part(answer)?.errorCode ?? ErrorCode.NONE;
-        if (!coordinatorErrors.has(errorCode)) return answer;
-        last = new ClusterError(
+        const response = await this.#client.send(await this.#client.coordinatorOf(groupId), api, body);
+        const errorCode = errorSource(response)?.errorCode ?? ErrorCode.NONE;
+        if (!coordinatorErrors.has(errorCode)) return response;
+        lastError = new ClusterError(
           errorName(errorCode),
           `the coordinator of ${groupId} is not ready: ${errorName(errorCode)}`,
         );
       } catch (error) {
         if (error instanceof ClusterError && isAuthorizationError(error.code)) throw error;
-        last = error;
+        lastError = error;
       }
       this.#client.forgetCoordinator(groupId);
       await pause(this.#clock, retryMs);
     }
-    throw last instanceof Error
-      ? last
+    throw lastError instanceof Error
+      ? lastError
       : new ClusterError('COORDINATOR_NOT_AVAILABLE', `group ${groupId} has no coordinator`);
   }
 
@@ -69,19 +69,19 @@ export class GroupCoordinatorClient {
    * commit is pending.
    */
   async committed(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
-    const question = buildOffsetFetchRequest(groupId, requireStable);
-    const answer = await this.ask(groupId, offsetFetchApi, question, (each) => each.groups[0] ?? each);
+    const request = buildOffsetFetchRequest(groupId, requireStable);
+    const response = await this.ask(groupId, offsetFetchApi, request, (each) => each.groups[0] ?? each);
     await this.#client.refresh(null);
     const nameOf = new Map(this.#client.topics().map(({ topicId, name }) => [topicId, name]));
     const { errorCode, offsets } = extractCommittedOffsets(
-      answer.groups[0] ?? answer,
+      response.groups[0] ?? response,
       (topicId) => nameOf.get(topicId) ?? null,
     );
     requireGroupOk(errorCode);
     const committed = new Map<string, Map<number, CommittedOffset>>();
     for (const offset of offsets) {
-      const ofTopic = committed.get(offset.topic) ?? new Map<number, CommittedOffset>();
-      committed.set(offset.topic, ofTopic.set(offset.partition, offset));
+      const topicOffsets = committed.get(offset.topic) ?? new Map<number, CommittedOffset>();
+      committed.set(offset.topic, topicOffsets.set(offset.partition, offset));
     }
     return committed;
   }
@@ -97,10 +97,10 @@ export class GroupCoordinatorClient {
       }),
     }));
     const body = { groupId, ...noMember, topics };
-    const answer = await this.ask(groupId, offsetCommitApi, body, (each) => each.topics[0]?.partitions[0]);
+    const response = await this.ask(groupId, offsetCommitApi, body, (each) => each.topics[0]?.partitions[0]);
     return offsets.map(({ topic, partition }) => {
-      const answered = findTopicInResponse(answer.topics, { name: topic, topicId: topicIdOf(topic) });
-      return answered?.partitions.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
+      const topicResponse = findTopicInResponse(response.topics, { name: topic, topicId: topicIdOf(topic) });
+      return topicResponse?.partitions.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
     });
   }
 
@@ -110,11 +110,11 @@ export class GroupCoordinatorClient {
       name,
       partitions: some.map(({ partition }) => ({ partitionIndex: partition })),
     }));
-    const answer = await this.ask(groupId, offsetDeleteApi, { groupId, topics }, (each) => each);
-    if (answer.errorCode !== ErrorCode.NONE) return partitions.map(() => answer.errorCode);
+    const response = await this.ask(groupId, offsetDeleteApi, { groupId, topics }, (each) => each);
+    if (response.errorCode !== ErrorCode.NONE) return partitions.map(() => response.errorCode);
     return partitions.map(({ topic, partition }) => {
-      const answered = answer.topics.find(({ name }) => name === topic)?.partitions;
-      return answered?.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
+      const topicResponse = response.topics.find(({ name }) => name === topic)?.partitions;
+      return topicResponse?.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
     });
   }
 }
@@ -127,11 +127,11 @@ const coordinatorErrors: ReadonlySet<number> = new Set([
 
 /** Like requireOk, but supplies messages for the group errors that brokers send without one. */
 export function requireGroupOk(errorCode: number | undefined, message: string | null = null): void {
-  const known = errorCode === undefined ? undefined : refusals.get(errorCode);
+  const known = errorCode === undefined ? undefined : groupErrorMessages.get(errorCode);
   requireOk(errorCode, message ?? known?.message, known?.advice);
 }
 
-const refusals: ReadonlyMap<number, { readonly message: string; readonly advice?: string }> = new Map([
+const groupErrorMessages: ReadonlyMap<number, { readonly message: string; readonly advice?: string }> = new Map([
   [ErrorCode.NON_EMPTY_GROUP, { message: 'The group is not empty.', advice: 'stop its members first' }],
   [
     ErrorCode.UNSTABLE_OFFSET_COMMIT,

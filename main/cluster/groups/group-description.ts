@@ -19,8 +19,8 @@ export async function describeGroup(
   groupId: string,
 ): Promise<GroupDetail> {
   const body = { groups: [groupId] };
-  const answer = await coordinator.ask(groupId, describeGroupsApi, body, (each) => each.groups[0]);
-  const group = answer.groups[0];
+  const response = await coordinator.ask(groupId, describeGroupsApi, body, (each) => each.groups[0]);
+  const group = response.groups[0];
   // DescribeGroups reports consumer (KIP-848), share and streams groups as "Dead".
   if (group?.errorCode !== ErrorCode.NONE || group.groupState === 'Dead') {
     const modern = await describeNonClassicGroup(client, groupId);

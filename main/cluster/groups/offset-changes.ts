@@ -67,17 +67,17 @@ export function planOffsetUndo(
   committedAt: (topic: string, partition: number) => CommittedOffset | null,
   topicIdOf: (topic: string) => string | null,
 ): UndoPlan {
-  const left = offsets.filter(({ topic, topicId, partition, before }) => {
-    return topicIdOf(topic) === topicId && !isAs(committedAt(topic, partition), before);
+  const remaining = offsets.filter(({ topic, topicId, partition, before }) => {
+    return topicIdOf(topic) === topicId && !isSameCommit(committedAt(topic, partition), before);
   });
-  const standing = left.map((offset) => ({
+  const currentOffsets = remaining.map((offset) => ({
     offset,
     now: committedAt(offset.topic, offset.partition)?.committedOffset ?? null,
   }));
-  return { offsets: left, moved: standing.find(({ offset, now }) => now !== offset.after) ?? null };
+  return { offsets: remaining, moved: currentOffsets.find(({ offset, now }) => now !== offset.after) ?? null };
 }
 
-function isAs(now: CommittedOffset | null, before: ChangedOffset['before']): boolean {
+function isSameCommit(now: CommittedOffset | null, before: ChangedOffset['before']): boolean {
   if (now === null || before === null) return now === before;
   return (
     now.committedOffset === before.committedOffset &&

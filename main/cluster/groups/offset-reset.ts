@@ -3,7 +3,7 @@
 import type { OffsetTarget } from '../../contract/endpoints/groups.ts';
 import type { OffsetResetPlan, OffsetResetRow } from '../../contract/group-views.ts';
 
-export type PartitionOffsets = {
+export type PartitionResetInput = {
   readonly topic: string;
   readonly partition: number;
   readonly committed: number | null;
@@ -15,7 +15,7 @@ export type PartitionOffsets = {
 
 /** Like kafka-consumer-groups, clamps each new offset to the range of the log. */
 export function planOffsetReset(
-  partitions: readonly PartitionOffsets[],
+  partitions: readonly PartitionResetInput[],
   target: OffsetTarget,
   blocked: string | null,
 ): OffsetResetPlan {
@@ -28,9 +28,9 @@ export function planOffsetReset(
   };
 }
 
-function planRow(offsets: PartitionOffsets, target: OffsetTarget): OffsetResetRow {
+function planRow(offsets: PartitionResetInput, target: OffsetTarget): OffsetResetRow {
   const { topic, partition, committed, logStartOffset, logEndOffset } = offsets;
-  const after = Math.min(Math.max(wanted(offsets, target), logStartOffset), logEndOffset);
+  const after = Math.min(Math.max(targetOffset(offsets, target), logStartOffset), logEndOffset);
   // Start counting at the log start offset or later, because deleted records are neither skipped nor consumed again.
   const from = Math.max(committed ?? after, logStartOffset);
   return {
@@ -45,7 +45,7 @@ function planRow(offsets: PartitionOffsets, target: OffsetTarget): OffsetResetRo
   };
 }
 
-function wanted(offsets: PartitionOffsets, target: OffsetTarget): number {
+function targetOffset(offsets: PartitionResetInput, target: OffsetTarget): number {
   switch (target.to) {
     case 'earliest':
       return offsets.logStartOffset;

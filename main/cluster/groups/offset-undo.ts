@@ -73,9 +73,11 @@ export class OffsetUndo {
   /** Removes the offsets that brokers rejected from the saved change. `errors` has one code per offset, in order. */
   answered(number: number, errors: readonly number[]): void {
     if (errors.every((errorCode) => errorCode === ErrorCode.NONE)) return;
-    const made = (change: OffsetChange): readonly ChangedOffset[] =>
+    const acceptedOffsets = (change: OffsetChange): readonly ChangedOffset[] =>
       change.offsets.filter((_, index) => errors[index] === ErrorCode.NONE);
-    const changes = this.#read().map((each) => (each.number === number ? { ...each, offsets: [...made(each)] } : each));
+    const changes = this.#read().map((each) =>
+      each.number === number ? { ...each, offsets: [...acceptedOffsets(each)] } : each,
+    );
     this.#write(changes.filter(({ offsets }) => offsets.length > 0));
   }
 
@@ -91,7 +93,7 @@ export class OffsetUndo {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;
     const committed = await this.#options.coordinator.committed(groupId);
     const members = await this.#membersOf(groupId);
-    const views = this.#of(groupId)
+    const views = this.#changesOf(groupId)
       .toReversed()
       .flatMap((change): OffsetChangeView[] => {
         const { offsets, problem } = this.#planUndo(change, committed, members);
@@ -108,18 +110,20 @@ export class OffsetUndo {
     const { coordinator } = this.#options;
     const committed = await coordinator.committed(groupId);
     const members = await this.#membersOf(groupId);
-    const change = this.#of(groupId).find((each) => each.number === number);
+    const change = this.#changesOf(groupId).find((each) => each.number === number);
     if (change === undefined) {
       throw new ClusterError('NOTHING_TO_UNDO', `The old offsets of group ${groupId} are no longer kept.`);
     }
     const { offsets, problem } = this.#planUndo(change, committed, members);
     if (problem !== null) throw problem;
-    const back = offsets.flatMap(({ topic, partition, before }) => (before ? [{ topic, partition, ...before }] : []));
-    const errors = back.length === 0 ? [] : await coordinator.commit(groupId, back);
+    const toCommit = offsets.flatMap(({ topic, partition, before }) =>
+      before ? [{ topic, partition, ...before }] : [],
+    );
+    const errors = toCommit.length === 0 ? [] : await coordinator.commit(groupId, toCommit);
     // After a partial failure, another undo restores only the remaining offsets.
-    requirePutBack(groupId, errors);
-    const none = offsets.filter(({ before }) => before === null);
-    if (none.length > 0) requirePutBack(groupId, await coordinator.deleteOffsets(groupId, none));
+    requireRestored(groupId, errors);
+    const toDelete = offsets.filter(({ before }) => before === null);
+    if (toDelete.length > 0) requireRestored(groupId, await coordinator.deleteOffsets(groupId, toDelete));
     this.forget(number);
     return { partitions: offsets.length };
   }
@@ -135,9 +139,9 @@ export class OffsetUndo {
       (topic, partition) => committed.get(topic)?.get(partition) ?? null,
       (topic) => this.#options.client.topic(topic)?.topicId ?? null,
     );
-    if (moved !== null) return { offsets, problem: hasMovedOn(groupId, change.kind, moved.offset, moved.now) };
+    if (moved !== null) return { offsets, problem: offsetsChangedError(groupId, change.kind, moved.offset, moved.now) };
     if (members > 0)
-      return { offsets, problem: hasMembers(groupId, members === 1 ? 'a member' : `${members} members`) };
+      return { offsets, problem: groupNotEmptyError(groupId, members === 1 ? 'a member' : `${members} members`) };
     return { offsets, problem: null };
   }
 
@@ -155,7 +159,7 @@ export class OffsetUndo {
    * Returns the saved offset changes of a group. Changes with a different cluster id are left out, because the
    * connection's address may now lead to another cluster.
    */
-  #of(groupId: string): readonly OffsetChange[] {
+  #changesOf(groupId: string): readonly OffsetChange[] {
     const { clusterId } = this.#options.client;
     return this.#read().filter((each) => each.groupId === groupId && each.clusterId === clusterId);
   }
@@ -202,18 +206,18 @@ function deleted(committed: CommittedOffsets): readonly (TopicPartition & { read
  * Throws if the coordinator rejected any restored offset. This can happen if a member joined after the group was found
  * empty.
  */
-function requirePutBack(groupId: string, errors: readonly number[]): void {
-  const refused = errors.filter((errorCode) => errorCode !== ErrorCode.NONE);
-  const [first] = refused;
+function requireRestored(groupId: string, errors: readonly number[]): void {
+  const rejected = errors.filter((errorCode) => errorCode !== ErrorCode.NONE);
+  const [first] = rejected;
   if (first === undefined) return;
   if (first === ErrorCode.UNKNOWN_MEMBER_ID || first === ErrorCode.NON_EMPTY_GROUP) {
-    throw hasMembers(groupId, 'a member');
+    throw groupNotEmptyError(groupId, 'a member');
   }
   const name = errorName(first);
-  throw new ClusterError(name, `${refused.length} of ${errors.length} old offsets were refused: ${name}`, 'try again');
+  throw new ClusterError(name, `${rejected.length} of ${errors.length} old offsets were refused: ${name}`, 'try again');
 }
 
-function hasMembers(groupId: string, members: string): ClusterError {
+function groupNotEmptyError(groupId: string, members: string): ClusterError {
   return new ClusterError(
     'NON_EMPTY_GROUP',
     `Group ${groupId} has ${members} again: its old offsets can only be put back while it has none.`,
@@ -221,17 +225,18 @@ function hasMembers(groupId: string, members: string): ClusterError {
   );
 }
 
-function hasMovedOn(
+function offsetsChangedError(
   groupId: string,
   kind: OffsetChange['kind'],
   { topic, partition, after }: ChangedOffset,
   now: number | null,
 ): ClusterError {
   const name = partitionName(topic, partition);
-  const place = (offset: number | null): string => (offset === null ? 'without an offset' : `at offset ${offset}`);
+  const describeOffset = (offset: number | null): string =>
+    offset === null ? 'without an offset' : `at offset ${offset}`;
   return new ClusterError(
     'GROUP_MOVED_ON',
-    `Group ${groupId} has moved on: the ${kind} left ${name} ${place(after)}, and now it is ${place(now)}.`,
+    `Group ${groupId} has moved on: the ${kind} left ${name} ${describeOffset(after)}, and now it is ${describeOffset(now)}.`,
     'reset its offsets instead',
   );
 }

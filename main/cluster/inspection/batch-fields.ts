@@ -22,7 +22,7 @@ export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldVie
   ];
   if (batch.isLegacy) return [...shared, field('message', 12, batch.sizeInBytes, '', `Message format ${batch.magic}`)];
   const size = batch.sizeInBytes;
-  const holds = batch.isValid;
+  const isCrcValid = batch.isValid;
   return [
     ...shared,
     field(
@@ -38,14 +38,14 @@ export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldVie
       17,
       21,
       `0x${batch.crc.toString(16).padStart(8, '0')}`,
-      holds
+      isCrcValid
         ? 'CRC-32C of all that follows; it holds'
         : `CRC-32C does not hold: computed 0x${batch.computeChecksum().toString(16)}`,
     ),
-    field('attributes', 21, 23, `0x${batch.attributes.toString(16).padStart(4, '0')}`, attributeWords(batch)),
+    field('attributes', 21, 23, `0x${batch.attributes.toString(16).padStart(4, '0')}`, describeAttributes(batch)),
     field('lastOffsetDelta', 23, 27, batch.lastOffsetDelta, `The last record has offset ${batch.lastOffset}`),
-    field('baseTimestamp', 27, 35, int64At(buffer, position + 27), timeWords(int64At(buffer, position + 27))),
-    field('maxTimestamp', 35, 43, batch.maxTimestamp, timeWords(batch.maxTimestamp)),
+    field('baseTimestamp', 27, 35, int64At(buffer, position + 27), describeTimestamp(int64At(buffer, position + 27))),
+    field('maxTimestamp', 35, 43, batch.maxTimestamp, describeTimestamp(batch.maxTimestamp)),
     field(
       'producerId',
       43,
@@ -72,7 +72,7 @@ export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldVie
   ];
 }
 
-function attributeWords(batch: RecordBatch): string {
+function describeAttributes(batch: RecordBatch): string {
   const words = [
     batch.compressionId === 0 ? 'not compressed' : `compressed (codec ${batch.compressionId})`,
     batch.isLogAppendTime ? 'LogAppendTime' : 'CreateTime',
@@ -117,7 +117,7 @@ export function describeRecordFields(
   add('attributes', from, bytes.readInt8(from), 'Unused in format 2');
   from = at;
   const timestampDelta = varint();
-  add('timestampDelta', from, timestampDelta, timeWords(baseTimestamp + timestampDelta));
+  add('timestampDelta', from, timestampDelta, describeTimestamp(baseTimestamp + timestampDelta));
   from = at;
   const offsetDelta = varint();
   add('offsetDelta', from, offsetDelta, `Offset ${baseOffset + offsetDelta}`);
@@ -173,6 +173,6 @@ function isText(text: string): boolean {
   return true;
 }
 
-function timeWords(ms: number): string {
+function describeTimestamp(ms: number): string {
   return Number.isSafeInteger(ms) && ms >= 0 && ms < 8.64e15 ? new Date(ms).toISOString().replace('T', ' ') : 'no time';
 }

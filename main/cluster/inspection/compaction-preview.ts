@@ -39,7 +39,7 @@ export function previewCompaction(
   const sample: Preview['sample'][number][] = [];
   for (const bytes of segments) {
     forEachRecord(bytes, isAborted, (batch, cursor, aborted) => {
-      const one = fateOf(batch, cursor, aborted ? null : latest);
+      const one = classifyRecord(batch, cursor, aborted ? null : latest);
       counts.records += 1;
       if (one.fate === 'aborted') counts.aborted += 1;
       else if (one.fate === 'no key') counts.withoutKey += 1;
@@ -126,7 +126,7 @@ function forEachRecord(
 }
 
 /** Determines what compaction does with a record. `latest` is null if the record's transaction was aborted. */
-function fateOf(
+function classifyRecord(
   batch: RecordBatch,
   cursor: RecordCursor,
   latest: ReadonlyMap<string, Latest> | null,

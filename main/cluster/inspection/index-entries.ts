@@ -30,7 +30,7 @@ export function readOffsetIndex(
 ): { readonly entries: readonly IndexEntryView[]; readonly count: number } {
   return withFile(disk, path, { entries: [], count: 0 }, (file) => {
     const count = countIn(file, offsetIndexEntryBytes);
-    const entries = thinned(count).map((index) => offsetEntryAt(file, index, baseOffset));
+    const entries = sampleIndexes(count).map((index) => offsetEntryAt(file, index, baseOffset));
     return { entries, count };
   });
 }
@@ -43,7 +43,7 @@ export function readTimeIndex(
   return withFile(disk, path, { entries: [], count: 0 }, (file) => {
     const count = countIn(file, timeIndexEntryBytes);
     const buffer = Buffer.alloc(timeIndexEntryBytes);
-    const entries = thinned(count).map((index) => {
+    const entries = sampleIndexes(count).map((index) => {
       file.read(buffer, 0, timeIndexEntryBytes, index * timeIndexEntryBytes);
       return { timestamp: int64At(buffer, 0), offset: baseOffset + buffer.readInt32BE(8) };
     });
@@ -98,13 +98,13 @@ function countIn(file: File, entryBytes: number): number {
   return low;
 }
 
-function thinned(count: number): readonly number[] {
+function sampleIndexes(count: number): readonly number[] {
   const shown = Math.min(count, indexEntriesShownMax);
   if (shown <= 1) return Array.from({ length: shown }, () => 0);
   return Array.from({ length: shown }, (_, index) => Math.round((index * (count - 1)) / (shown - 1)));
 }
 
-function withFile<Result>(disk: Disk, path: string, missing: Result, act: (file: File) => Result): Result {
+function withFile<Result>(disk: Disk, path: string, missing: Result, action: (file: File) => Result): Result {
   let file: File;
   try {
     file = disk.open(path, 'read');
@@ -113,7 +113,7 @@ function withFile<Result>(disk: Disk, path: string, missing: Result, act: (file:
     throw error;
   }
   try {
-    return act(file);
+    return action(file);
   } finally {
     file.close();
   }

@@ -12,7 +12,7 @@ import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts'
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { previewBytesAsText } from './batch-fields.ts';
-import { nameOfCompression } from './segment-batches.ts';
+import { compressionNameOf } from './segment-batches.ts';
 
 /** Decoding of a message stops after this many fields. */
 export const fieldsShownMax = 3000;
@@ -29,7 +29,7 @@ export function decodeRequestTree(
   explain: FieldExplainer,
 ): MessageTree {
   const header = { message: requestHeaderMessage, version: requestHeaderVersion(api, apiVersion) };
-  return treeOf(header, { message: api.request, version: apiVersion }, frame, explain);
+  return decodeTree(header, { message: api.request, version: apiVersion }, frame, explain);
 }
 
 export function decodeResponseTree(
@@ -39,12 +39,12 @@ export function decodeResponseTree(
   explain: FieldExplainer,
 ): MessageTree {
   const header = { message: responseHeaderMessage, version: responseHeaderVersion(api, apiVersion) };
-  return treeOf(header, { message: api.response, version: apiVersion }, frame, explain);
+  return decodeTree(header, { message: api.response, version: apiVersion }, frame, explain);
 }
 
 type Part = { readonly message: Message<unknown>; readonly version: number };
 
-function treeOf(header: Part, body: Part, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
+function decodeTree(header: Part, body: Part, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
   const fields: List = [];
   const reading = new TreeReader(frame, explain);
   let endsEarly = false;
@@ -164,7 +164,7 @@ class TreeReader {
       if (batch === null) break;
       count += batch.recordCount ?? 0;
       this.#skipTo(start + batch.sizeInBytes);
-      this.#add(batches, `${batches.length}`, start, offsetsOf(batch), batchWords(batch));
+      this.#add(batches, `${batches.length}`, start, offsetsOf(batch), describeBatch(batch));
     }
     const least = this.#at === end ? '' : 'at least ';
     this.#skipTo(end);
@@ -179,8 +179,8 @@ class TreeReader {
    */
   #batchBefore(end: number): RecordBatch | null {
     const isMissing = this.#missingBetween(this.#at, this.#at + 1) > 0;
-    const isThere = !isMissing && this.#reader.remaining >= recordBatchOverheadBytes;
-    if (!isThere || this.#at + recordBatchOverheadBytes > end) return null;
+    const isHeaderCaptured = !isMissing && this.#reader.remaining >= recordBatchOverheadBytes;
+    if (!isHeaderCaptured || this.#at + recordBatchOverheadBytes > end) return null;
     const batch = new RecordBatch(this.#reader.buffer, this.#reader.position);
     const isWhole = batch.sizeInBytes >= recordBatchOverheadBytes && this.#at + batch.sizeInBytes <= end;
     return batch.isLegacy || !isWhole ? null : batch;
@@ -233,10 +233,10 @@ class TreeReader {
    * Advances to a position in the original frame, skipping both captured and uncaptured bytes. The position may lie in
    * an uncaptured range.
    */
-  #skipTo(place: number): void {
+  #skipTo(position: number): void {
     const from = this.#at;
-    const missing = this.#missingBetween(from, place);
-    this.#reader.take(place - from - missing);
+    const missing = this.#missingBetween(from, position);
+    this.#reader.take(position - from - missing);
     this.#missing += missing;
   }
 }
@@ -250,10 +250,10 @@ function offsetsOf(batch: RecordBatch): string {
   return `${recordCount ?? 0} at ${baseOffset === lastOffset ? baseOffset : `${baseOffset}–${lastOffset}`}`;
 }
 
-function batchWords(batch: RecordBatch): string {
+function describeBatch(batch: RecordBatch): string {
   const words = [
     `${batch.sizeInBytes} bytes`,
-    ...(batch.compressionId === 0 ? [] : [nameOfCompression(batch)]),
+    ...(batch.compressionId === 0 ? [] : [compressionNameOf(batch)]),
     ...(batch.hasProducerId ? [`producer ${batch.producerId}/${batch.producerEpoch} from ${batch.baseSequence}`] : []),
     ...(batch.isTransactional ? ['transactional'] : []),
     ...(batch.isControl ? ['control'] : []),

@@ -118,7 +118,7 @@ export class PartitionFiles {
 
   /** Returns the aborted transactions whose markers are in the given segment. */
   abortedTransactions(baseOffset: number): readonly AbortedTransaction[] {
-    const bytes = this.#whole(this.path(baseOffset, 'txnindex')) ?? Buffer.alloc(0);
+    const bytes = this.#readWholeFile(this.path(baseOffset, 'txnindex')) ?? Buffer.alloc(0);
     return Array.from({ length: Math.floor(bytes.length / abortedEntryBytes) }, (_, index) => {
       const at = index * abortedEntryBytes;
       return {
@@ -139,11 +139,11 @@ export class PartitionFiles {
 
   /** Returns a checkpoint file's entries (the lines after the version and count), or null if the file is missing. */
   #lines(path: string): readonly string[] | null {
-    return this.#whole(path)?.toString('utf8').split('\n').slice(2).filter(Boolean) ?? null;
+    return this.#readWholeFile(path)?.toString('utf8').split('\n').slice(2).filter(Boolean) ?? null;
   }
 
   /** Reads a small file completely. Returns null if it is missing. */
-  #whole(path: string): Buffer | null {
+  #readWholeFile(path: string): Buffer | null {
     try {
       return Buffer.from(this.#disk.readFile(path));
     } catch (error) {

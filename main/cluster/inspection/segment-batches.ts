@@ -21,7 +21,7 @@ export type BatchPage = {
 };
 
 export function readBatches(disk: Disk, path: string, position: number, limit: number): BatchPage {
-  return reading(disk, path, (file) => {
+  return withOpenFile(disk, path, (file) => {
     const fileBytes = file.size();
     const batches: BatchView[] = [];
     let at = position;
@@ -46,7 +46,7 @@ export function scanForOffset(
   from: number,
   offset: number,
 ): { readonly position: number | null; readonly batchesScanned: number; readonly bytesScanned: number } {
-  return reading(disk, path, (file) => {
+  return withOpenFile(disk, path, (file) => {
     const fileBytes = file.size();
     let batchesScanned = 0;
     for (let at = from; at < fileBytes;) {
@@ -63,7 +63,7 @@ export function scanForOffset(
 
 /** Returns the batch at a position, or a message that explains why there is none. */
 export function readBatch(disk: Disk, path: string, position: number): RecordBatch | string {
-  return reading(disk, path, (file) => {
+  return withOpenFile(disk, path, (file) => {
     const header = headerAt(file, position, file.size());
     if (typeof header === 'string') return header;
     return new RecordBatch(readBytes(file, position, header.sizeInBytes));
@@ -79,7 +79,7 @@ export function toBatchView(batch: RecordBatch, position: number, crcHolds: bool
     lastOffset: batch.lastOffset,
     recordCount: batch.recordCount ?? 1,
     leaderEpoch: batch.partitionLeaderEpoch,
-    compression: nameOfCompression(batch),
+    compression: compressionNameOf(batch),
     timestampType: batch.timestampType,
     baseTimestamp: batch.baseTimestamp,
     maxTimestamp: batch.maxTimestamp,
@@ -92,7 +92,7 @@ export function toBatchView(batch: RecordBatch, position: number, crcHolds: bool
   };
 }
 
-export function nameOfCompression(batch: RecordBatch): string {
+export function compressionNameOf(batch: RecordBatch): string {
   try {
     return batch.compression;
   } catch {
@@ -122,10 +122,10 @@ function readBytes(file: File, position: number, length: number): Buffer {
   return target.subarray(0, file.read(target, 0, length, position));
 }
 
-function reading<Result>(disk: Disk, path: string, act: (file: File) => Result): Result {
+function withOpenFile<Result>(disk: Disk, path: string, action: (file: File) => Result): Result {
   const file = disk.open(path, 'read');
   try {
-    return act(file);
+    return action(file);
   } finally {
     file.close();
   }

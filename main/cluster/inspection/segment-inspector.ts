@@ -20,8 +20,8 @@ import { PartitionFiles } from './partition-files.ts';
 import { readBatch, readBatches, scanForOffset, toBatchView } from './segment-batches.ts';
 
 export type ReplicaLocation = { readonly topic: string; readonly partition: number; readonly brokerId: number };
-type SegmentPlace = ReplicaLocation & { readonly baseOffset: number };
-type BatchPlace = SegmentPlace & { readonly position: number };
+type SegmentLocation = ReplicaLocation & { readonly baseOffset: number };
+type BatchLocation = SegmentLocation & { readonly position: number };
 
 export class InspectionError extends Error {
   override readonly name = 'InspectionError';
@@ -45,7 +45,7 @@ export class SegmentInspector {
 
   replica({ topic, partition, brokerId }: ReplicaLocation): SegmentOutputs['partition.replicas']['replicas'][number] {
     const files = this.#filesOf(brokerId, topic, partition);
-    const nothing = {
+    const emptyReplica = {
       brokerId,
       directory: files.directory,
       files: [],
@@ -54,36 +54,36 @@ export class SegmentInspector {
       epochs: [],
       checkpoints: { logStartOffset: null, recoveryPoint: null, highWatermark: null },
     };
-    if (!files.exists) return { ...nothing, problem: 'This replica has no directory yet.' };
+    if (!files.exists) return { ...emptyReplica, problem: 'This replica has no directory yet.' };
     try {
       return files.describe(brokerId);
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      return { ...nothing, problem: error.message };
+      return { ...emptyReplica, problem: error.message };
     }
   }
 
-  segments(place: ReplicaLocation): SegmentOutputs['partition.segments'] {
-    const files = this.#files(place);
-    return this.#reading(() => ({ directory: files.directory, segments: files.segments() }));
+  segments(location: ReplicaLocation): SegmentOutputs['partition.segments'] {
+    const files = this.#files(location);
+    return this.#translateDiskErrors(() => ({ directory: files.directory, segments: files.segments() }));
   }
 
-  async compaction(place: ReplicaLocation): Promise<SegmentOutputs['partition.compaction']> {
+  async compaction(location: ReplicaLocation): Promise<SegmentOutputs['partition.compaction']> {
     await prepareCompression();
-    const files = this.#files(place);
-    return this.#reading(() => previewCompaction(this.#disk, files, files.cleanedTo()));
+    const files = this.#files(location);
+    return this.#translateDiskErrors(() => previewCompaction(this.#disk, files, files.cleanedTo()));
   }
 
-  batches(place: SegmentPlace, position: number, limit: number): SegmentOutputs['segment.batches'] {
-    const path = this.#files(place).path(place.baseOffset, 'log');
-    return this.#reading(() => readBatches(this.#disk, path, position, limit));
+  batches(location: SegmentLocation, position: number, limit: number): SegmentOutputs['segment.batches'] {
+    const path = this.#files(location).path(location.baseOffset, 'log');
+    return this.#translateDiskErrors(() => readBatches(this.#disk, path, position, limit));
   }
 
-  indexes(place: SegmentPlace): SegmentOutputs['segment.indexes'] {
-    const files = this.#files(place);
-    return this.#reading(() => {
-      const offsets = readOffsetIndex(this.#disk, files.path(place.baseOffset, 'index'), place.baseOffset);
-      const times = readTimeIndex(this.#disk, files.path(place.baseOffset, 'timeindex'), place.baseOffset);
+  indexes(location: SegmentLocation): SegmentOutputs['segment.indexes'] {
+    const files = this.#files(location);
+    return this.#translateDiskErrors(() => {
+      const offsets = readOffsetIndex(this.#disk, files.path(location.baseOffset, 'index'), location.baseOffset);
+      const times = readTimeIndex(this.#disk, files.path(location.baseOffset, 'timeindex'), location.baseOffset);
       return {
         entries: offsets.entries,
         timeEntries: times.entries,
@@ -93,9 +93,9 @@ export class SegmentInspector {
     });
   }
 
-  find(place: ReplicaLocation, offset: number): SegmentOutputs['segment.find'] {
-    const files = this.#files(place);
-    return this.#reading(() => {
+  find(location: ReplicaLocation, offset: number): SegmentOutputs['segment.find'] {
+    const files = this.#files(location);
+    return this.#translateDiskErrors(() => {
       const bases = files.baseOffsets();
       const baseOffset = bases.findLast((base) => base <= offset) ?? bases[0];
       if (baseOffset === undefined) {
@@ -107,12 +107,12 @@ export class SegmentInspector {
     });
   }
 
-  async batch(place: BatchPlace): Promise<SegmentOutputs['segment.batch']> {
-    const batch = await this.#batchAt(place);
+  async batch(location: BatchLocation): Promise<SegmentOutputs['segment.batch']> {
+    const batch = await this.#batchAt(location);
     const size = batch.sizeInBytes;
     const listed = listRecords(batch);
     return {
-      batch: toBatchView(batch, place.position, batch.isValid),
+      batch: toBatchView(batch, location.position, batch.isValid),
       bytes: batch.bytes.subarray(0, batchBytesShownMax).toString('base64'),
       fields: describeBatchFields(batch),
       records: batch.isCompressed ? listed.bytes.subarray(0, batchBytesShownMax).toString('base64') : null,
@@ -123,20 +123,20 @@ export class SegmentInspector {
     };
   }
 
-  async record(place: BatchPlace, index: number): Promise<SegmentOutputs['segment.record']> {
-    const batch = await this.#batchAt(place);
+  async record(location: BatchLocation, index: number): Promise<SegmentOutputs['segment.record']> {
+    const batch = await this.#batchAt(location);
     const { list, bytes } = listRecords(batch);
     const record = list[index];
     if (record === undefined) {
-      throw new InspectionError('NO_RECORD', `the batch at ${place.position} has no record ${index} to show`, null);
+      throw new InspectionError('NO_RECORD', `the batch at ${location.position} has no record ${index} to show`, null);
     }
     return { fields: describeRecordFields(bytes, record.from, batch.baseOffset, batch.baseTimestamp) };
   }
 
-  async #batchAt(place: BatchPlace): Promise<RecordBatch> {
+  async #batchAt(location: BatchLocation): Promise<RecordBatch> {
     await prepareCompression();
-    const path = this.#files(place).path(place.baseOffset, 'log');
-    const batch = this.#reading(() => readBatch(this.#disk, path, place.position));
+    const path = this.#files(location).path(location.baseOffset, 'log');
+    const batch = this.#translateDiskErrors(() => readBatch(this.#disk, path, location.position));
     if (typeof batch === 'string') throw new InspectionError('NO_BATCH', batch, 'load the batches again');
     return batch;
   }
@@ -168,7 +168,7 @@ export class SegmentInspector {
     return files;
   }
 
-  #reading<Result>(read: () => Result): Result {
+  #translateDiskErrors<Result>(read: () => Result): Result {
     try {
       return read();
     } catch (error) {

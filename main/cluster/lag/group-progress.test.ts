@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupStatus, GroupView } from '../../contract/views.ts';
-import { GroupProgress } from './group-progress.ts';
+import { GroupStatusTracker } from './group-progress.ts';
 
 type Offsets = readonly [committed: number, end: number, start?: number];
 type Options = { readonly hasMembers?: boolean; readonly hasUnreadRecord?: boolean | null };
@@ -8,7 +8,7 @@ type Options = { readonly hasMembers?: boolean; readonly hasUnreadRecord?: boole
 /** Observes a group once per second, and returns its statuses. */
 function observe(seconds: number, offsetsAt: (second: number) => readonly Offsets[], options: Options = {}) {
   const { hasMembers = true, hasUnreadRecord = true } = options;
-  const progress = new GroupProgress();
+  const progress = new GroupStatusTracker();
   return Array.from({ length: seconds + 1 }, (_, second): GroupStatus | null => {
     const group: GroupView = {
       groupId: 'billing',

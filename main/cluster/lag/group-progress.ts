@@ -24,16 +24,16 @@ const observationGapMsMax = 5 * 60_000;
  * Whether a partition with lag holds a record for the group, or null if that was not checked yet. Transaction markers
  * and aborted records count as lag, but many clients never commit past them.
  */
-export type HasUnreadRecord = (partition: GroupPartitionView) => boolean | null;
+export type UnreadRecordCheck = (partition: GroupPartitionView) => boolean | null;
 
 type PartitionProgress = { readonly position: number; readonly waitingSinceMs: number | null };
 /** An assigned partition without a commit, and its log end when it was first observed. */
 type UncommittedProgress = { readonly firstEndOffset: number; readonly waitingSinceMs: number | null };
 /** The totals right after a commit. Between commits, lag grows even for a group that keeps up. */
 type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
-type Lagging = { readonly partition: GroupPartitionView; readonly waitedMs: number };
+type LaggingPartition = { readonly partition: GroupPartitionView; readonly waitedMs: number };
 
-export class GroupProgress {
+export class GroupStatusTracker {
   #partitions = new Map<string, PartitionProgress>();
   #uncommitted = new Map<string, UncommittedProgress>();
   #points: CommitPoint[] = [];
@@ -46,9 +46,9 @@ export class GroupProgress {
   #emptySinceMs: number | null = null;
   #rewoundAtMs = -Infinity;
   #observedAtMs: number | null = null;
-  #lagging: readonly Lagging[] = [];
+  #lagging: readonly LaggingPartition[] = [];
 
-  /** The partitions whose records have waited long enough that `HasUnreadRecord` will soon decide the status. */
+  /** The partitions whose records have waited long enough that `UnreadRecordCheck` will soon decide the status. */
   get waitingPartitions(): readonly GroupPartitionView[] {
     return this.#lagging.filter(({ waitedMs }) => waitedMs >= stoppedAfterMs).map(({ partition }) => partition);
   }
@@ -59,7 +59,7 @@ export class GroupProgress {
   }
 
   /** Returns the status, or null if the observations so far do not determine it. */
-  observe(group: GroupView, nowMs: number, hasUnreadRecord: HasUnreadRecord): GroupStatus | null {
+  observe(group: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
     this.#observedAtMs = nowMs;
     // Offsets of a topic that the members no longer subscribe to would make a healthy group look stalled.
     const assigned = group.partitions.filter(({ memberId }) => memberId !== null);
@@ -81,7 +81,7 @@ export class GroupProgress {
     return status === 'caught-up' && (!isComplete || hasMissedRecords) ? null : status;
   }
 
-  #status(nowMs: number, hasUnreadRecord: HasUnreadRecord): GroupStatus | null {
+  #status(nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
     if (this.#lagging.length === 0) return 'caught-up';
     if (nowMs - this.#rewoundAtMs < rewoundForMs) return 'rewound';
     const intervalMs = this.#intervalsMs.toSorted((a, b) => a - b)[(this.#intervalsMs.length - 1) >> 1] ?? 0;
@@ -95,7 +95,7 @@ export class GroupProgress {
     const stuck = this.#lagging.filter(({ waitedMs }) => waitedMs >= stallMs);
     if (stuck.length > 0) return stuck.some(({ partition }) => hasUnreadRecord(partition) === true) ? 'stalled' : null;
     const overdueMs = Math.max(overdueMsMin, missedCommits * intervalMs);
-    const isOverdue = ({ waitedMs }: Lagging): boolean => waitedMs >= overdueMs;
+    const isOverdue = ({ waitedMs }: LaggingPartition): boolean => waitedMs >= overdueMs;
     if (this.#lagging.every(isOverdue)) return this.#points.length === 0 ? null : 'falling-behind';
     return this.#trend();
   }
@@ -113,7 +113,7 @@ export class GroupProgress {
   }
 
   /** Returns whether any position advanced. */
-  #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: HasUnreadRecord): boolean {
+  #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): boolean {
     const next = new Map<string, PartitionProgress>();
     let shortestWaitMs = Infinity;
     for (const partition of partitions) {

@@ -9,11 +9,11 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { fetchShareOffsets } from '../groups/share-offsets.ts';
 import type { ClusterViewState } from '../view/cluster-view.ts';
-import { GroupProgress } from './group-progress.ts';
-import { LagStore, type LagFiles } from './lag-store.ts';
+import { GroupStatusTracker } from './group-progress.ts';
+import { LagStore, type LagFileLocation } from './lag-store.ts';
 import { buildLagTimes } from './lag-times.ts';
-import { TopicRetentions } from './topic-retention.ts';
-import { UnreadRecords } from './unread-records.ts';
+import { TopicRetentionCache } from './topic-retention.ts';
+import { OldestUnreadRecordCache } from './unread-records.ts';
 
 export type LagMonitorOptions = {
   readonly clock: Clock;
@@ -22,7 +22,7 @@ export type LagMonitorOptions = {
   /** The client that fetches records. */
   readonly readingClient: ClusterClient;
   /** Null keeps the history and the watched groups in memory only. */
-  readonly files: LagFiles | null;
+  readonly files: LagFileLocation | null;
   /** Called after the monitor has changed the view. */
   onViewChange(): void;
   onAlert(alert: GroupAlert): void;
@@ -35,13 +35,13 @@ const saveIntervalMs = 5 * 60_000;
  */
 const markerLagMax = 10;
 
-type FollowedGroup = { progress: GroupProgress; lastStatus: GroupStatus | null };
+type MonitoredGroup = { progress: GroupStatusTracker; lastStatus: GroupStatus | null };
 
 export class LagMonitor {
   readonly #options: LagMonitorOptions;
-  readonly #unread: UnreadRecords;
-  readonly #retentions: TopicRetentions;
-  #groups = new Map<string, FollowedGroup>();
+  readonly #unread: OldestUnreadRecordCache;
+  readonly #retentions: TopicRetentionCache;
+  #groups = new Map<string, MonitoredGroup>();
   #openedStore: LagStore | null = null;
   /** When the oldest unsaved observation was made, or null if there is none. */
   #unsavedSinceMs: number | null = null;
@@ -50,8 +50,8 @@ export class LagMonitor {
 
   constructor(options: LagMonitorOptions) {
     this.#options = options;
-    this.#unread = new UnreadRecords(options.readingClient, options.clock);
-    this.#retentions = new TopicRetentions(options.client, options.clock);
+    this.#unread = new OldestUnreadRecordCache(options.readingClient, options.clock);
+    this.#retentions = new TopicRetentionCache(options.client, options.clock);
   }
 
   handlers(): Pick<EndpointHandlers, 'groups.lagTimes' | 'groups.lagHistory' | 'groups.watch'> {
@@ -76,15 +76,15 @@ export class LagMonitor {
     const isPolled = view.facts.external === null || view.facts.problem === null;
     const reporting = new Set(brokers.filter(({ process }) => isPolled && process === 'running').map(({ id }) => id));
     const isUnreported = new Set(view.facts.external?.gaps.map(({ what }) => what));
-    const followed = new Map<string, FollowedGroup>();
+    const monitored = new Map<string, MonitoredGroup>();
     const waiting: GroupPartitionView[][] = [];
     let hasChanged = false;
     for (const group of groups) {
       const { groupId, coordinator, members } = group;
-      const state = this.#groups.get(groupId) ?? { progress: new GroupProgress(), lastStatus: null };
-      followed.set(groupId, state);
+      const state = this.#groups.get(groupId) ?? { progress: new GroupStatusTracker(), lastStatus: null };
+      monitored.set(groupId, state);
       const isReported = reporting.has(coordinator) && !isUnreported.has(`groups of broker ${coordinator}`);
-      if (!isReported || !state.progress.isCurrent(nowMs)) state.progress = new GroupProgress();
+      if (!isReported || !state.progress.isCurrent(nowMs)) state.progress = new GroupStatusTracker();
       const isWatched = this.#store.watched.has(groupId);
       const status = isReported ? this.#assess(group, state, isWatched) : null;
       if (view.assessGroup(groupId, { status, isWatched })) hasChanged = true;
@@ -92,7 +92,7 @@ export class LagMonitor {
         state.progress.waitingPartitions.filter(({ lag }) => members.length > 0 || (lag ?? 0) <= markerLagMax),
       );
     }
-    this.#groups = followed;
+    this.#groups = monitored;
     if (hasChanged) onViewChange();
     if (nowMs - (this.#unsavedSinceMs ?? nowMs) >= saveIntervalMs) this.#save();
     if (this.#isRefreshing) return;
@@ -117,7 +117,7 @@ export class LagMonitor {
     this.#store.save();
   }
 
-  #assess(group: GroupView, state: FollowedGroup, isWatched: boolean): GroupStatus | null {
+  #assess(group: GroupView, state: MonitoredGroup, isWatched: boolean): GroupStatus | null {
     const { clock, onAlert } = this.#options;
     const lag = sumKnownLag(group);
     if (lag !== null) {
@@ -174,7 +174,7 @@ export class LagMonitor {
 function buildAlert({ groupId, totalLag }: GroupView, status: GroupAlert['status'], lag: number | null): GroupAlert {
   const cause = status === 'stalled' ? 'Records are waiting, but an offset no longer advances.' : 'It has no members.';
   const bound = totalLag === null ? 'at least ' : '';
-  const figure = lag === null || (lag === 0 && totalLag === null) ? 'unknown' : bound + lag.toLocaleString('en-US');
-  const body = `${cause} The lag is ${figure}.`;
+  const lagText = lag === null || (lag === 0 && totalLag === null) ? 'unknown' : bound + lag.toLocaleString('en-US');
+  const body = `${cause} The lag is ${lagText}.`;
   return { groupId, status, title: `Group ${groupId} has ${status}`, body };
 }

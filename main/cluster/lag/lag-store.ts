@@ -12,18 +12,18 @@ const historyFile = 'lag-history.json';
 const watchedFile = 'watched-groups.json';
 const watchedMax = 500;
 
-export type LagFiles = { readonly disk: Disk; readonly pathOf: (name: string) => string };
+export type LagFileLocation = { readonly disk: Disk; readonly pathOf: (name: string) => string };
 
 export class LagStore {
   readonly history: LagHistory;
-  readonly #files: LagFiles | null;
+  readonly #files: LagFileLocation | null;
   readonly #clusterId: string;
   #watched: ReadonlySet<string>;
   readonly #readProblems: string[] = [];
   #writeProblem: string | null = null;
 
   /** If `files` is null, everything is kept in memory only. */
-  constructor(files: LagFiles | null, clusterId: string) {
+  constructor(files: LagFileLocation | null, clusterId: string) {
     this.#files = files;
     this.#clusterId = clusterId;
     const stored = this.#read(historyFile, storedLagHistorySchema, 'the lag history starts again');

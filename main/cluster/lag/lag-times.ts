@@ -3,13 +3,13 @@
 import { isLagMissing, type GroupLagTimes, type PartitionLagTimes } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupView } from '../../contract/views.ts';
 import type { TopicRetention } from './topic-retention.ts';
-import type { UnreadRecord } from './unread-records.ts';
+import type { UnreadRecordLookupResult } from './unread-records.ts';
 
 /** A timestamp up to this far in the future is attributed to the difference between two machines' clocks. */
 const clockSkewMsMax = 60_000;
 
 type Sources = {
-  readonly unreadOf: (partition: GroupPartitionView) => UnreadRecord | null;
+  readonly unreadOf: (partition: GroupPartitionView) => UnreadRecordLookupResult | null;
   readonly retentions: ReadonlyMap<string, TopicRetention>;
   readonly wallMs: number;
 };

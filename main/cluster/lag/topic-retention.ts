@@ -14,7 +14,7 @@ export type TopicRetention =
 const configurationKeys = ['cleanup.policy', 'retention.ms', 'retention.bytes'];
 const lifetimeMs = 30_000;
 
-export class TopicRetentions {
+export class TopicRetentionCache {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   #known = new Map<string, TopicRetention>();

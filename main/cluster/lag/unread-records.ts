@@ -14,7 +14,7 @@ import { nextOffsetOf, type FetchedRecords } from '../messages/fetched-records.t
 import { fetchWithTransactions, type FetchOutcome } from '../messages/leader-fetch.ts';
 import { trackTransactions } from '../messages/transactions.ts';
 
-export type UnreadRecord =
+export type UnreadRecordLookupResult =
   | { readonly kind: 'record'; readonly offset: number; readonly timestamp: number }
   /** Only transaction markers, aborted records and compacted offsets precede `untilOffset`. */
   | { readonly kind: 'none'; readonly untilOffset: number }
@@ -31,11 +31,11 @@ const lookupMsMax = 5000;
 
 type Search = { readonly key: string; readonly topic: string; readonly partition: number; offset: number };
 
-export class UnreadRecords {
+export class OldestUnreadRecordCache {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   /** Oldest first. Groups at the same position share a result. */
-  readonly #results = new Map<string, { readonly result: UnreadRecord; readonly expiresMs: number }>();
+  readonly #results = new Map<string, { readonly result: UnreadRecordLookupResult; readonly expiresMs: number }>();
 
   constructor(client: ClusterClient, clock: Clock) {
     this.#client = client;
@@ -43,7 +43,7 @@ export class UnreadRecords {
   }
 
   /** Returns the last result for the partition's position, or null if there is none. */
-  get(partition: GroupPartitionView): UnreadRecord | null {
+  get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
     const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;
     return result?.kind === 'none' && result.untilOffset < (partition.logEndOffset ?? 0) ? null : result;
   }
@@ -113,7 +113,7 @@ export class UnreadRecords {
     return { key: `${this.#client.topic(topic)?.topicId} ${topic} ${partition} ${offset}`, topic, partition, offset };
   }
 
-  #keep({ key }: Search, result: UnreadRecord): void {
+  #keep({ key }: Search, result: UnreadRecordLookupResult): void {
     // A refusal is not retried soon, because each one adds a line to the cluster's authorizer log.
     const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;
     this.#results.delete(key);
@@ -125,10 +125,14 @@ export class UnreadRecords {
   }
 }
 
-const failure = (problem: string, isRefused = false): UnreadRecord => ({ kind: 'failed', problem, isRefused });
+const failure = (problem: string, isRefused = false): UnreadRecordLookupResult => ({
+  kind: 'failed',
+  problem,
+  isRefused,
+});
 
 /** Returns the result of a search, or the offset at which it continues. */
-function nextStep(outcome: FetchOutcome, offset: number): UnreadRecord | number {
+function nextStep(outcome: FetchOutcome, offset: number): UnreadRecordLookupResult | number {
   if (outcome.kind === 'throttled') return failure('a quota delays the fetch');
   if (outcome.kind === 'failed') {
     return failure(outcome.message, outcome.errorCode === ErrorCode.TOPIC_AUTHORIZATION_FAILED);
@@ -148,7 +152,7 @@ function nextStep(outcome: FetchOutcome, offset: number): UnreadRecord | number 
   return next >= (fetched.bounds?.endOffset ?? Infinity) ? { kind: 'none', untilOffset: next } : next;
 }
 
-function firstRecord(fetched: FetchedRecords, fromOffset: number): UnreadRecord | null {
+function firstRecord(fetched: FetchedRecords, fromOffset: number): UnreadRecordLookupResult | null {
   const transactions = trackTransactions(fetched);
   for (const batch of iterateBatches(fetched.records)) {
     if (transactions.stateOf(batch, batch.lastOffset) === 'aborted' || batch.isControl) continue;

@@ -25,7 +25,7 @@ const roundBytes = { initial: 1_048_576, min: 32_768, max: 16 * 1_048_576 };
 const fastRoundMs = 500;
 const slowRoundMs = 2500;
 
-export class FetchSizes {
+export class FetchSizePlanner {
   readonly #topics = new Map<string, TopicSizes>();
   #roundBytesMax = roundBytes.initial;
 

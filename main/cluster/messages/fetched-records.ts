@@ -27,7 +27,7 @@ const leftoverLifetimeMs = 60_000;
 const leftoverBytesMax = 32 * 1_048_576;
 
 /** Returns the complete batches of a response that end before `untilOffset`. A response may end inside a batch. */
-export function wholeBatches({ records }: Pick<PartitionResponse, 'records'>, untilOffset = Infinity): Buffer {
+export function sliceCompleteBatches({ records }: Pick<PartitionResponse, 'records'>, untilOffset = Infinity): Buffer {
   if (records === null) return Buffer.alloc(0);
   const bytes = Buffer.isBuffer(records) ? records : Buffer.concat(records as Buffer[]);
   let end = 0;

@@ -4,43 +4,55 @@ import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDecimal } from '../../serde/schemas/decimals.ts';
 import { DecimalValue, DurationValue, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { type ArithmeticOperator, calculate, type Numeric } from './filter-numbers.ts';
-import { asMilliseconds, EpochMilliseconds, isTime, millisecondsOf, pointOf, quoted } from './filter-time-values.ts';
-import { arePresent, textOf } from './filter-values.ts';
+import { type ArithmeticOperator, calculateExactly, type Numeric } from './filter-numbers.ts';
+import {
+  nanosecondsToMilliseconds,
+  EpochMilliseconds,
+  isTimeValue,
+  millisecondsOf,
+  toTimePoint,
+  quoteForMessage,
+} from './filter-time-values.ts';
+import { areBothPresent, textOf } from './filter-values.ts';
 
 /** `+` joins text if either operand is a string. A missing operand gives NaN, so ordering the result is false. */
 export function applyArithmetic(operator: ArithmeticOperator, a: unknown, b: unknown): unknown {
-  if (typeof a === 'number' && typeof b === 'number') return calculate(operator, a, b);
+  if (typeof a === 'number' && typeof b === 'number') return calculateExactly(operator, a, b);
   if (operator === '+' && (typeof a === 'string' || typeof b === 'string')) {
-    return arePresent(a, b) ? textOf(a) + textOf(b) : null;
+    return areBothPresent(a, b) ? textOf(a) + textOf(b) : null;
   }
-  if (!arePresent(a, b)) return operator === '+' && (isTypedText(a) || isTypedText(b)) ? null : Number.NaN;
-  if (!isTemporal(a) && !isTemporal(b)) return calculate(operator, numericOf(a), numericOf(b));
+  if (!areBothPresent(a, b)) return operator === '+' && (isTypedText(a) || isTypedText(b)) ? null : Number.NaN;
+  if (!isTemporal(a) && !isTemporal(b)) return calculateExactly(operator, numericOf(a), numericOf(b));
   if (operator === '-' && a instanceof TimeValue) {
     // Two dates or times of the same kind have a difference even if they have no zone.
-    const [from, to] = [pointOf(b), pointOf(a)];
+    const [from, to] = [toTimePoint(b), toTimePoint(a)];
     if (to !== null && to.kind === from?.kind) {
-      return calculate('-', asMilliseconds(to.nanoseconds), asMilliseconds(from.nanoseconds));
+      return calculateExactly(
+        '-',
+        nanosecondsToMilliseconds(to.nanoseconds),
+        nanosecondsToMilliseconds(from.nanoseconds),
+      );
     }
   }
-  const result = calculate(operator, millisecondsOperand(a), millisecondsOperand(b));
-  const isInstant = operator === '+' ? isTime(a) !== isTime(b) : operator === '-' && isTime(a) && !isPoint(b);
+  const result = calculateExactly(operator, millisecondsOperand(a), millisecondsOperand(b));
+  const isInstant =
+    operator === '+' ? isTimeValue(a) !== isTimeValue(b) : operator === '-' && isTimeValue(a) && !isPoint(b);
   const isFinite = typeof result !== 'number' || Number.isFinite(result);
   return isInstant && isFinite ? new EpochMilliseconds(textOf(result)) : result;
 }
 
 const isTypedText = (value: unknown): boolean => value instanceof TimeValue || value instanceof DurationValue;
-const isTemporal = (value: unknown): boolean => isTime(value) || value instanceof DurationValue;
-const isPoint = (value: unknown): boolean => isTime(value) || pointOf(value) !== null;
+const isTemporal = (value: unknown): boolean => isTimeValue(value) || value instanceof DurationValue;
+const isPoint = (value: unknown): boolean => isTimeValue(value) || toTimePoint(value) !== null;
 
 /** Converts an operand of a calculation that involves a time or a duration. */
 function millisecondsOperand(value: unknown): Numeric {
   if (value instanceof TimeValue || value instanceof DurationValue) return millisecondsOf(value);
   if (value instanceof EpochMilliseconds) return parseExactNumber(value.text);
   if (typeof value !== 'string' || !Number.isNaN(Number(value))) return numericOf(value);
-  const point = pointOf(value);
-  if (point?.kind === 'instant') return asMilliseconds(point.nanoseconds);
-  throw new Error(`${quoted(value)} is not a number of milliseconds or a time with a zone`);
+  const point = toTimePoint(value);
+  if (point?.kind === 'instant') return nanosecondsToMilliseconds(point.nanoseconds);
+  throw new Error(`${quoteForMessage(value)} is not a number of milliseconds or a time with a zone`);
 }
 
 function numericOf(value: unknown): Numeric {

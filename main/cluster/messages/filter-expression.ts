@@ -12,9 +12,16 @@ import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { applyArithmetic } from './filter-arithmetic.ts';
 import { parseTimeLiteral, type TimeZone } from './filter-moments.ts';
-import { DateLiteral, EpochMilliseconds, notATime } from './filter-time-values.ts';
-import { FilterError, type Token, tokenizeFilter } from './filter-tokens.ts';
-import { comparisons, equal, functions, isText, memberOf, textOf } from './filter-values.ts';
+import { DateLiteral, EpochMilliseconds, invalidTimeMessage } from './filter-time-values.ts';
+import { FilterError, type FilterToken, tokenizeFilter } from './filter-tokens.ts';
+import {
+  comparisonOperators,
+  areValuesEqual,
+  filterFunctions,
+  isTextValue,
+  memberOf,
+  textOf,
+} from './filter-values.ts';
 
 export type FilterScope = {
   readonly key: unknown;
@@ -31,7 +38,7 @@ export type FilterScope = {
 export { FilterError };
 
 /** Returns whether a record matches the compiled expression. */
-export type Filter = (scope: FilterScope) => boolean;
+export type RecordFilter = (scope: FilterScope) => boolean;
 
 type Evaluate = (scope: FilterScope) => unknown;
 
@@ -45,7 +52,7 @@ const scopeNames = ['key', 'value', 'headers', 'offset', 'partition', 'timestamp
  * Compiles an expression into a predicate. Dates without a zone are in `timeZone`. Throws FilterError with the position
  * of a syntax error.
  */
-export function compileFilter(text: string, timeZone?: TimeZone): Filter {
+export function compileFilter(text: string, timeZone?: TimeZone): RecordFilter {
   const evaluate = parse(text, timeZone);
   return (scope) => truthy(evaluate(scope));
 }
@@ -54,11 +61,11 @@ export function compileFilter(text: string, timeZone?: TimeZone): Filter {
  * Compiles an expression such as `value.orderId` into a function that returns its value. A number that JavaScript
  * cannot represent exactly is returned as a string. Throws FilterError like `compileFilter`.
  */
-export function compileValue(text: string): (scope: FilterScope) => unknown {
+export function compileValueExpression(text: string): (scope: FilterScope) => unknown {
   const evaluate = parse(text, undefined);
   return (scope) => {
     const value = evaluate(scope);
-    return value instanceof JsonNumber || isText(value) ? textOf(value) : value;
+    return value instanceof JsonNumber || isTextValue(value) ? textOf(value) : value;
   };
 }
 
@@ -68,12 +75,12 @@ function parse(text: string, timeZone: TimeZone): Evaluate {
 }
 
 class Parser {
-  readonly #tokens: readonly Token[];
+  readonly #tokens: readonly FilterToken[];
   readonly #timeZone: TimeZone;
   #next = 0;
   #depth = 0;
 
-  constructor(tokens: readonly Token[], timeZone: TimeZone) {
+  constructor(tokens: readonly FilterToken[], timeZone: TimeZone) {
     this.#tokens = tokens;
     this.#timeZone = timeZone;
   }
@@ -85,7 +92,7 @@ class Parser {
     return evaluate;
   }
 
-  #peek(): Token {
+  #peek(): FilterToken {
     return this.#tokens[this.#next] ?? { kind: 'end', text: '', at: 0 };
   }
 
@@ -100,7 +107,7 @@ class Parser {
   }
 
   /** Returns the token at index `from` if it is the only one consumed since then, otherwise null. */
-  #single(from: number): Token | null {
+  #single(from: number): FilterToken | null {
     return this.#next === from + 1 ? (this.#tokens[from] ?? null) : null;
   }
 
@@ -144,7 +151,7 @@ class Parser {
     const isTimestamp = isWord(this.#single(leftAt), 'timestamp');
     if (this.#take('is') !== null) {
       const [isNot, right] = [this.#take('not') !== null, this.#operand()];
-      return (scope) => equal(left(scope), right(scope)) !== isNot;
+      return (scope) => areValuesEqual(left(scope), right(scope)) !== isNot;
     }
     // Supports negated operators, as in `partition not in [1, 2]`.
     const isNegated = this.#take('not') !== null;
@@ -165,8 +172,8 @@ class Parser {
       if (isNegated) throw unexpected(this.#peek());
       return left;
     }
-    const holds = this.#operation(operator, left, isTimestamp);
-    return isNegated ? (scope) => !truthy(holds(scope)) : holds;
+    const predicate = this.#operation(operator, left, isTimestamp);
+    return isNegated ? (scope) => !truthy(predicate(scope)) : predicate;
   }
 
   #operation(operator: string, left: Evaluate, isTimestamp: boolean): Evaluate {
@@ -176,9 +183,9 @@ class Parser {
     const right = this.#operand();
     const text = this.#single(rightAt);
     if (isTimestamp && text?.kind === 'string' && !parseTimeLiteral(text.text, this.#timeZone)?.instant) {
-      throw new FilterError(notATime(text.text, 'instant'), text.at);
+      throw new FilterError(invalidTimeMessage(text.text, 'instant'), text.at);
     }
-    const compare = comparisons[operator];
+    const compare = comparisonOperators[operator];
     if (compare === undefined) throw new FilterError(`unknown operator ${operator}`, this.#peek().at);
     return (scope) => compare(left(scope), right(scope));
   }
@@ -204,7 +211,7 @@ class Parser {
     }
     return (scope) => {
       const value = left(scope);
-      return items.some((item) => equal(value, item(scope)));
+      return items.some((item) => areValuesEqual(value, item(scope)));
     };
   }
 
@@ -282,11 +289,11 @@ class Parser {
     throw unexpected(token);
   }
 
-  #word(token: Token): Evaluate {
+  #word(token: FilterToken): Evaluate {
     const text = token.text.toLowerCase();
     if (text === 'true' || text === 'false') return () => text === 'true';
     if (text === 'null') return () => null;
-    const call = Object.hasOwn(functions, text) ? functions[text] : undefined;
+    const call = Object.hasOwn(filterFunctions, text) ? filterFunctions[text] : undefined;
     if (call !== undefined && this.#take('(') !== null) {
       const argument = this.#or();
       this.#expect(')');
@@ -308,18 +315,18 @@ const hints: Readonly<Record<string, string>> = {
   between: '>= and <=',
 };
 
-function unexpected({ kind, text, at }: Token): FilterError {
+function unexpected({ kind, text, at }: FilterToken): FilterError {
   if (kind === 'end') return new FilterError('something is missing at the end', at);
   const hint = Object.hasOwn(hints, text.toLowerCase()) ? hints[text.toLowerCase()] : undefined;
   return new FilterError(`${JSON.stringify(text)} is not expected here${hint ? `; write ${hint}` : ''}`, at);
 }
 
-function isWord(token: Token | null, word: string): boolean {
+function isWord(token: FilterToken | null, word: string): boolean {
   return token?.kind === 'word' && token.text.toLowerCase() === word;
 }
 
 /** Compiles the pattern with RE2, which matches in linear time. JavaScript's RegExp can take exponential time. */
-function compiledPattern(token: Token): TopicRegex {
+function compiledPattern(token: FilterToken): TopicRegex {
   try {
     return compileTopicRegex(token.text);
   } catch (error) {

@@ -26,14 +26,14 @@ export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiter
   const [, text = '', zone = ''] = /^(.*?)\s?(Z|[+-]\d\d:?\d\d)?$/is.exec(literal.trim()) ?? [];
   const length = precisionOf(text);
   const spanFrom = (from: bigint): Span => ({ from, to: from + length });
-  const ofDay = parseTimeOfDay(literal);
-  if (ofDay !== null) return { timeOfDay: spanFrom(ofDay) };
+  const nanosecondsOfDay = parseTimeOfDay(literal);
+  if (nanosecondsOfDay !== null) return { timeOfDay: spanFrom(nanosecondsOfDay) };
   const written = parseDateTime(text);
   if (written === null) return null;
   const wallClock = spanFrom(written.nanoseconds);
   if (zone !== '') {
-    const moment = parseDateTime(`${text}${written.hasTime ? '' : 'T00:00'}${zone}`);
-    return moment && { wallClock, instant: spanFrom(moment.nanoseconds) };
+    const dateTime = parseDateTime(`${text}${written.hasTime ? '' : 'T00:00'}${zone}`);
+    return dateTime && { wallClock, instant: spanFrom(dateTime.nanoseconds) };
   }
   const from = instantOf(wallClock.from, timeZone);
   // A day with a daylight saving change has 23 or 25 hours.
@@ -65,8 +65,9 @@ function instantOf(wallClock: bigint, timeZone: TimeZone): bigint {
 
 /** Parses an ISO 8601 date, time of day or both. Returns null for other text. */
 export function parseTimePoint(text: string): TimePoint | null {
-  const moment = parseDateTime(text);
-  if (moment !== null) return { kind: moment.zone === null ? 'wallClock' : 'instant', nanoseconds: moment.nanoseconds };
+  const dateTime = parseDateTime(text);
+  if (dateTime !== null)
+    return { kind: dateTime.zone === null ? 'wallClock' : 'instant', nanoseconds: dateTime.nanoseconds };
   const nanoseconds = parseTimeOfDay(text);
   return nanoseconds === null ? null : { kind: 'timeOfDay', nanoseconds };
 }

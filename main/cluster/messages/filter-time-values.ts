@@ -33,16 +33,16 @@ export class EpochMilliseconds extends JsonNumber {}
 const quotedLengthMax = 60;
 const withoutZone = 'a date or time without a time zone is not an instant or a number; compare it with one in quotes';
 
-export function isTime(value: unknown): value is TimeValue | EpochMilliseconds {
+export function isTimeValue(value: unknown): value is TimeValue | EpochMilliseconds {
   return value instanceof TimeValue || value instanceof EpochMilliseconds;
 }
 
 /** Returns a number with the sign of `a - b`, or null if the values are not compared as times or durations. */
-export function timeDifference(a: unknown, b: unknown): number | null {
+export function compareAsTimes(a: unknown, b: unknown): number | null {
   if (a instanceof DurationValue) return durationDifference(a, b);
   if (b instanceof DurationValue) return negated(durationDifference(b, a));
-  if (isTime(a)) return differenceFromTime(a, b);
-  if (isTime(b)) return negated(differenceFromTime(b, a));
+  if (isTimeValue(a)) return differenceFromTime(a, b);
+  if (isTimeValue(b)) return negated(differenceFromTime(b, a));
   if (typeof a === 'string' && b instanceof DateLiteral) return differenceFromText(a, b);
   return typeof b === 'string' && a instanceof DateLiteral ? negated(differenceFromText(b, a)) : null;
 }
@@ -55,19 +55,19 @@ function differenceFromText(text: string, date: DateLiteral): number | null {
 
 function differenceFromTime(time: TimeValue | EpochMilliseconds, other: unknown): number | null {
   const isText = typeof other === 'string' || other instanceof DateLiteral;
-  if ((!isText && !isTime(other)) || other === '') return null;
+  if ((!isText && !isTimeValue(other)) || other === '') return null;
   if (time instanceof EpochMilliseconds && isNumeric(other)) return null;
-  const point = pointOf(time);
+  const point = toTimePoint(time);
   if (point === null) return null;
   if (other instanceof DateLiteral) {
     const sign = compareWithLiteral(point, other.literal);
-    if (sign === null) throw new Error(notATime(other.text, point.kind));
+    if (sign === null) throw new Error(invalidTimeMessage(other.text, point.kind));
     return sign;
   }
-  const otherPoint = pointOf(other);
+  const otherPoint = toTimePoint(other);
   if (otherPoint?.kind === point.kind) return Number(point.nanoseconds - otherPoint.nanoseconds);
   if (otherPoint === null || point.kind === 'timeOfDay' || otherPoint.kind === 'timeOfDay') {
-    throw new Error(notATime(typeof other === 'string' ? other : other.text, point.kind));
+    throw new Error(invalidTimeMessage(typeof other === 'string' ? other : other.text, point.kind));
   }
   if (time instanceof EpochMilliseconds || other instanceof EpochMilliseconds) throw new Error(withoutZone);
   // One of the two dates has no zone, so they are compared as written.
@@ -82,12 +82,12 @@ function durationDifference(duration: DurationValue, other: unknown): number | n
 
 function nanosecondsOf(duration: string): bigint {
   const nanoseconds = parseDuration(duration);
-  if (nanoseconds === null) throw new Error(`${quoted(duration)} is not a duration; write "90s" or "1.5s"`);
+  if (nanoseconds === null) throw new Error(`${quoteForMessage(duration)} is not a duration; write "90s" or "1.5s"`);
   return nanoseconds;
 }
 
 /** Parses a time, or a string that spells one. Returns null for other values. */
-export function pointOf(value: unknown): TimePoint | null {
+export function toTimePoint(value: unknown): TimePoint | null {
   if (value instanceof EpochMilliseconds) return timePointOfMs(value.text);
   if (value instanceof TimeValue) return parseTimePoint(value.text);
   return typeof value === 'string' ? parseTimePoint(value) : null;
@@ -95,23 +95,23 @@ export function pointOf(value: unknown): TimePoint | null {
 
 /** Returns the length of a duration, or the time since 1970 of an instant. Throws for a time without a zone. */
 export function millisecondsOf(value: TimeValue | DurationValue): JsonNumber {
-  if (value instanceof DurationValue) return asMilliseconds(nanosecondsOf(value.text));
-  const point = pointOf(value);
+  if (value instanceof DurationValue) return nanosecondsToMilliseconds(nanosecondsOf(value.text));
+  const point = toTimePoint(value);
   if (point?.kind !== 'instant') throw new Error(withoutZone);
-  return asMilliseconds(point.nanoseconds);
+  return nanosecondsToMilliseconds(point.nanoseconds);
 }
 
-export function asMilliseconds(nanoseconds: bigint): JsonNumber {
+export function nanosecondsToMilliseconds(nanoseconds: bigint): JsonNumber {
   return new JsonNumber(formatDecimal({ unscaled: nanoseconds, scale: 6 }));
 }
 
-export function notATime(text: string, kind: TimePoint['kind']): string {
+export function invalidTimeMessage(text: string, kind: TimePoint['kind']): string {
   return kind === 'timeOfDay'
-    ? `${quoted(text)} is not a time of day; write "09:30" or "18:30:15"`
-    : `${quoted(text)} is not a date; write "2026-01-31" or "2026-01-31 18:30"`;
+    ? `${quoteForMessage(text)} is not a time of day; write "09:30" or "18:30:15"`
+    : `${quoteForMessage(text)} is not a date; write "2026-01-31" or "2026-01-31 18:30"`;
 }
 
-export const quoted = (text: string): string => `"${text.slice(0, quotedLengthMax)}"`;
+export const quoteForMessage = (text: string): string => `"${text.slice(0, quotedLengthMax)}"`;
 
 const negated = (sign: number | null): number | null => (sign === null ? null : -sign);
 

@@ -10,7 +10,7 @@ export class FilterError extends Error {
   }
 }
 
-export type Token = {
+export type FilterToken = {
   readonly kind: 'number' | 'string' | 'word' | 'sign' | 'end';
   readonly text: string;
   readonly at: number;
@@ -32,8 +32,8 @@ const otherSpellings: Readonly<Record<string, string>> = {
 };
 
 /** Throws FilterError with the position of the first character that cannot be tokenized. */
-export function tokenizeFilter(text: string): readonly Token[] {
-  const tokens: Token[] = [];
+export function tokenizeFilter(text: string): readonly FilterToken[] {
+  const tokens: FilterToken[] = [];
   let at = 0;
   while (text.slice(at).trim() !== '') {
     tokenPattern.lastIndex = at;

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseJsonWithExactNumbers } from '../../serde/json/exact-json.ts';
 import { DecimalValue, DurationValue, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { compileFilter, compileValue } from './filter-expression.ts';
+import { compileFilter, compileValueExpression } from './filter-expression.ts';
 
 const value = {
   id: 2n ** 53n + 1n,
@@ -63,6 +63,6 @@ test.each([
 });
 
 test('a computed value keeps all its digits', () => {
-  const values = ['value.id + 2', 'value.amt * 100', 'value.d'].map((text) => compileValue(text)(scope));
+  const values = ['value.id + 2', 'value.amt * 100', 'value.d'].map((text) => compileValueExpression(text)(scope));
   expect(values).toEqual(['9007199254740995', 1999, '100s']);
 });

@@ -5,44 +5,47 @@ import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDuration } from '../../serde/schemas/date-times.ts';
 import { DecimalValue, DurationValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { DateLiteral, millisecondsOf, quoted, timeDifference } from './filter-time-values.ts';
+import { DateLiteral, millisecondsOf, quoteForMessage, compareAsTimes } from './filter-time-values.ts';
 
-export const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
-  '==': equal,
-  '!=': (a, b) => !equal(a, b),
+export const comparisonOperators: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
+  '==': areValuesEqual,
+  '!=': (a, b) => !areValuesEqual(a, b),
   '<': (a, b) => isBefore(a, b) ?? ordered(a, b, (sign) => sign < 0),
   '<=': (a, b) => isNotBefore(b, a) ?? ordered(a, b, (sign) => sign <= 0),
   '>': (a, b) => isBefore(b, a) ?? ordered(a, b, (sign) => sign > 0),
   '>=': (a, b) => isNotBefore(a, b) ?? ordered(a, b, (sign) => sign >= 0),
   contains: (a, b) =>
-    Array.isArray(a) ? a.some((item) => equal(item, b)) : arePresent(a, b) && textOf(a).includes(textOf(b)),
-  startsWith: (a, b) => arePresent(a, b) && textOf(a).startsWith(textOf(b)),
-  endsWith: (a, b) => arePresent(a, b) && textOf(a).endsWith(textOf(b)),
+    Array.isArray(a)
+      ? a.some((item) => areValuesEqual(item, b))
+      : areBothPresent(a, b) && textOf(a).includes(textOf(b)),
+  startsWith: (a, b) => areBothPresent(a, b) && textOf(a).startsWith(textOf(b)),
+  endsWith: (a, b) => areBothPresent(a, b) && textOf(a).endsWith(textOf(b)),
 };
 
-export const functions: Readonly<Record<string, (value: unknown) => unknown>> = {
+export const filterFunctions: Readonly<Record<string, (value: unknown) => unknown>> = {
   exists: isPresent,
   length: (value) => (!isPresent(value) ? null : Array.isArray(value) ? value.length : textOf(value).length),
   lower: (value) => (isPresent(value) ? textOf(value).toLowerCase() : null),
 };
 
 /** A missing value equals only null or another missing value. A number or boolean equals a string that spells it. */
-export function equal(a: unknown, b: unknown): boolean {
+export function areValuesEqual(a: unknown, b: unknown): boolean {
   if (typeof a === 'string' && typeof b === 'string') return a === b;
   if (!isPresent(a) || !isPresent(b)) return !isPresent(a) && !isPresent(b);
-  const timeSign = timeDifference(a, b);
+  const timeSign = compareAsTimes(a, b);
   if (timeSign !== null) return timeSign === 0;
   if (isNumber(a) || isNumber(b)) return difference(a, b) === 0;
   return isContainer(a) === isContainer(b) && textOf(a) === textOf(b);
 }
 
-function ordered(a: unknown, b: unknown, holds: (sign: number) => boolean): boolean {
+function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boolean {
   if (!isPresent(a) || !isPresent(b)) return false;
-  const sign = timeDifference(a, b) ?? (isText(a) && isText(b) ? compare(textOf(a), textOf(b)) : difference(a, b));
-  if (sign !== null) return holds(sign);
+  const sign =
+    compareAsTimes(a, b) ?? (isTextValue(a) && isTextValue(b) ? compare(textOf(a), textOf(b)) : difference(a, b));
+  if (sign !== null) return test(sign);
   const text = isNumber(a) ? b : isNumber(b) ? a : null;
   if (text instanceof DateLiteral || (typeof text === 'string' && parseDuration(text) !== null)) {
-    throw new Error(`a number cannot be compared with ${quoted(textOf(text))}, because its unit is unknown`);
+    throw new Error(`a number cannot be compared with ${quoteForMessage(textOf(text))}, because its unit is unknown`);
   }
   return false;
 }
@@ -81,7 +84,7 @@ function isNumber(value: unknown): boolean {
   return type === 'number' || type === 'bigint' || value instanceof JsonNumber || value instanceof DecimalValue;
 }
 
-export function isText(value: unknown): boolean {
+export function isTextValue(value: unknown): boolean {
   return (
     typeof value === 'string' ||
     value instanceof TimeValue ||
@@ -91,7 +94,7 @@ export function isText(value: unknown): boolean {
 }
 
 function isContainer(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !isNumber(value) && !isText(value);
+  return typeof value === 'object' && value !== null && !isNumber(value) && !isTextValue(value);
 }
 
 function isPresent(value: unknown): boolean {
@@ -106,7 +109,7 @@ export function memberOf(value: unknown, name: unknown): unknown {
   return isContainer(value) && Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : undefined;
 }
 
-export const arePresent = (a: unknown, b: unknown): boolean => isPresent(a) && isPresent(b);
+export const areBothPresent = (a: unknown, b: unknown): boolean => isPresent(a) && isPresent(b);
 
 export function textOf(value: unknown): string {
   if (typeof value === 'string') return value;
@@ -127,5 +130,5 @@ function serialize(value: object): string {
 }
 
 function jsonOf(value: unknown): string {
-  return isText(value) || value instanceof DecimalValue ? JSON.stringify(textOf(value)) : textOf(value);
+  return isTextValue(value) || value instanceof DecimalValue ? JSON.stringify(textOf(value)) : textOf(value);
 }

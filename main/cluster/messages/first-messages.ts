@@ -12,7 +12,7 @@ import { MessageReader } from './message-reader.ts';
 const leaderWaitMs = 5000;
 
 /** Throws ClusterError if a partition cannot be read, so that unknown contents are never reported as empty. */
-export async function firstMessages(
+export async function readFirstMessages(
   client: ClusterClient,
   clock: Clock,
   topic: string,

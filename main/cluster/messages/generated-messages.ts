@@ -15,7 +15,7 @@ import type { MessageProducer } from './message-producer.ts';
 type GenerateInput = InputOf<'messages.generate'>;
 
 /** Records per chunk. The engine can serve other requests between chunks. */
-const recordsAtOnce = 250;
+const recordsPerChunk = 250;
 
 export class GeneratedMessages {
   readonly #producer: MessageProducer;
@@ -34,10 +34,12 @@ export class GeneratedMessages {
     const make = this.#generator(input);
     let [written, failed, bytes] = [0, 0, 0];
     let problem: string | null = null;
-    for (let done = 0; done < count; done += recordsAtOnce) {
-      let made: readonly GeneratedMessage[];
+    for (let done = 0; done < count; done += recordsPerChunk) {
+      let generated: readonly GeneratedMessage[];
       try {
-        made = Array.from({ length: Math.min(recordsAtOnce, count - done) }, (_, index) => make(from + done + index));
+        generated = Array.from({ length: Math.min(recordsPerChunk, count - done) }, (_, index) =>
+          make(from + done + index),
+        );
       } catch (error) {
         // Earlier chunks have already been written, so report their counts instead of throwing.
         if (done === 0 || !(error instanceof ClusterError)) throw error;
@@ -45,7 +47,7 @@ export class GeneratedMessages {
         problem ??= error.message;
         break;
       }
-      const records = made.map(({ key, value }) => ({
+      const records = generated.map(({ key, value }) => ({
         partition: null,
         headers: [],
         timestamp: null,
@@ -56,7 +58,7 @@ export class GeneratedMessages {
       for (const [index, result] of results.entries()) {
         if ('offset' in result) {
           written += 1;
-          bytes += (made[index]?.key?.length ?? 0) + (made[index]?.value.length ?? 0);
+          bytes += (generated[index]?.key?.length ?? 0) + (generated[index]?.value.length ?? 0);
         } else {
           failed += 1;
           problem ??= result.message;

@@ -28,16 +28,17 @@ export function summarizeImport(
   results: readonly ProducedRecord[],
   firstTold: number,
 ): MessageOutputs['messages.import'] {
-  const told: IndexedResult[] = [];
+  const reportedResults: IndexedResult[] = [];
   let [refused, unconfirmed] = [0, 0];
   for (const [index, result] of results.entries()) {
     const isWritten = 'offset' in result;
     if (!isWritten && unknownOutcomeCodes.has(result.code)) unconfirmed += 1;
     else if (!isWritten) refused += 1;
-    if (index < firstTold || (!isWritten && refused + unconfirmed <= reportedFailuresMax)) told.push({ index, result });
+    if (index < firstTold || (!isWritten && refused + unconfirmed <= reportedFailuresMax))
+      reportedResults.push({ index, result });
   }
   const written = results.length - refused - unconfirmed;
-  return { written, refused, unconfirmed, told, refusal: commonError(results) };
+  return { written, refused, unconfirmed, told: reportedResults, refusal: commonError(results) };
 }
 
 /**

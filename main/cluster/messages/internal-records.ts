@@ -24,8 +24,8 @@ export function decodeInternalRecord(topic: string, record: StoredRecord): Reada
     const read = family.decode(record.key, record.value);
     if (read === null) return null;
     return {
-      key: JSON.stringify({ type: read.name, ...read.key }, plain),
-      value: read.value === null ? null : JSON.stringify({ version: read.valueVersion, ...read.value }, plain),
+      key: JSON.stringify({ type: read.name, ...read.key }, jsonReplacer),
+      value: read.value === null ? null : JSON.stringify({ version: read.valueVersion, ...read.value }, jsonReplacer),
     };
   } catch {
     // Clients can write arbitrary bytes to these topics. Such records are shown undecoded.
@@ -37,9 +37,9 @@ export function decodeInternalRecord(topic: string, record: StoredRecord): Reada
  * A JSON.stringify replacer. It reads the original property from `this`, because JSON.stringify has already converted a
  * Buffer in `value` with toJSON.
  */
-function plain(this: unknown, name: string, value: unknown): unknown {
+function jsonReplacer(this: unknown, name: string, value: unknown): unknown {
   const own = (this as Readonly<Record<string, unknown>>)[name];
-  if (Buffer.isBuffer(own)) return member(name, own);
+  if (Buffer.isBuffer(own)) return decodeMemberBytes(name, own);
   return typeof value === 'bigint' ? value.toString() : value;
 }
 
@@ -47,7 +47,7 @@ function plain(this: unknown, name: string, value: unknown): unknown {
  * Decodes a classic group member's subscription or assignment. Anything outside the consumer protocol is returned as
  * Base64.
  */
-function member(name: string, bytes: Buffer): unknown {
+function decodeMemberBytes(name: string, bytes: Buffer): unknown {
   const schema =
     name === 'subscription' ? consumerProtocolSubscription : name === 'assignment' ? consumerProtocolAssignment : null;
   try {

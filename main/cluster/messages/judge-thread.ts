@@ -4,10 +4,10 @@ import { parentPort } from 'node:worker_threads';
 import { errorMessage } from '../../core/error-message.ts';
 import { matchRecords, type MatchResponse, type MatchRequest } from './verdicts.ts';
 
-parentPort?.on('message', (question: MatchRequest) => {
-  const answer = (rest: Omit<MatchResponse, 'id'>): void => parentPort?.postMessage({ id: question.id, ...rest });
-  matchRecords(question, () => performance.now()).then(
-    (result) => answer({ result, error: null }),
-    (error: unknown) => answer({ result: null, error: errorMessage(error) }),
+parentPort?.on('message', (request: MatchRequest) => {
+  const respond = (rest: Omit<MatchResponse, 'id'>): void => parentPort?.postMessage({ id: request.id, ...rest });
+  matchRecords(request, () => performance.now()).then(
+    (result) => respond({ result, error: null }),
+    (error: unknown) => respond({ result: null, error: errorMessage(error) }),
   );
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { rangeOfLast } from './last-records.ts';
-import type { Requester } from './read-range.ts';
+import { findRangeOfLastRecords } from './last-records.ts';
+import type { EndpointRequester } from './read-range.ts';
 
 test.each([
   ['nothing, if the filter rejects every record', { failed: 0, undecoded: [] }, 3],
@@ -17,9 +17,11 @@ test.each([
   };
   const client = {
     request: (name: keyof typeof handlers) => Promise.resolve(handlers[name]()),
-  } as unknown as Requester;
+  } as unknown as EndpointRequester;
   const scope = { topic: 'orders', partitions: null, isolation: 'read_committed' } as const;
-  expect(await rangeOfLast(client, { ...scope, expression: 'value.amount > 1', count: 5 }, () => undefined)).toEqual({
+  expect(
+    await findRangeOfLastRecords(client, { ...scope, expression: 'value.amount > 1', count: 5 }, () => undefined),
+  ).toEqual({
     positions: [{ partition: 0, offset }],
     until: [{ partition: 0, offset: 3 }],
   });

@@ -6,35 +6,35 @@ import { ClusterError } from '../cluster-error.ts';
 import { messagesLimitMax } from '../../contract/endpoints/messages.ts';
 import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import {
-  endsOf,
-  locate,
+  endPositionsOf,
+  resolveStartPositions,
   offsetsByPartition,
-  requireInRange,
+  requireStartInRange,
   type ReadRange,
   type ReadScope,
-  type Requester,
+  type EndpointRequester,
 } from './read-range.ts';
 
 type Found = { readonly partition: number; readonly offset: number; readonly timestamp: number };
 type Query = ReadScope & { readonly expression: string; readonly count: number };
 
-const widening = 4;
+const growthFactor = 4;
 const scanMax = 100_000;
 
-export async function rangeOfLast(
-  client: Requester,
+export async function findRangeOfLastRecords(
+  client: EndpointRequester,
   query: Query,
   onScanned: (count: number) => void,
 ): Promise<ReadRange> {
   const { topic, partitions, isolation, count } = query;
-  for (let offsets = count; ; offsets *= widening) {
+  for (let offsets = count; ; offsets *= growthFactor) {
     const from = { kind: 'last', count: offsets } as const;
-    const tail = await locate(client, { topic, partitions, isolation }, from);
-    requireInRange({ topic, partitions, from }, tail);
-    const until = endsOf(tail);
+    const tail = await resolveStartPositions(client, { topic, partitions, isolation }, from);
+    requireStartInRange({ topic, partitions, from }, tail);
+    const until = endPositionsOf(tail);
     const { found, hasFailures } = await scan(client, query, { positions: tail.positions, until }, onScanned);
     const newest = mergeRecordsByTimestamp([...found.values()].flat()).slice(-count);
-    const firsts = offsetsByPartition(newest.toReversed());
+    const firstOffsets = offsetsByPartition(newest.toReversed());
     const starts = offsetsByPartition(tail.positions);
     const isComplete = tail.bounds.every(({ partition, logStartOffset, endOffset }) => {
       const start = starts.get(partition) ?? logStartOffset;
@@ -42,13 +42,16 @@ export async function rangeOfLast(
       if (newest.length < count) return false;
       // A tail that was cut by its length, rather than by time, may hide records newer than those of other partitions.
       const own = found.get(partition) ?? [];
-      return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firsts.get(partition);
+      return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });
     // Too few matches mean that the whole topic was scanned. Reading all of it again yields the same records, and
     // reports those that the filter could not check. Otherwise a filter that always fails would look like no match.
     if (isComplete && hasFailures && newest.length < count) return { positions: tail.positions, until };
     if (isComplete) {
-      return { positions: until.map((end) => ({ ...end, offset: firsts.get(end.partition) ?? end.offset })), until };
+      return {
+        positions: until.map((end) => ({ ...end, offset: firstOffsets.get(end.partition) ?? end.offset })),
+        until,
+      };
     }
   }
 }
@@ -58,7 +61,7 @@ export async function rangeOfLast(
  * decoding failed for any record.
  */
 async function scan(
-  client: Requester,
+  client: EndpointRequester,
   { topic, isolation, expression, count }: Query,
   range: ReadRange,
   onScanned: (count: number) => void,

@@ -32,7 +32,7 @@ export async function readLatestValues(
 ): Promise<MessageOutputs['messages.latest']> {
   const { stretch, lastRecords, scanned } = await findLastRecords(input, reader);
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
-  const room = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
+  const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
 
   /** Key ids by partition and offset. */
   const candidates = new Map<number, Map<number, string>>();
@@ -49,7 +49,7 @@ export async function readLatestValues(
       positions: [...starts].map(([partition, offset]) => ({ partition, offset })),
       until: [...stretch.positions],
       // Request one more record than there is room for, to detect whether the key limit leaves any out.
-      limit: Math.min(messagesLimitMax, room + 1),
+      limit: Math.min(messagesLimitMax, remainingKeys + 1),
     },
     (partition, offset) => candidates.get(partition)?.has(offset) ?? false,
   );
@@ -58,13 +58,13 @@ export async function readLatestValues(
 
   // If the filtering pass ended early, the next step resumes where it stopped and adds back the superseded keys that
   // this pass did not reach. Once the key limit is reached, the remaining candidates are skipped instead.
-  const isLimited = found.messages.length > room;
+  const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
     [...stretch.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
   );
   const passed = scanned.filter(({ partition, offset }) => offset < (reached.get(partition) ?? 0));
   return {
-    values: found.messages.slice(0, room).flatMap((message) => {
+    values: found.messages.slice(0, remainingKeys).flatMap((message) => {
       const keyId = candidates.get(message.partition)?.get(message.offset);
       return keyId === undefined ? [] : [{ keyId, message }];
     }),

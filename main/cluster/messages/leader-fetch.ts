@@ -8,16 +8,16 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listLeaderOffsets } from '../client/partition-leaders.ts';
-import { topicAddress } from '../client/topic-address.ts';
-import { type FetchedRecords, nextOffsetOf, wholeBatches } from './fetched-records.ts';
+import { topicIdAndSendOptions } from '../client/topic-address.ts';
+import { type FetchedRecords, nextOffsetOf, sliceCompleteBatches } from './fetched-records.ts';
 
-export type Isolation = 'read_uncommitted' | 'read_committed';
+export type IsolationLevel = 'read_uncommitted' | 'read_committed';
 type FetchedRange = { readonly partition: number; readonly offset: number; readonly maxBytes: number };
 
-export type LeaderFetch = {
+export type LeaderFetchRequest = {
   readonly leader: number;
   readonly topic: string;
-  readonly isolation: Isolation;
+  readonly isolation: IsolationLevel;
   /** Order matters: only the first partition with records may exceed the byte limits. */
   readonly ranges: readonly FetchedRange[];
   readonly maxBytes: number;
@@ -35,18 +35,21 @@ export type FetchOutcome = { readonly partition: number } & (
 const earliestTimestamp = -2;
 const latestTimestamp = -1;
 
-export function unreachableLeader(partition: number): FetchOutcome {
+export function unreachableLeaderOutcome(partition: number): FetchOutcome {
   const message = 'its leader could not be reached';
   return { partition, kind: 'failed', errorCode: ErrorCode.LEADER_NOT_AVAILABLE, message };
 }
 
 /** Returns one outcome per range. Failures are returned as outcomes. */
-export async function fetchFromLeader(client: ClusterClient, request: LeaderFetch): Promise<readonly FetchOutcome[]> {
+export async function fetchFromLeader(
+  client: ClusterClient,
+  request: LeaderFetchRequest,
+): Promise<readonly FetchOutcome[]> {
   const { leader, topic, isolation, ranges, maxBytes, maxWaitMs } = request;
   if (client.throttleLeftMs(leader) > 0)
     return ranges.map(({ partition }) => ({ partition, kind: 'throttled', leader }));
   try {
-    const { topicId, options } = topicAddress(client, topic);
+    const { topicId, options } = topicIdAndSendOptions(client, topic);
     const partitions = ranges.map((range) => ({
       partition: range.partition,
       fetchOffset: range.offset,
@@ -74,11 +77,11 @@ export async function fetchFromLeader(client: ClusterClient, request: LeaderFetc
       const { logStartOffset, lastStableOffset, abortedTransactions } = own;
       const endOffset = isolation === 'read_committed' ? lastStableOffset : own.highWatermark;
       const bounds = { partition, logStartOffset, endOffset };
-      const fetched = { partition, records: wholeBatches(own), bounds, lastStableOffset, abortedTransactions };
+      const fetched = { partition, records: sliceCompleteBatches(own), bounds, lastStableOffset, abortedTransactions };
       return { partition, kind: 'records', fetched };
     });
   } catch (error) {
-    if (error instanceof NetworkError) return ranges.map(({ partition }) => unreachableLeader(partition));
+    if (error instanceof NetworkError) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));
     const [errorCode, message] = [ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage(error)];
     return ranges.map(({ partition }) => ({ partition, kind: 'failed', errorCode, message }));
   }
@@ -90,7 +93,7 @@ export async function fetchFromLeader(client: ClusterClient, request: LeaderFetc
  */
 async function logBounds(
   client: ClusterClient,
-  { leader, topic, isolation }: LeaderFetch,
+  { leader, topic, isolation }: LeaderFetchRequest,
   partitions: readonly number[],
 ): Promise<ReadonlyMap<number, PartitionBounds>> {
   const bounds = new Map<number, PartitionBounds>();
@@ -118,13 +121,13 @@ async function logBounds(
  */
 export async function fetchWithTransactions(
   client: ClusterClient,
-  request: LeaderFetch,
+  request: LeaderFetchRequest,
 ): Promise<readonly FetchOutcome[]> {
   const outcomes = await fetchFromLeader(client, request);
   if (request.isolation === 'read_committed') return outcomes;
   const ranges = request.ranges.flatMap((range, index) => {
     const outcome = outcomes[index];
-    if (outcome?.kind !== 'records' || !holdsTransactions(outcome.fetched.records)) return [];
+    if (outcome?.kind !== 'records' || !hasTransactionalBatch(outcome.fetched.records)) return [];
     return [{ ...range, maxBytes: outcome.fetched.records.length }];
   });
   if (ranges.length === 0) return outcomes;
@@ -144,12 +147,12 @@ export async function fetchWithTransactions(
     // transactions does not cover these batches, so aborted ones would look committed.
     const offset = ranges.find(({ partition }) => partition === outcome.partition)?.offset ?? 0;
     const coveredUntil = Math.max(offset, nextOffsetOf(second.fetched.records));
-    const records = wholeBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);
+    const records = sliceCompleteBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);
     return { ...outcome, fetched: { ...outcome.fetched, records, abortedTransactions, lastStableOffset } };
   });
 }
 
-function holdsTransactions(records: Buffer): boolean {
+function hasTransactionalBatch(records: Buffer): boolean {
   for (const batch of iterateBatches(records)) if (batch.isTransactional) return true;
   return false;
 }

@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest';
 import { findDecoder } from '../../serde/decoders/schema-decoders.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
-import { compileMatch } from './match.ts';
+import { compileRecordMatcher } from './match.ts';
 import { RecordDecoder } from './record-decoder.ts';
 import { SearchableRecord } from './record-scope.ts';
 
 const verdictOf =
   (text: string, expression: string, decoder = new RecordDecoder('orders')) =>
   (stored: StoredRecord) =>
-    compileMatch({ text, expression })(new SearchableRecord(0, stored, decoder));
+    compileRecordMatcher({ text, expression })(new SearchableRecord(0, stored, decoder));
 const record = (value: Buffer | string, key: Buffer | null = null): StoredRecord => ({
   offset: 0,
   exactTimestamp: 0,

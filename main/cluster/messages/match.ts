@@ -6,10 +6,14 @@ import type { TimeZone } from './filter-moments.ts';
 import type { SearchableRecord } from './record-scope.ts';
 
 export type MatchQuery = { readonly text: string; readonly expression: string; readonly timeZone?: TimeZone };
-export type Verdict = 'yes' | 'no' | { readonly error: string };
+export type MatchVerdict = 'yes' | 'no' | { readonly error: string };
 
 /** Throws FilterError if the expression is invalid. */
-export function compileMatch({ text, expression, timeZone }: MatchQuery): (record: SearchableRecord) => Verdict {
+export function compileRecordMatcher({
+  text,
+  expression,
+  timeZone,
+}: MatchQuery): (record: SearchableRecord) => MatchVerdict {
   const wanted = text.toLowerCase();
   const filter = expression.trim() === '' ? null : compileFilter(expression, timeZone);
   return (record) => {

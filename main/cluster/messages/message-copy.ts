@@ -11,9 +11,9 @@ import type { MessageReader } from './message-reader.ts';
 import type { RecordLookup } from './record-lookup.ts';
 
 type CopyInput = InputOf<'messages.copy'>;
-type Place = CopyInput['places'][number];
+type RecordPosition = CopyInput['places'][number];
 
-const portionBytesMax = 8 * 1024 * 1024;
+const chunkBytesMax = 8 * 1024 * 1024;
 
 export async function copyMessages(
   input: CopyInput,
@@ -25,36 +25,36 @@ export async function copyMessages(
   let waiting: { readonly index: number; readonly record: OutgoingRecord }[] = [];
   let bytes = 0;
   const write = async (): Promise<void> => {
-    const portion = waiting;
+    const chunk = waiting;
     [waiting, bytes] = [[], 0];
-    const how = { topic: input.target, acks: -1, compression: 'auto' } as const;
-    const records = portion.map(({ record }) => record);
-    const written = portion.length === 0 ? [] : await producer.many(how, records, partitions);
-    for (const [at, result] of written.entries()) results[portion[at]?.index ?? -1] = result;
+    const produceOptions = { topic: input.target, acks: -1, compression: 'auto' } as const;
+    const records = chunk.map(({ record }) => record);
+    const written = chunk.length === 0 ? [] : await producer.many(produceOptions, records, partitions);
+    for (const [at, result] of written.entries()) results[chunk[at]?.index ?? -1] = result;
   };
   /**
    * The read error of each unreadable partition. It is cached, so that later records of the partition fail without
    * waiting again.
    */
-  const unread = new Map<number, UnwrittenRecord>();
+  const readErrors = new Map<number, UnwrittenRecord>();
   const lookup = reader.lookup(input.topic, input.places);
-  for (const [index, place] of input.places.entries()) {
-    const known = unread.get(place.partition);
-    const stored = known ?? (await readStoredOrError(lookup, place));
+  for (const [index, position] of input.places.entries()) {
+    const known = readErrors.get(position.partition);
+    const stored = known ?? (await readStoredOrError(lookup, position));
     if (stored !== null && 'code' in stored) {
-      unread.set(place.partition, stored);
+      readErrors.set(position.partition, stored);
       results[index] = stored;
       continue;
     }
     if (stored === null) {
-      const message = `${input.topic}-${place.partition} has no record at offset ${place.offset} any more`;
-      results[index] = { partition: place.partition, code: 'NO_RECORD', message };
+      const message = `${input.topic}-${position.partition} has no record at offset ${position.offset} any more`;
+      results[index] = { partition: position.partition, code: 'NO_RECORD', message };
       continue;
     }
     const { key, value, headers, exactTimestamp: timestamp, sizeInBytes } = stored;
-    const origin = input.origin ? originOf(input.topic, place, timestamp) : [];
+    const origin = input.origin ? buildOriginHeaders(input.topic, position, timestamp) : [];
     const record: OutgoingRecord = {
-      partition: input.samePartition ? place.partition : null,
+      partition: input.samePartition ? position.partition : null,
       key,
       value,
       headers: [...headers, ...origin],
@@ -62,7 +62,7 @@ export async function copyMessages(
     };
     waiting.push({ index, record });
     bytes += sizeInBytes;
-    if (bytes >= portionBytesMax) await write();
+    if (bytes >= chunkBytesMax) await write();
   }
   await write();
   return { results };
@@ -72,17 +72,24 @@ export async function copyMessages(
  * Reads one record, and returns a read error instead of throwing it. An exception would discard the results of the
  * records that were already copied.
  */
-async function readStoredOrError(lookup: RecordLookup, place: Place): Promise<StoredRecord | UnwrittenRecord | null> {
+async function readStoredOrError(
+  lookup: RecordLookup,
+  position: RecordPosition,
+): Promise<StoredRecord | UnwrittenRecord | null> {
   try {
-    const found = await lookup.find(place);
+    const found = await lookup.find(position);
     return found === null || found.batch.isControl ? null : found.record;
   } catch (error) {
     if (!(error instanceof ClusterError)) throw error;
-    return { partition: place.partition, code: error.code, message: `${error.message}; nothing of it was sent` };
+    return { partition: position.partition, code: error.code, message: `${error.message}; nothing of it was sent` };
   }
 }
 
-function originOf(topic: string, { partition, offset }: Place, timestamp: Timestamp): readonly RecordHeader[] {
+function buildOriginHeaders(
+  topic: string,
+  { partition, offset }: RecordPosition,
+  timestamp: Timestamp,
+): readonly RecordHeader[] {
   const facts = { topic, partition, offset, timestamp };
   return Object.entries(facts).map(([name, value]) => ({ key: `original-${name}`, value: Buffer.from(String(value)) }));
 }

@@ -115,13 +115,13 @@ test('a copy reports records with an unreachable leader as unreadable, not as de
     origin: false,
   };
   leaderPort.isClosed = true;
-  client.noteSilent(leader, true);
+  client.setUnresponsive(leader, true);
   const away = { code: 'LEADER_NOT_AVAILABLE' };
   expect(await world.settle(Promise.resolve(messages['messages.copy'](copy)))).toMatchObject({ results: [away] });
   const read = messages['messages.one']({ topic, partition: 0, offset: 0 });
   await expect(world.settle(Promise.resolve(read))).rejects.toMatchObject(away);
   leaderPort.isClosed = false;
-  client.noteSilent(leader, false);
+  client.setUnresponsive(leader, false);
   expect(await world.settle(Promise.resolve(messages['messages.copy'](copy)))).toMatchObject({
     results: [{ offset: 1 }],
   });

@@ -19,15 +19,15 @@ import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/record
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { topicAddress } from '../client/topic-address.ts';
+import { topicIdAndSendOptions } from '../client/topic-address.ts';
 import { SendTrackingBody } from '../client/watched-body.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { ProducerIdentities, type ProducerIdentity } from './producer-identities.ts';
+import { ProducerIdentityPool, type ProducerIdentity } from './producer-identities.ts';
 
 const timeoutMs = 10_000;
 const retryMs = 100;
 /** How long to retry a batch whose response was lost. The page waits 30 s, and the last attempt may take 10 s. */
-const repeatMs = 15_000;
+const ambiguousRetryTimeoutMs = 15_000;
 /**
  * The maximum batch size. It is below the default max.message.bytes, so that a batch of many small records is not
  * rejected as too large.
@@ -43,10 +43,10 @@ const codecErrors: ReadonlySet<number> = new Set([
   ErrorCode.CORRUPT_MESSAGE,
 ]);
 
-type OneInput = InputOf<'messages.produce'>;
-type ProduceOptions = Pick<OneInput, 'topic' | 'acks'> & {
+type ProduceInput = InputOf<'messages.produce'>;
+type ProduceOptions = Pick<ProduceInput, 'topic' | 'acks'> & {
   /** The compression codec. `auto` uses lz4, or no compression if the cluster rejects lz4. */
-  readonly compression: OneInput['compression'] | 'auto';
+  readonly compression: ProduceInput['compression'] | 'auto';
 };
 type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
 
@@ -56,8 +56,8 @@ type Destination = ProduceOptions & { readonly partition: number; readonly ident
  */
 export type OutgoingRecord = PackedRecord;
 /** The broker's error message for each rejected record, by index in the batch. */
-type NamedRecords = ReadonlyMap<number, string | null>;
-type Numbered = { readonly index: number; readonly record: NewRecord };
+type RecordErrorMessages = ReadonlyMap<number, string | null>;
+type IndexedRecord = { readonly index: number; readonly record: NewRecord };
 
 type ProduceAttempt =
   /** The request completed. `answer` is null with acks=0. */
@@ -70,7 +70,7 @@ type ProduceAttempt =
 export class MessageProducer {
   readonly #client: ClusterClient;
   readonly #runtime: Runtime;
-  readonly #identities: ProducerIdentities;
+  readonly #identities: ProducerIdentityPool;
   /**
    * The codec that `auto` compression uses. It changes to `none` once the cluster has rejected a batch with lz4 and
    * accepted the same batch uncompressed.
@@ -79,15 +79,15 @@ export class MessageProducer {
 
   constructor(client: ClusterClient, runtime: Runtime) {
     this.#client = client;
-    this.#identities = new ProducerIdentities(client);
+    this.#identities = new ProducerIdentityPool(client);
     this.#runtime = runtime;
   }
 
-  async one(input: OneInput, partitions: readonly number[]): Promise<MessageOutputs['messages.produce']> {
+  async one(input: ProduceInput, partitions: readonly number[]): Promise<MessageOutputs['messages.produce']> {
     await prepareCompression();
     const { clock, random } = this.#runtime;
     const typed = decodeOutgoingRecord({ ...input, timestamp: null });
-    const partition = input.partition ?? placeOf(typed.key, partitions, () => random.below(partitions.length));
+    const partition = input.partition ?? choosePartition(typed.key, partitions, () => random.below(partitions.length));
     const record = newRecord(typed, clock.wallMs());
     const records = Array.from({ length: input.count }, () => record);
     const startedMs = clock.monotonicMs();
@@ -97,7 +97,7 @@ export class MessageProducer {
 
   /** Produces the records and returns one result per record, in input order. */
   async many(
-    how: ProduceOptions,
+    produceOptions: ProduceOptions,
     records: readonly OutgoingRecord[],
     partitions: readonly number[],
   ): Promise<readonly ProducedRecord[]> {
@@ -107,9 +107,9 @@ export class MessageProducer {
     const sticky = random.below(partitions.length);
     const results: ProducedRecord[] = [];
     const known = new Set(partitions);
-    const byPartition = new Map<number, Numbered[]>();
+    const byPartition = new Map<number, IndexedRecord[]>();
     for (const [index, one] of records.entries()) {
-      const partition = one.partition ?? placeOf(one.key, partitions, () => sticky);
+      const partition = one.partition ?? choosePartition(one.key, partitions, () => sticky);
       if (!known.has(partition)) {
         results[index] = {
           partition,
@@ -123,21 +123,22 @@ export class MessageProducer {
       byPartition.set(partition, own);
       own.push({ index, record });
     }
-    const identity = how.acks === -1 ? await this.#identities.take() : null;
+    const identity = produceOptions.acks === -1 ? await this.#identities.take() : null;
     await Promise.all(
       [...byPartition].map(async ([partition, own]) => {
-        for (const batch of batchesOf(own)) await this.#sendBatch({ ...how, partition, identity }, batch, results);
+        for (const batch of batchesOf(own))
+          await this.#sendBatch({ ...produceOptions, partition, identity }, batch, results);
       }),
     );
-    if (identity !== null) this.#identities.giveBack(identity);
+    if (identity !== null) this.#identities.release(identity);
     return results;
   }
 
-  async #sendBatch(place: Destination, own: readonly Numbered[], results: ProducedRecord[]): Promise<void> {
-    const { partition } = place;
+  async #sendBatch(destination: Destination, own: readonly IndexedRecord[], results: ProducedRecord[]): Promise<void> {
+    const { partition } = destination;
     try {
       const baseOffset = await this.#send(
-        place,
+        destination,
         own.map(({ record }) => record),
       );
       for (const [at, { index }] of own.entries()) {
@@ -145,61 +146,61 @@ export class MessageProducer {
       }
     } catch (error) {
       const code = error instanceof ClusterError ? error.code : 'FAILED';
-      const isOfSome = own.length > 1 && perRecordErrorCodes.has(code);
-      const named: NamedRecords = error instanceof BatchRefused ? error.named : new Map();
+      const isPartialFailure = own.length > 1 && perRecordErrorCodes.has(code);
+      const named: RecordErrorMessages = error instanceof BatchRejectedError ? error.named : new Map();
       const message = errorMessage(error);
-      const others = isOfSome ? own.filter((_, at) => !named.has(at)) : [];
+      const others = isPartialFailure ? own.filter((_, at) => !named.has(at)) : [];
       for (const [at, { index }] of own.entries()) {
-        if (!isOfSome || named.has(at)) results[index] = { partition, code, message: named.get(at) ?? message };
+        if (!isPartialFailure || named.has(at)) results[index] = { partition, code, message: named.get(at) ?? message };
       }
       // If the broker did not identify the bad records, retry each half of the batch separately.
       const half = others.length < own.length ? others.length : others.length >> 1;
       for (const part of [others.slice(0, half), others.slice(half)]) {
-        if (part.length > 0) await this.#sendBatch(place, part, results);
+        if (part.length > 0) await this.#sendBatch(destination, part, results);
       }
     }
   }
 
   /** Sends one batch, with retries. Returns its base offset, or null with acks=0. */
-  async #send(place: Destination, list: readonly NewRecord[]): Promise<number | null> {
-    const { topic, acks, partition } = place;
-    const compression = place.compression === 'auto' ? this.#autoCompression : place.compression;
+  async #send(destination: Destination, list: readonly NewRecord[]): Promise<number | null> {
+    const { topic, acks, partition } = destination;
+    const compression = destination.compression === 'auto' ? this.#autoCompression : destination.compression;
     const { clock } = this.#runtime;
-    const identity = place.identity?.isSpent === false ? place.identity : null;
+    const identity = destination.identity?.isSpent === false ? destination.identity : null;
     const log = `${this.#client.topic(topic)?.topicId ?? topic}-${partition}`;
-    const records = buildBatch({ compression, ...numbered(identity, log) }, list);
+    const records = buildBatch({ compression, ...idempotenceOptions(identity, log) }, list);
     const startedMs = clock.monotonicMs();
     /** Becomes true once any attempt may have appended the batch. */
     let mayBeWritten = false;
     for (;;) {
       const leader = this.#client.leaderOf(topic, partition);
-      const { topicId, options } = topicAddress(this.#client, topic);
+      const { topicId, options } = topicIdAndSendOptions(this.#client, topic);
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
-      const asked = await this.#ask(leader, { acks, timeoutMs, topicData }, options);
-      if (asked.kind === 'answered' && asked.answer === null) return null;
-      const result = asked.kind === 'answered' ? asked.answer?.responses[0]?.partitionResponses[0] : undefined;
+      const attempt = await this.#attemptProduce(leader, { acks, timeoutMs, topicData }, options);
+      if (attempt.kind === 'answered' && attempt.answer === null) return null;
+      const result = attempt.kind === 'answered' ? attempt.answer?.responses[0]?.partitionResponses[0] : undefined;
       if (result?.errorCode === ErrorCode.NONE) {
         identity?.wrote(log, list.length);
         return result.baseOffset;
       }
       const code = result?.errorCode ?? ErrorCode.LEADER_NOT_AVAILABLE;
-      mayBeWritten ||= asked.kind === 'lost' || ambiguousProduceErrors.has(code);
-      const isForgotten = identity !== null && sequenceErrors.has(code);
+      mayBeWritten ||= attempt.kind === 'lost' || ambiguousProduceErrors.has(code);
+      const isProducerIdUnknown = identity !== null && sequenceErrors.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
       // If the batch may have been written, retry only with a producer id and sequence number, so that the broker
       // deduplicates it. If it was definitely not appended, retry only after a leader error.
-      const mayRepeat = mayBeWritten
-        ? identity !== null && !isForgotten && !isRecordError
+      const mayRetry = mayBeWritten
+        ? identity !== null && !isProducerIdUnknown && !isRecordError
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
-      if (!mayRepeat || clock.monotonicMs() - startedMs > (mayBeWritten ? repeatMs : timeoutMs)) {
+      if (!mayRetry || clock.monotonicMs() - startedMs > (mayBeWritten ? ambiguousRetryTimeoutMs : timeoutMs)) {
         const isUnknown = mayBeWritten && !isRecordError;
-        if (identity !== null && (isUnknown || isForgotten)) identity.isSpent = true;
+        if (identity !== null && (isUnknown || isProducerIdUnknown)) identity.isSpent = true;
         if (isUnknown) throw unknownOutcomeError(code, topic, partition);
-        if (asked.kind === 'unsent') throw notSent(asked.reason, { topic, partition, leader });
+        if (attempt.kind === 'unsent') throw notSentError(attempt.reason, { topic, partition, leader });
         // The broker no longer knows the producer id and has not appended this batch, so resend it without an id.
-        if (isForgotten) return this.#send({ ...place, identity: null }, list);
-        if (place.compression === 'auto' && compression !== 'none' && codecErrors.has(code)) {
-          const baseOffset = await this.#send({ ...place, compression: 'none' }, list);
+        if (isProducerIdUnknown) return this.#send({ ...destination, identity: null }, list);
+        if (destination.compression === 'auto' && compression !== 'none' && codecErrors.has(code)) {
+          const baseOffset = await this.#send({ ...destination, compression: 'none' }, list);
           this.#autoCompression = 'none';
           return baseOffset;
         }
@@ -207,7 +208,7 @@ export class MessageProducer {
           (each) => [each.batchIndex, each.batchIndexErrorMessage] as const,
         );
         const where = { topic, partition, bytes: records.length };
-        throw new BatchRefused(refused(code, result?.errorMessage ?? null, where), new Map(named));
+        throw new BatchRejectedError(rejectionError(code, result?.errorMessage ?? null, where), new Map(named));
       }
       await new Promise<void>((resolve) => clock.at(clock.monotonicMs() + retryMs, resolve));
       // The metadata refresh fails if no broker is reachable. If the batch may have been written, ignore that failure
@@ -218,7 +219,11 @@ export class MessageProducer {
     }
   }
 
-  async #ask(leader: number, request: Writable<ProduceRequest>, options: SendOptions): Promise<ProduceAttempt> {
+  async #attemptProduce(
+    leader: number,
+    request: Writable<ProduceRequest>,
+    options: SendOptions,
+  ): Promise<ProduceAttempt> {
     if (leader < 0) return { kind: 'unsent', reason: 'it has no leader' };
     const body = new SendTrackingBody<ProduceRequest>(request);
     try {
@@ -236,7 +241,7 @@ export class MessageProducer {
   }
 }
 
-function numbered(identity: ProducerIdentity | null, log: string): BatchOptions {
+function idempotenceOptions(identity: ProducerIdentity | null, log: string): BatchOptions {
   if (identity === null) return {};
   const { producerId, producerEpoch } = identity;
   return { producerId, producerEpoch, baseSequence: identity.sequenceIn(log) };
@@ -260,7 +265,7 @@ function unknownOutcomeError(code: number, topic: string, partition: number): Cl
   );
 }
 
-function notSent(
+function notSentError(
   reason: string,
   { topic, partition, leader }: { topic: string; partition: number; leader: number },
 ): ClusterError {
@@ -278,25 +283,25 @@ function notSent(
   );
 }
 
-class BatchRefused extends ClusterError {
-  readonly named: NamedRecords;
-  constructor({ code, message, advice }: ClusterError, named: NamedRecords) {
+class BatchRejectedError extends ClusterError {
+  readonly named: RecordErrorMessages;
+  constructor({ code, message, advice }: ClusterError, named: RecordErrorMessages) {
     super(code, message, advice);
     this.named = named;
   }
 }
 
-function refused(
+function rejectionError(
   code: number,
-  words: string | null,
+  brokerMessage: string | null,
   { topic, partition, bytes }: { topic: string; partition: number; bytes: number },
 ): ClusterError {
   if (code !== ErrorCode.MESSAGE_TOO_LARGE) {
-    return new ClusterError(errorName(code), words ?? `${topic}-${partition} was not written`);
+    return new ClusterError(errorName(code), brokerMessage ?? `${topic}-${partition} was not written`);
   }
   return new ClusterError(
     errorName(code),
-    words ?? `the batch has ${bytes} bytes, more than ${topic} takes`,
+    brokerMessage ?? `the batch has ${bytes} bytes, more than ${topic} takes`,
     `Raise max.message.bytes of ${topic}, or choose a compression.`,
   );
 }
@@ -306,8 +311,8 @@ function newRecord({ key, value, headers, timestamp }: OutgoingRecord, nowMs: nu
   return { key, value, headers: named, timestamp: timestamp ?? nowMs };
 }
 
-function* batchesOf(own: readonly Numbered[]): Generator<readonly Numbered[]> {
-  let batch: Numbered[] = [];
+function* batchesOf(own: readonly IndexedRecord[]): Generator<readonly IndexedRecord[]> {
+  let batch: IndexedRecord[] = [];
   let bytes = 0;
   for (const each of own) {
     const size = (each.record.key?.length ?? 0) + (each.record.value?.length ?? 0);
@@ -321,8 +326,12 @@ function* batchesOf(own: readonly Numbered[]): Generator<readonly Numbered[]> {
   yield batch;
 }
 
-function placeOf(key: Uint8Array | null, partitions: readonly number[], any: () => number): number {
-  return key === null ? any() : partitionOfKey(key, partitions.length);
+function choosePartition(
+  key: Uint8Array | null,
+  partitions: readonly number[],
+  partitionWithoutKey: () => number,
+): number {
+  return key === null ? partitionWithoutKey() : partitionOfKey(key, partitions.length);
 }
 
 /** Decodes the Base64 fields of a record received from the page. */

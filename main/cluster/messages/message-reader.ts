@@ -18,13 +18,19 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { FetchedRecords } from './fetched-records.ts';
 import type { FetchOutcome } from './leader-fetch.ts';
-import { messageView, type MessageContext } from './message-view.ts';
-import { type FetchRun, stalledReadTimeoutMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
+import { buildMessageView, type MessageContext } from './message-view.ts';
+import {
+  type FetchState,
+  stalledReadTimeoutMs,
+  RecordFetcher,
+  describeFetchStall,
+  createFetchState,
+} from './record-fetcher.ts';
 import { RecordLookup } from './record-lookup.ts';
 import { trackTransactions } from './transactions.ts';
 import type { PartitionBatches } from './verdicts.ts';
 
-export type ReadInput = {
+export type MessageReadOptions = {
   readonly topic: string;
   readonly positions: readonly PartitionOffset[];
   readonly until: readonly PartitionOffset[];
@@ -48,7 +54,7 @@ export type CollectedRecord = {
 };
 
 type ScanResult = Omit<ReadResult, 'messages'>;
-type Collect = (place: MessageContext, batch: RecordBatch, record: StoredRecord) => void;
+type Collect = (context: MessageContext, batch: RecordBatch, record: StoredRecord) => void;
 
 /** Decides which records a read returns. */
 export type RecordSelector = {
@@ -80,13 +86,13 @@ const stallRetryMs = 50;
 
 type ReadState = {
   rounds: number;
-  readonly input: ReadInput;
+  readonly input: MessageReadOptions;
   readonly selector: RecordSelector;
   readonly positions: Map<number, number>;
   readonly until: ReadonlyMap<number, number>;
   readonly bounds: Map<number, PartitionBounds>;
   readonly problems: Map<number, string>;
-  readonly run: FetchRun;
+  readonly run: FetchState;
   readonly gaps: ReadGap[];
   /** The longest throttle that a broker has imposed during this read. */
   throttledMs: number;
@@ -94,7 +100,7 @@ type ReadState = {
   collected: number;
   scanned: number;
   scannedBytes: number;
-  answerBytes: number;
+  responseBytes: number;
 };
 
 export class MessageReader {
@@ -108,10 +114,10 @@ export class MessageReader {
     this.#fetcher = new RecordFetcher(client, clock);
   }
 
-  async read(input: ReadInput, selector = everyRecord): Promise<ReadResult> {
+  async read(input: MessageReadOptions, selector = everyRecord): Promise<ReadResult> {
     const messages: RawMessageView[] = [];
-    const result = await this.#scan(input, selector, (place, batch, record) => {
-      const view = messageView(place, batch, record, input.previewBytes);
+    const result = await this.#scan(input, selector, (context, batch, record) => {
+      const view = buildMessageView(context, batch, record, input.previewBytes);
       messages.push(view);
       selector.collected(view, record);
     });
@@ -123,7 +129,7 @@ export class MessageReader {
 
   /** Like {@link read}, but returns the records themselves, those of each partition in offset order. */
   async readRecords(
-    input: ReadInput,
+    input: MessageReadOptions,
     selector: RecordSelector,
   ): Promise<ScanResult & { readonly records: readonly CollectedRecord[] }> {
     const records: CollectedRecord[] = [];
@@ -133,17 +139,17 @@ export class MessageReader {
     return { ...result, records };
   }
 
-  async #scan(input: ReadInput, selector: RecordSelector, collect: Collect): Promise<ScanResult> {
+  async #scan(input: MessageReadOptions, selector: RecordSelector, collect: Collect): Promise<ScanResult> {
     await prepareCompression();
     const positions = new Map(input.positions.map(({ partition, offset }) => [partition, offset]));
     const until = new Map(input.until.map(({ partition, offset }) => [partition, offset]));
-    const reading: ReadState = {
+    const readState: ReadState = {
       rounds: 0,
       input,
       selector,
       positions,
       until,
-      run: startFetchRun({ topic: input.topic, isolation: input.isolation, positions, until }),
+      run: createFetchState({ topic: input.topic, isolation: input.isolation, positions, until }),
       gaps: [],
       throttledMs: 0,
       bounds: new Map(),
@@ -152,44 +158,44 @@ export class MessageReader {
       collected: 0,
       scanned: 0,
       scannedBytes: 0,
-      answerBytes: 0,
+      responseBytes: 0,
     };
     if (this.#client.topic(input.topic) === null) await this.#client.refresh([input.topic]);
     const startedMs = this.#clock.monotonicMs();
     const waitUntilMs = startedMs + input.waitMs;
     for (;;) {
       const nowMs = this.#clock.monotonicMs();
-      const open = [...reading.positions.keys()].filter((partition) => !isAtEnd(reading, partition));
+      const open = [...readState.positions.keys()].filter((partition) => !isAtEnd(readState, partition));
       // Partitions that are at their end are fetched again only while the request may still wait for new records.
-      const waiting = open.length === 0 && reading.collected === 0 && nowMs < waitUntilMs;
-      const asked = waiting ? [...reading.positions.keys()] : open;
-      if (asked.length === 0) break;
+      const waiting = open.length === 0 && readState.collected === 0 && nowMs < waitUntilMs;
+      const requested = waiting ? [...readState.positions.keys()] : open;
+      if (requested.length === 0) break;
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
-      const stalled = await this.#round(reading, asked, Math.ceil(waitMs));
+      const stalled = await this.#round(readState, requested, Math.ceil(waitMs));
       const elapsedMs = this.#clock.monotonicMs() - startedMs;
       // Keep waiting through a throttle or a slow read from remote storage until at least one partition's position has
       // advanced. Callers treat a response without progress as a failure.
       const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
-      if (stalled.length > 0 && (hasMoved || reading.problems.size === 0)) {
-        const pauseMs = stalled.length < asked.length ? 0 : this.#stallMs(stalled);
+      if (stalled.length > 0 && (hasMoved || readState.problems.size === 0)) {
+        const pauseMs = stalled.length < requested.length ? 0 : this.#stallMs(stalled);
         if (hasMoved && elapsedMs + pauseMs > readBudgetMs) break;
         if (elapsedMs + pauseMs > stalledReadTimeoutMs) {
-          for (const outcome of stalled) reading.problems.set(outcome.partition, stallReason(outcome));
+          for (const outcome of stalled) readState.problems.set(outcome.partition, describeFetchStall(outcome));
           break;
         }
         if (pauseMs > 0) await pause(this.#clock, pauseMs);
       }
-      const over = elapsedMs > readBudgetMs && !waiting && (hasMoved || stalled.length === 0);
-      const enough = reading.collected >= input.limit || isFull(reading);
-      if (over || enough || (reading.problems.size > 0 && !waiting)) break;
-      if (reading.problems.size > 0) await pause(this.#clock, fetchWaitMs);
+      const isOutOfTime = elapsedMs > readBudgetMs && !waiting && (hasMoved || stalled.length === 0);
+      const hasEnough = readState.collected >= input.limit || isFull(readState);
+      if (isOutOfTime || hasEnough || (readState.problems.size > 0 && !waiting)) break;
+      if (readState.problems.size > 0) await pause(this.#clock, fetchWaitMs);
     }
-    return answerOf(reading);
+    return toScanResult(readState);
   }
 
   /** Creates a lookup for the records at the given partitions and offsets. */
-  lookup(topic: string, places: readonly PartitionOffset[]): RecordLookup {
-    return new RecordLookup(this.#client, this.#clock, topic, places);
+  lookup(topic: string, lookupPositions: readonly PartitionOffset[]): RecordLookup {
+    return new RecordLookup(this.#client, this.#clock, topic, lookupPositions);
   }
 
   /** Returns the time until the first of the stalled partitions can be fetched again. */
@@ -202,38 +208,38 @@ export class MessageReader {
    * Runs one round of fetches and collects the records. Returns the outcomes of the stalled partitions: those that were
    * throttled, and those that returned nothing although they have records.
    */
-  async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
-    const { input, run, selector } = reading;
-    const missing = input.limit - reading.collected;
+  async #round(readState: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
+    const { input, run, selector } = readState;
+    const missing = input.limit - readState.collected;
     const outcomes = await this.#fetcher.fetch(run, partitions, selector.isFiltering ? input.scanMax : missing, waitMs);
-    const answers: FetchedRecords[] = [];
+    const responses: FetchedRecords[] = [];
     for (const outcome of outcomes) {
-      if (outcome.kind === 'failed') reading.problems.set(outcome.partition, outcome.message);
-      else reading.problems.delete(outcome.partition);
-      if (outcome.kind === 'records') answers.push(outcome.fetched);
-      else if (outcome.kind === 'out-of-range') skipToRange(reading, outcome.bounds);
+      if (outcome.kind === 'failed') readState.problems.set(outcome.partition, outcome.message);
+      else readState.problems.delete(outcome.partition);
+      if (outcome.kind === 'records') responses.push(outcome.fetched);
+      else if (outcome.kind === 'out-of-range') skipToRange(readState, outcome.bounds);
       else if (outcome.kind === 'throttled') {
-        reading.throttledMs = Math.max(reading.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
+        readState.throttledMs = Math.max(readState.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
     // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. Once
     // `spareBytes` is used up, split the limit only among the partitions that returned records.
-    const sharing = run.spareBytes > 0 ? partitions : answers.filter(({ records }) => records.length > 0);
+    const sharing = run.spareBytes > 0 ? partitions : responses.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
-    const first = reading.rounds++ % Math.max(1, answers.length);
-    const inTurn = [...answers.slice(first), ...answers.slice(0, first)];
-    const pieces = inTurn.map(({ partition, records }) => ({
+    const first = readState.rounds++ % Math.max(1, responses.length);
+    const rotated = [...responses.slice(first), ...responses.slice(0, first)];
+    const pieces = rotated.map(({ partition, records }) => ({
       partition,
-      fromOffset: reading.positions.get(partition) ?? 0,
+      fromOffset: readState.positions.get(partition) ?? 0,
       records,
     }));
     await selector.examine(pieces, share);
-    for (const answer of inTurn) {
-      take(reading, answer, share);
-      this.#fetcher.keep(run, answer);
+    for (const response of rotated) {
+      collectMatches(readState, response, share);
+      this.#fetcher.keep(run, response);
     }
-    if (reading.problems.size > 0) await this.#client.refresh([input.topic]).catch(() => undefined);
+    if (readState.problems.size > 0) await this.#client.refresh([input.topic]).catch(() => undefined);
     return outcomes.filter(
       ({ kind, partition }) => kind === 'throttled' || (kind === 'records' && run.starved.has(partition)),
     );
@@ -241,31 +247,31 @@ export class MessageReader {
 }
 
 /** Collects up to `share` matching records from one partition's fetch response and advances its position. */
-function take(reading: ReadState, answer: FetchedRecords, share: number): void {
-  const { input, selector } = reading;
-  const { partition } = answer;
-  const transactions = trackTransactions(answer);
-  if (answer.bounds !== null) reading.bounds.set(partition, answer.bounds);
-  const position = reading.positions.get(partition) ?? 0;
-  const until = reading.until.get(partition) ?? Infinity;
+function collectMatches(readState: ReadState, response: FetchedRecords, share: number): void {
+  const { input, selector } = readState;
+  const { partition } = response;
+  const transactions = trackTransactions(response);
+  if (response.bounds !== null) readState.bounds.set(partition, response.bounds);
+  const position = readState.positions.get(partition) ?? 0;
+  const until = readState.until.get(partition) ?? Infinity;
   let matched = 0;
-  for (const batch of iterateBatches(answer.records)) {
+  for (const batch of iterateBatches(response.records)) {
     if (batch.lastOffset < position) continue;
     // Call `stateOf` for every batch in offset order, including control batches, because their markers end
     // transactions.
     const state = transactions.stateOf(batch, batch.lastOffset);
     if (input.isolation === 'read_committed' && state === 'aborted' && !batch.isControl) {
-      reading.positions.set(partition, batch.nextOffset);
+      readState.positions.set(partition, batch.nextOffset);
       continue;
     }
     // Skip records before the position, which may be in the middle of a large batch.
     for (const record of readBatchRecords(batch, { fromOffset: position })) {
       if (record.offset >= until) {
-        reading.positions.set(partition, until);
+        readState.positions.set(partition, until);
         return;
       }
-      if (matched >= share || isFull(reading)) {
-        reading.positions.set(partition, record.offset);
+      if (matched >= share || isFull(readState)) {
+        readState.positions.set(partition, record.offset);
         return;
       }
       const isSelected = batch.isControl
@@ -273,68 +279,68 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
         : selector.selects(partition, record.offset, record);
       if (isSelected === null) {
         // The matcher has not reached this record. The next round resumes here.
-        reading.positions.set(partition, record.offset);
+        readState.positions.set(partition, record.offset);
         return;
       }
-      reading.scanned += 1;
-      reading.scannedBytes += record.sizeInBytes;
+      readState.scanned += 1;
+      readState.scannedBytes += record.sizeInBytes;
       if (!isSelected) continue;
-      collectRecord(reading, { topic: input.topic, partition, transaction: state }, batch, record);
+      collectRecord(readState, { topic: input.topic, partition, transaction: state }, batch, record);
       matched += 1;
     }
     // Also skip offsets that compaction removed from the end of the batch.
-    reading.positions.set(partition, Math.min(until, batch.nextOffset));
+    readState.positions.set(partition, Math.min(until, batch.nextOffset));
   }
 }
 
-function collectRecord(reading: ReadState, place: MessageContext, batch: RecordBatch, record: StoredRecord): void {
-  const { previewBytes } = reading.input;
-  reading.collect(place, batch, record);
-  reading.collected += 1;
-  reading.answerBytes += Math.min(record.sizeInBytes, previewBytes * (2 + record.headers.length));
+function collectRecord(readState: ReadState, context: MessageContext, batch: RecordBatch, record: StoredRecord): void {
+  const { previewBytes } = readState.input;
+  readState.collect(context, batch, record);
+  readState.collected += 1;
+  readState.responseBytes += Math.min(record.sizeInBytes, previewBytes * (2 + record.headers.length));
 }
 
-function isFull({ scanned, answerBytes, input }: ReadState): boolean {
-  return scanned >= input.scanMax || answerBytes >= readResponseBytesMax;
+function isFull({ scanned, responseBytes: responseBytes, input }: ReadState): boolean {
+  return scanned >= input.scanMax || responseBytes >= readResponseBytesMax;
 }
 
 /**
  * Moves an out-of-range position back into the log. Offsets before the log start were deleted, and offsets past the end
  * were truncated.
  */
-function skipToRange(reading: ReadState, bounds: PartitionBounds): void {
+function skipToRange(readState: ReadState, bounds: PartitionBounds): void {
   const { partition, logStartOffset, endOffset } = bounds;
-  const position = reading.positions.get(partition) ?? 0;
-  reading.bounds.set(partition, bounds);
+  const position = readState.positions.get(partition) ?? 0;
+  readState.bounds.set(partition, bounds);
   if (position < logStartOffset) {
-    const toOffset = Math.min(logStartOffset, reading.until.get(partition) ?? Infinity);
+    const toOffset = Math.min(logStartOffset, readState.until.get(partition) ?? Infinity);
     if (toOffset <= position) return;
-    reading.gaps.push({ partition, fromOffset: position, toOffset, cause: 'deleted' });
-    reading.positions.set(partition, toOffset);
+    readState.gaps.push({ partition, fromOffset: position, toOffset, cause: 'deleted' });
+    readState.positions.set(partition, toOffset);
   } else {
-    reading.gaps.push({ partition, fromOffset: endOffset, toOffset: position, cause: 'truncated' });
-    reading.positions.set(partition, endOffset);
+    readState.gaps.push({ partition, fromOffset: endOffset, toOffset: position, cause: 'truncated' });
+    readState.positions.set(partition, endOffset);
   }
 }
 
-function isAtEnd(reading: ReadState, partition: number): boolean {
-  const position = reading.positions.get(partition) ?? 0;
-  const bounds = reading.bounds.get(partition);
+function isAtEnd(readState: ReadState, partition: number): boolean {
+  const position = readState.positions.get(partition) ?? 0;
+  const bounds = readState.bounds.get(partition);
   return (
-    position >= (reading.until.get(partition) ?? Infinity) || (bounds !== undefined && position >= bounds.endOffset)
+    position >= (readState.until.get(partition) ?? Infinity) || (bounds !== undefined && position >= bounds.endOffset)
   );
 }
 
-function answerOf(reading: ReadState): ScanResult {
+function toScanResult(readState: ReadState): ScanResult {
   const byPartition = (a: { partition: number }, b: { partition: number }): number => a.partition - b.partition;
   return {
-    positions: [...reading.positions].map(([partition, offset]) => ({ partition, offset })).sort(byPartition),
-    bounds: [...reading.bounds.values()].sort(byPartition),
-    scanned: reading.scanned,
-    scannedBytes: reading.scannedBytes,
-    atEnd: [...reading.positions.keys()].every((partition) => isAtEnd(reading, partition)),
-    problems: [...reading.problems].map(([partition, message]) => ({ partition, message })).sort(byPartition),
-    gaps: reading.gaps,
-    throttledMs: reading.throttledMs,
+    positions: [...readState.positions].map(([partition, offset]) => ({ partition, offset })).sort(byPartition),
+    bounds: [...readState.bounds.values()].sort(byPartition),
+    scanned: readState.scanned,
+    scannedBytes: readState.scannedBytes,
+    atEnd: [...readState.positions.keys()].every((partition) => isAtEnd(readState, partition)),
+    problems: [...readState.problems].map(([partition, message]) => ({ partition, message })).sort(byPartition),
+    gaps: readState.gaps,
+    throttledMs: readState.throttledMs,
   };
 }

@@ -13,14 +13,14 @@ import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../contrac
 import { mergeRecordsByTimestamp } from '../../core/merge-by-time.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
-import { compileMatch } from './match.ts';
-import type { MessageReader, ReadInput, RecordSelector } from './message-reader.ts';
-import { messageView } from './message-view.ts';
-import { controlRecordParts, RecordDecoder, type SchemaTable } from './record-decoder.ts';
+import { compileRecordMatcher } from './match.ts';
+import type { MessageReader, MessageReadOptions, RecordSelector } from './message-reader.ts';
+import { buildMessageView } from './message-view.ts';
+import { undecodedControlRecordParts, RecordDecoder, type SchemaTable } from './record-decoder.ts';
 import { RecordMatcher } from './record-judge.ts';
-import { formatLines } from './record-lines.ts';
+import { formatRecordLines } from './record-lines.ts';
 import { SchemaCache, type SchemaSource } from './schema-cache.ts';
-import type { PartitionBatches, Verdicts } from './verdicts.ts';
+import type { PartitionBatches, MatchVerdictsByPartition } from './verdicts.ts';
 
 type Query = Pick<
   InputOf<'messages.read'>,
@@ -49,7 +49,7 @@ export class MessageSearch {
     input: InputOf<'messages.read'>,
     isCandidate?: (partition: number, offset: number) => boolean,
   ): Promise<MessageOutputs['messages.read']> {
-    compileMatch(input);
+    compileRecordMatcher(input);
     const search = new Search(input, this.#matcher, this.#schemas);
     const result = await this.#reader.read(
       input,
@@ -77,7 +77,7 @@ export class MessageSearch {
   /** Throws FilterError, before anything is fetched, if the expression is invalid. */
   async lines(input: InputOf<'messages.lines'>): Promise<MessageOutputs['messages.lines']> {
     const query = { ...input, text: '', previewBytes: wholeRecordBytes };
-    compileMatch(query);
+    compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     const countMax = input.countMax ?? Infinity;
     const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
@@ -90,7 +90,7 @@ export class MessageSearch {
       offset: excess.find((each) => each.partition === partition)?.record.offset ?? offset,
     }));
     const decoder = await search.decoderFor(input.format === 'raw' ? [] : records.map(({ record }) => record));
-    const formatted = formatLines(records, input.format, decoder);
+    const formatted = formatRecordLines(records, input.format, decoder);
     return {
       ...result,
       ...formatted,
@@ -109,10 +109,10 @@ export class MessageSearch {
    * expression threw or could not decode them. Throws FilterError if the expression is invalid.
    */
   async committedRecords(
-    input: Pick<ReadInput, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
+    input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
   ) {
     const query = { ...input, text: '', previewBytes: wholeRecordBytes };
-    compileMatch(query);
+    compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
     // The scan is limited like the records, so that a filter that rarely matches cannot exceed the caller's rate limit.
     const limits = { isolation: 'read_committed', scanMax: input.limit, waitMs: 0, control: false } as const;
@@ -132,7 +132,12 @@ export class MessageSearch {
     if (found === null) return null;
     const query = { topic, text: '', expression: '', decoders, previewBytes: Infinity };
     const search = new Search(query, this.#matcher, this.#schemas);
-    const view = messageView({ topic, partition, transaction: found.transaction }, found.batch, found.record, Infinity);
+    const view = buildMessageView(
+      { topic, partition, transaction: found.transaction },
+      found.batch,
+      found.record,
+      Infinity,
+    );
     search.collected(view, found.record);
     const [message = null] = await search.decoded([view]);
     return message;
@@ -153,7 +158,7 @@ class Search implements RecordSelector {
   readonly #cache: SchemaCache;
   readonly #table: SchemaTable;
   readonly #decoder: RecordDecoder;
-  #verdicts: Verdicts = new Map();
+  #verdicts: MatchVerdictsByPartition = new Map();
   /** Collected records that are not decoded yet. They keep their fetch response in memory. */
   readonly #pending = new Map<RawMessageView, StoredRecord>();
   readonly #decoded = new Map<RawMessageView, MessageView['decoded']>();
@@ -173,7 +178,7 @@ class Search implements RecordSelector {
     const { topic, text, expression, timeZone, decoders } = this.#query;
     const request = { topic, text, expression, timeZone, decoders, schemas: this.#table, pieces, wantedMax };
     for (;;) {
-      const { verdicts, missing, examined } = await this.#matcher.judge(request);
+      const { verdicts, missing, examined } = await this.#matcher.match(request);
       this.#verdicts = verdicts;
       if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
       // If matching stopped at the first record to look up its schema, match again now. Callers treat a read without
@@ -213,7 +218,7 @@ class Search implements RecordSelector {
   /** Adds the decoded key and value to collected messages. Control records have neither. */
   async decoded(views: readonly RawMessageView[]): Promise<readonly MessageView[]> {
     await this.#decodePending();
-    return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? controlRecordParts }));
+    return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? undecodedControlRecordParts }));
   }
 
   /** Looks up the schemas that the records refer to, and returns the decoder that has them. */

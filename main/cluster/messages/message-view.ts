@@ -12,7 +12,7 @@ export type MessageContext = {
   readonly transaction: RawMessageView['transaction'];
 };
 
-export function messageView(
+export function buildMessageView(
   { topic, partition, transaction }: MessageContext,
   batch: RecordBatch,
   record: StoredRecord,

@@ -21,7 +21,7 @@ import { copyMessages } from './message-copy.ts';
 import { MessageProducer, decodeOutgoingRecord } from './message-producer.ts';
 import { MessageReader } from './message-reader.ts';
 import { MessageSearch } from './message-search.ts';
-import { newestPositions } from './newest-positions.ts';
+import { findNewestRecordPositions } from './newest-positions.ts';
 import type { SchemaSource } from './schema-cache.ts';
 
 const earliestTimestamp = -2;
@@ -46,11 +46,11 @@ export class Messages {
   handlers(): Pick<EndpointHandlers, keyof MessageOutputs> {
     return {
       'messages.positions': (input) => this.#positions(input),
-      'messages.read': (input) => this.search.read(input).catch(refuseFilter),
-      'messages.lines': (input) => this.search.lines(input).catch(refuseFilter),
-      'messages.latest': (input) => readLatestValues(input, this.reader, this.search).catch(refuseFilter),
+      'messages.read': (input) => this.search.read(input).catch(rethrowAsInvalidFilter),
+      'messages.lines': (input) => this.search.lines(input).catch(rethrowAsInvalidFilter),
+      'messages.latest': (input) => readLatestValues(input, this.reader, this.search).catch(rethrowAsInvalidFilter),
       'messages.one': (input) => this.#one(input),
-      'messages.checkExpression': ({ expression }) => ({ problem: problemOf(expression) }),
+      'messages.checkExpression': ({ expression }) => ({ problem: findExpressionProblem(expression) }),
       'messages.produce': async (input) =>
         this.#producer.one(input, await fetchPartitionNumbers(this.#client, input.topic)),
       'messages.produceMany': async (input) => ({
@@ -91,16 +91,16 @@ export class Messages {
       const [logStartOffset, endOffset] = [starts.get(partition), ends.get(partition)];
       return logStartOffset === undefined || endOffset === undefined ? [] : [{ partition, logStartOffset, endOffset }];
     });
-    const positions = await this.#begin(topic, from, bounds, isolationLevel);
-    const answered = new Set(positions.map(({ partition }) => partition));
+    const positions = await this.#startPositions(topic, from, bounds, isolationLevel);
+    const located = new Set(positions.map(({ partition }) => partition));
     return {
       positions,
-      bounds: bounds.filter(({ partition }) => answered.has(partition)),
-      unanswered: partitions.filter((partition) => !answered.has(partition)),
+      bounds: bounds.filter(({ partition }) => located.has(partition)),
+      unanswered: partitions.filter((partition) => !located.has(partition)),
     };
   }
 
-  async #begin(
+  async #startPositions(
     topic: string,
     from: InputOf<'messages.positions'>['from'],
     bounds: readonly PartitionBounds[],
@@ -117,7 +117,7 @@ export class Messages {
         return at((bound) => Math.min(bound.endOffset, Math.max(bound.logStartOffset, from.offset)));
       case 'last': {
         const partitions = bounds.map((bound) => bound.partition);
-        return newestPositions(from.count, bounds, this.#clock.wallMs(), (wallMs) =>
+        return findNewestRecordPositions(from.count, bounds, this.#clock.wallMs(), (wallMs) =>
           this.#offsets(topic, partitions, wallMs, isolationLevel),
         );
       }
@@ -152,16 +152,16 @@ export class Messages {
     isolationLevel: number,
   ): Promise<ReadonlyMap<number, number>> {
     const client = this.#client;
-    const asked = partitions.map((partition) => ({ topic, partition }));
-    const answers = await sendToLeaders(client, partitionsWithLeader(client, asked), (leader, led) =>
+    const requested = partitions.map((partition) => ({ topic, partition }));
+    const responses = await sendToLeaders(client, partitionsWithLeader(client, requested), (leader, led) =>
       listLeaderOffsets(client, leader, led, { timestamp, isolationLevel }).catch(() => []),
     );
-    const found = answers.flat().filter(({ errorCode }) => errorCode === ErrorCode.NONE);
+    const found = responses.flat().filter(({ errorCode }) => errorCode === ErrorCode.NONE);
     return new Map(found.map(({ partition, offset }) => [partition, offset]));
   }
 }
 
-function problemOf(expression: string): string | null {
+function findExpressionProblem(expression: string): string | null {
   if (expression.trim() === '') return null;
   try {
     compileFilter(expression);
@@ -172,7 +172,7 @@ function problemOf(expression: string): string | null {
   }
 }
 
-export function refuseFilter(error: unknown): never {
+export function rethrowAsInvalidFilter(error: unknown): never {
   if (!(error instanceof FilterError)) throw error;
   throw new ClusterError('INVALID_FILTER', `${error.message} (at character ${error.at + 1})`, null, error);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newestPositions } from './newest-positions.ts';
+import { findNewestRecordPositions } from './newest-positions.ts';
 
 const nowMs = 1_767_225_600_000;
 
@@ -21,7 +21,7 @@ const every = (ms: number, count: number, endMs = nowMs): number[] =>
 
 async function newest(count: number, logs: readonly (readonly number[])[]) {
   const topic = topicOf(logs);
-  const positions = await newestPositions(count, topic.bounds, nowMs, topic.offsetsAt);
+  const positions = await findNewestRecordPositions(count, topic.bounds, nowMs, topic.offsetsAt);
   const shown = positions.flatMap(({ partition, offset }) => logs[partition]?.slice(offset) ?? []);
   return { positions, shown: shown.toSorted((a, b) => b - a), asked: topic.asked() };
 }

@@ -8,7 +8,7 @@ import type { PartitionBounds, PartitionOffset } from '../../contract/endpoints/
  */
 type OffsetsAt = (wallMs: number) => Promise<ReadonlyMap<number, number>>;
 
-type Moment = { readonly wallMs: number; readonly positions: readonly PartitionOffset[] };
+type Cutoff = { readonly wallMs: number; readonly positions: readonly PartitionOffset[] };
 
 const firstSpanMs = 1000;
 const spanGrowth = 16;
@@ -19,16 +19,16 @@ const aheadMsMax = 3_600_000;
  * Returns positions that cover at least the newest `count` offsets, and rarely more than twice as many. Every record
  * newer than the oldest covered one is included. A topic with fewer offsets is covered completely.
  */
-export async function newestPositions(
+export async function findNewestRecordPositions(
   count: number,
   bounds: readonly PartitionBounds[],
   nowMs: number,
   offsetsAt: OffsetsAt,
 ): Promise<readonly PartitionOffset[]> {
-  const odd = new Set<number>();
+  const futureDated = new Set<number>();
   const sizeOf = (positions: readonly PartitionOffset[]): number =>
     bounds.reduce((sum, { partition, endOffset }, index) => {
-      return odd.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
+      return futureDated.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
   // No partition needs more than `count` offsets. Without this bound, unusual timestamps could select an entire log.
   const lowest = bounds.map(({ partition, logStartOffset, endOffset }) => ({
@@ -46,15 +46,15 @@ export async function newestPositions(
 
   // A record with a future timestamp makes all later records of its partition look recent in the time index. For a
   // partition with such a record, take the last `count` offsets instead of searching by time.
-  let late: Moment = { wallMs: nowMs + aheadMsMax, positions: await positionsAt(nowMs + aheadMsMax) };
+  let late: Cutoff = { wallMs: nowMs + aheadMsMax, positions: await positionsAt(nowMs + aheadMsMax) };
   for (const [index, { partition, endOffset }] of bounds.entries()) {
-    if ((late.positions[index]?.offset ?? endOffset) < endOffset) odd.add(partition);
+    if ((late.positions[index]?.offset ?? endOffset) < endOffset) futureDated.add(partition);
   }
-  if (odd.size === bounds.length) return lowest;
+  if (futureDated.size === bounds.length) return lowest;
 
   // Search for the cutoff time by bisection. Invariant: enough records are newer than `early`, and too few are newer
   // than `late`.
-  let early: Moment = { wallMs: 0, positions: lowest };
+  let early: Cutoff = { wallMs: 0, positions: lowest };
   for (let span = 0; span < nowMs; span = Math.max(firstSpanMs, span * spanGrowth)) {
     const wallMs = nowMs - span;
     const positions = await positionsAt(wallMs);

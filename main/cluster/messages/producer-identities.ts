@@ -23,17 +23,17 @@ export class ProducerIdentity {
     this.producerEpoch = producerEpoch;
   }
 
-  /** Returns the next sequence number for the partition that `place` identifies. */
-  sequenceIn(place: string): number {
-    return this.#next.get(place) ?? 0;
+  /** Returns the next sequence number for the partition that `partitionKey` identifies. */
+  sequenceIn(partitionKey: string): number {
+    return this.#next.get(partitionKey) ?? 0;
   }
 
-  wrote(place: string, count: number): void {
-    this.#next.set(place, (this.sequenceIn(place) + count) % sequenceCount);
+  wrote(partitionKey: string, count: number): void {
+    this.#next.set(partitionKey, (this.sequenceIn(partitionKey) + count) % sequenceCount);
   }
 }
 
-export class ProducerIdentities {
+export class ProducerIdentityPool {
   readonly #client: ClusterClient;
   readonly #idle: ProducerIdentity[] = [];
 
@@ -48,14 +48,14 @@ export class ProducerIdentities {
   async take(): Promise<ProducerIdentity | null> {
     const known = this.#idle.pop();
     if (known !== undefined) return known;
-    const answer = await this.#client
+    const response = await this.#client
       .sendToAny(initProducerIdApi, { transactionalId: null, transactionTimeoutMs: 0 })
       .catch(() => null);
-    if (answer === null || answer.errorCode !== ErrorCode.NONE) return null;
-    return new ProducerIdentity(answer.producerId, answer.producerEpoch);
+    if (response === null || response.errorCode !== ErrorCode.NONE) return null;
+    return new ProducerIdentity(response.producerId, response.producerEpoch);
   }
 
-  giveBack(identity: ProducerIdentity): void {
+  release(identity: ProducerIdentity): void {
     if (!identity.isSpent && this.#idle.length < idleMax) this.#idle.push(identity);
   }
 }

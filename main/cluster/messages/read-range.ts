@@ -10,10 +10,10 @@ export type ReadScope = Omit<InputOf<'messages.positions'>, 'from'>;
 /** `until` is exclusive. */
 export type ReadRange = { readonly positions: readonly PartitionOffset[]; readonly until: readonly PartitionOffset[] };
 
-export type Requester = Pick<Bridge, 'request'>;
+export type EndpointRequester = Pick<Bridge, 'request'>;
 
 type Start = InputOf<'messages.positions'>['from'];
-type Located = OutputOf<'messages.positions'>;
+type ResolvedPositions = OutputOf<'messages.positions'>;
 
 /** A partition of a new topic, or one that is changing its leader, is given this many attempts. */
 const locateAttempts = 10;
@@ -22,11 +22,15 @@ const locateRetryMs = 300;
 export const offsetsByPartition = (positions: readonly PartitionOffset[]): Map<number, number> =>
   new Map(positions.map(({ partition, offset }) => [partition, offset]));
 
-export const endsOf = ({ bounds }: Located): readonly PartitionOffset[] =>
+export const endPositionsOf = ({ bounds }: ResolvedPositions): readonly PartitionOffset[] =>
   bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 
 /** Returns the offsets of a position in every partition of the scope. Throws ClusterError if one is unavailable. */
-export async function locate(client: Requester, scope: ReadScope, from: Start): Promise<Located> {
+export async function resolveStartPositions(
+  client: EndpointRequester,
+  scope: ReadScope,
+  from: Start,
+): Promise<ResolvedPositions> {
   for (let attempt = 1; ; attempt++) {
     const located = await client.request('messages.positions', { ...scope, from });
     if (located.unanswered.length === 0) return located;
@@ -40,9 +44,9 @@ export async function locate(client: Requester, scope: ReadScope, from: Start): 
 }
 
 /** Throws ClusterError for a partition or a start offset that does not exist, which would otherwise read as empty. */
-export function requireInRange(
+export function requireStartInRange(
   { topic, partitions, from }: Omit<InputOf<'messages.positions'>, 'isolation'>,
-  { positions, bounds, unanswered }: Located,
+  { positions, bounds, unanswered }: ResolvedPositions,
 ): void {
   const found = new Set([...positions.map(({ partition }) => partition), ...unanswered]);
   const missing = partitions?.find((partition) => !found.has(partition));
@@ -59,19 +63,21 @@ export function requireInRange(
 }
 
 /** Returns the range between two positions, and a warning if records at its start no longer exist. */
-export async function rangeBetween(
-  client: Requester,
+export async function resolveReadRange(
+  client: EndpointRequester,
   scope: ReadScope,
   from: Start,
   until: Start | undefined,
 ): Promise<ReadRange & { readonly warning: string | null }> {
-  const start = await locate(client, scope, from);
-  requireInRange({ ...scope, from }, start);
-  const limits = offsetsByPartition(until === undefined ? [] : (await locate(client, scope, until)).positions);
+  const start = await resolveStartPositions(client, scope, from);
+  requireStartInRange({ ...scope, from }, start);
+  const limits = offsetsByPartition(
+    until === undefined ? [] : (await resolveStartPositions(client, scope, until)).positions,
+  );
   const later = start.bounds.find(({ logStartOffset }) => from.kind === 'offset' && from.offset < logStartOffset);
   return {
     positions: start.positions,
-    until: endsOf(start).map(({ partition, offset }) => ({
+    until: endPositionsOf(start).map(({ partition, offset }) => ({
       partition,
       offset: Math.min(offset, limits.get(partition) ?? offset),
     })),

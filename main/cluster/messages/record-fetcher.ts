@@ -5,14 +5,19 @@ import { groupBy } from '../../core/group-by.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { FetchSizes } from './fetch-sizes.ts';
+import { FetchSizePlanner } from './fetch-sizes.ts';
 import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
-import { type FetchOutcome, fetchWithTransactions, type Isolation, unreachableLeader } from './leader-fetch.ts';
+import {
+  type FetchOutcome,
+  fetchWithTransactions,
+  type IsolationLevel,
+  unreachableLeaderOutcome,
+} from './leader-fetch.ts';
 
 /** The state that is shared by all fetch rounds of one read. */
-export type FetchRun = {
+export type FetchState = {
   readonly topic: string;
-  readonly isolation: Isolation;
+  readonly isolation: IsolationLevel;
   readonly positions: ReadonlyMap<number, number>;
   /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
@@ -38,14 +43,14 @@ export const stalledReadTimeoutMs = 18_000;
 const spareBytesPerRun = 1_048_576;
 const remoteWaitMs = { first: 1000, max: 8000 };
 
-export function startFetchRun(range: Pick<FetchRun, 'topic' | 'isolation' | 'positions' | 'until'>): FetchRun {
+export function createFetchState(range: Pick<FetchState, 'topic' | 'isolation' | 'positions' | 'until'>): FetchState {
   return { ...range, spareBytes: spareBytesPerRun, starved: new Set(), remoteWaitMs: 0 };
 }
 
 export class RecordFetcher {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #sizes = new FetchSizes();
+  readonly #sizes = new FetchSizePlanner();
   readonly #leftovers: LeftoverBatchCache;
 
   constructor(client: ClusterClient, clock: Clock) {
@@ -59,7 +64,7 @@ export class RecordFetcher {
    * some partitions are not fetched. After advancing the positions, pass the batches to {@link keep}.
    */
   async fetch(
-    run: FetchRun,
+    run: FetchState,
     partitions: readonly number[],
     wantedRecords: number,
     waitMs: number,
@@ -83,7 +88,7 @@ export class RecordFetcher {
   }
 
   /** Keeps the batches at and after the partition's current position for the next fetch. */
-  keep(run: FetchRun, fetched: FetchedRecords): void {
+  keep(run: FetchState, fetched: FetchedRecords): void {
     const position = run.positions.get(fetched.partition) ?? 0;
     if (position >= (run.until.get(fetched.partition) ?? Infinity)) return;
     this.#leftovers.keep(this.#logOf(run, fetched.partition), position, fetched);
@@ -93,13 +98,13 @@ export class RecordFetcher {
    * Returns the cache key for a partition's kept batches. It includes the leader epoch, because a new leader may have
    * truncated the log.
    */
-  #logOf({ topic, isolation }: FetchRun, partition: number): string {
+  #logOf({ topic, isolation }: FetchState, partition: number): string {
     const leaderEpoch = this.#client.leaderEpochOf(topic, partition);
     return `${topic} ${this.#client.topic(topic)?.topicId} ${partition} ${leaderEpoch} ${isolation}`;
   }
 
   async #fetchMissing(
-    run: FetchRun,
+    run: FetchState,
     missing: readonly number[],
     share: number,
     waitMs: number,
@@ -122,7 +127,7 @@ export class RecordFetcher {
     const byLeader = groupBy(all, ({ partition }) => this.#client.leaderOf(topic, partition));
     const responses = await Promise.all(
       [...byLeader].map(async ([leader, ranges]) => {
-        if (leader < 0) return ranges.map(({ partition }) => unreachableLeader(partition));
+        if (leader < 0) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));
         const maxBytes = Math.ceil((plan.totalBytes * ranges.length) / all.length);
         // A starved partition is known to have records, so a long wait time is harmless: the broker responds as soon as
         // it has read them.
@@ -158,7 +163,7 @@ export class RecordFetcher {
  * response without any records means that a read from remote storage (KIP-405) outlasted the fetch's wait time, so the
  * next fetch waits longer.
  */
-function noteStarved(run: FetchRun, outcomes: readonly FetchOutcome[]): void {
+function noteStarved(run: FetchState, outcomes: readonly FetchOutcome[]): void {
   let [hasRecords, hasStarved] = [false, false];
   for (const outcome of outcomes) {
     if (outcome.kind !== 'records') continue;
@@ -188,7 +193,7 @@ function recordsBetween({ records }: FetchedRecords, fromOffset: number, untilOf
 }
 
 /** Describes why a partition returned no records within {@link stalledReadTimeoutMs}. */
-export function stallReason(outcome: FetchOutcome): string {
+export function describeFetchStall(outcome: FetchOutcome): string {
   return outcome.kind === 'throttled'
     ? `broker ${outcome.leader} is throttling this client because it exceeds a quota`
     : 'its leader did not return the records in time; they may be in remote storage';

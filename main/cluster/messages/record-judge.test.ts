@@ -24,5 +24,5 @@ test.each([
   ['whose program for it does not start', '/nowhere/judge.cjs'],
 ])('an installation %s matches records on the main thread', async (_, script) => {
   const judge = new RecordMatcher(nodeClock(), script);
-  for (const _again of [1, 2]) expect(await judge.judge(question)).toMatchObject({ verdicts });
+  for (const _again of [1, 2]) expect(await judge.match(question)).toMatchObject({ verdicts });
 });

@@ -25,10 +25,10 @@ export class RecordMatcher {
   readonly #waiting = new Map<number, Waiting>();
   /** Path of the worker script, or null to match on the main thread. */
   #script: string | null;
-  #hasAnswered = false;
+  #hasResponded = false;
   #thread: Worker | null = null;
   #idle: Timer | null = null;
-  #asked = 0;
+  #lastRequestId = 0;
 
   constructor(clock: Clock, script = threadScript()) {
     this.#clock = clock;
@@ -39,26 +39,29 @@ export class RecordMatcher {
    * Matches records from the start of each partition's batches until the time limit is reached, but at least one
    * record. Throws ClusterError if a single record takes too long.
    */
-  async judge(question: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<MatchResult> {
-    const id = ++this.#asked;
+  async match(request: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<MatchResult> {
+    const id = ++this.#lastRequestId;
     const nowMs = (): number => this.#clock.monotonicMs();
-    const judgeHere = (): Promise<MatchResult> => matchRecords({ ...question, id, turnMs: mainThreadBudgetMs }, nowMs);
-    if (this.#script === null) return judgeHere();
+    const matchOnMainThread = (): Promise<MatchResult> =>
+      matchRecords({ ...request, id, turnMs: mainThreadBudgetMs }, nowMs);
+    if (this.#script === null) return matchOnMainThread();
     this.#idle?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));
-    const late = this.#clock.at(nowMs() + workerBudgetMs + recordTimeoutMs, () => this.#giveUp(thread, tooSlow()));
+    const timeout = this.#clock.at(nowMs() + workerBudgetMs + recordTimeoutMs, () =>
+      this.#abortWorker(thread, filterTooSlowError()),
+    );
     try {
       return await new Promise<MatchResult>((resolve, reject) => {
         this.#waiting.set(id, { resolve, reject });
-        thread.postMessage({ ...question, id, turnMs: workerBudgetMs } satisfies MatchRequest);
+        thread.postMessage({ ...request, id, turnMs: workerBudgetMs } satisfies MatchRequest);
       });
     } catch (error) {
       if (this.#script !== null) throw error;
-      return await judgeHere();
+      return await matchOnMainThread();
     } finally {
-      late.cancel();
+      timeout.cancel();
       this.#waiting.delete(id);
-      if (this.#waiting.size === 0) this.#restSoon();
+      if (this.#waiting.size === 0) this.#scheduleIdleStop();
     }
   }
 
@@ -67,7 +70,7 @@ export class RecordMatcher {
     // The worker must not keep the process alive.
     thread.unref();
     thread.on('message', ({ id, result, error }: MatchResponse) => {
-      this.#hasAnswered = true;
+      this.#hasResponded = true;
       const waiting = this.#waiting.get(id);
       if (result === null) waiting?.reject(new Error(error ?? ''));
       else waiting?.resolve(result);
@@ -75,20 +78,20 @@ export class RecordMatcher {
     thread.on('error', (error) => {
       // If the worker thread has never responded, assume that this installation cannot run it, and match on the main
       // thread from now on.
-      if (!this.#hasAnswered) this.#script = null;
-      this.#giveUp(thread, error);
+      if (!this.#hasResponded) this.#script = null;
+      this.#abortWorker(thread, error);
     });
     return thread;
   }
 
-  #giveUp(thread: Worker, reason: unknown): void {
+  #abortWorker(thread: Worker, reason: unknown): void {
     if (this.#thread === thread) this.#thread = null;
     void thread.terminate();
     for (const { reject } of this.#waiting.values()) reject(reason);
     this.#waiting.clear();
   }
 
-  #restSoon(): void {
+  #scheduleIdleStop(): void {
     this.#idle?.cancel();
     this.#idle = this.#clock.at(this.#clock.monotonicMs() + idleMs, () => {
       void this.#thread?.terminate();
@@ -104,11 +107,11 @@ export class RecordMatcher {
 function threadScript(): string | null {
   const here = import.meta.url.replace('app.asar/', 'app.asar.unpacked/');
   // The paths are relative to dist/cli/main.cjs or dist/electron/main.cjs, and to dist/embed.cjs.
-  const places = ['../broker/judge.cjs', './broker/judge.cjs'].map((place) => fileURLToPath(new URL(place, here)));
-  return places.find((place) => existsSync(place)) ?? null;
+  const candidates = ['../broker/judge.cjs', './broker/judge.cjs'].map((path) => fileURLToPath(new URL(path, here)));
+  return candidates.find((path) => existsSync(path)) ?? null;
 }
 
-function tooSlow(): ClusterError {
+function filterTooSlowError(): ClusterError {
   return new ClusterError(
     'FILTER_TOO_SLOW',
     `the filter took more than ${recordTimeoutMs / 1000} s over one message`,

@@ -18,12 +18,12 @@ export type FormattedLines = {
 };
 
 const lineFeed = 0x0a;
-const nothing = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 
 const isText = (bytes: Buffer | null): boolean => bytes === null || (isUtf8(bytes) && !bytes.includes(0));
 
 /** Unless the format is `raw`, `decoder` must have the schemas of all records. */
-export function formatLines(
+export function formatRecordLines(
   records: readonly CollectedRecord[],
   format: LineFormat,
   decoder: RecordDecoder,
@@ -33,7 +33,7 @@ export function formatLines(
   const lines = records.map(({ partition, timestampType, record: stored }): Buffer => {
     const { offset, exactTimestamp: timestamp, key, value, headers } = stored;
     if (value === null) tombstones += 1;
-    if (format === 'raw') return value ?? nothing;
+    if (format === 'raw') return value ?? emptyBuffer;
     // Only the JSON format includes the key. In the other, a key that cannot be decoded is not a problem.
     const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
     const decoded = isPlain ? null : decoder.view(stored, wholeRecordBytes, false);
@@ -42,7 +42,7 @@ export function formatLines(
       undecoded = mergeUndecodedCounts(undecoded, [{ reason: failure, count: 1 }]);
       if (decoded?.hasFailedLookup === true) failedLookups += 1;
     }
-    if (format === 'values') return decoded?.value ? Buffer.from(decoded.value.text) : (value ?? nothing);
+    if (format === 'values') return decoded?.value ? Buffer.from(decoded.value.text) : (value ?? emptyBuffer);
     const record = { partition, offset, timestamp, timestampType, key, value, headers };
     return Buffer.from(formatRecordAsJson(record, decoded === null ? {} : decodedKeyAndValueText({ decoded })));
   });
@@ -50,7 +50,7 @@ export function formatLines(
 }
 
 /** Reused, because allocating megabytes for every response makes V8 run full garbage collections. */
-let scratch = nothing;
+let scratch = emptyBuffer;
 
 function joinLines(lines: readonly Buffer[]): string {
   const length = lines.reduce((sum, line) => sum + line.length + 1, 0);

@@ -13,7 +13,7 @@ import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 import type { FetchedRecords } from './fetched-records.ts';
 import type { FetchOutcome } from './leader-fetch.ts';
 import type { MessageContext } from './message-view.ts';
-import { stalledReadTimeoutMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
+import { stalledReadTimeoutMs, RecordFetcher, describeFetchStall, createFetchState } from './record-fetcher.ts';
 import { trackTransactions } from './transactions.ts';
 
 export type FoundRecord = {
@@ -44,12 +44,12 @@ export class RecordLookup {
   readonly #held = new Map<string, FoundRecord>();
   #heldBytes = 0;
 
-  constructor(client: ClusterClient, clock: Clock, topic: string, places: readonly PartitionOffset[]) {
+  constructor(client: ClusterClient, clock: Clock, topic: string, wantedPositions: readonly PartitionOffset[]) {
     this.#client = client;
     this.#clock = clock;
     this.#topic = topic;
     this.#fetcher = new RecordFetcher(client, clock);
-    for (const [partition, own] of groupBy(places, (place) => place.partition)) {
+    for (const [partition, own] of groupBy(wantedPositions, (position) => position.partition)) {
       this.#offsets.set(partition, new Set(own.map(({ offset }) => offset).sort((a, b) => a - b)));
     }
   }
@@ -104,28 +104,35 @@ export class RecordLookup {
       if (next > lastOffset && next - lastOffset <= neighborOffsetsMax) lastOffset = next;
     }
     const positions = new Map([[partition, offset]]);
-    const run = startFetchRun({ topic, isolation: 'read_uncommitted', positions, until: new Map() });
+    const run = createFetchState({ topic, isolation: 'read_uncommitted', positions, until: new Map() });
     const deadlineMs = this.#clock.monotonicMs() + stalledReadTimeoutMs;
     for (let failures = 0; ;) {
       const [outcome] = await this.#fetcher.fetch(run, [partition], lastOffset - offset + 1, 0);
       if (outcome === undefined || outcome.kind === 'out-of-range') return null;
       if (outcome.kind === 'records' && !run.starved.has(partition)) return outcome.fetched;
       if (outcome.kind === 'failed') {
-        if (++failures === attemptsMax) throw unreadable(topic, outcome);
+        if (++failures === attemptsMax) throw unreadablePartitionError(topic, outcome);
         await this.#client.refresh([topic]);
         continue;
       }
       const waitMs = Math.max(retryMs, outcome.kind === 'throttled' ? this.#client.throttleLeftMs(outcome.leader) : 0);
       if (this.#clock.monotonicMs() + waitMs > deadlineMs) {
         const code = outcome.kind === 'throttled' ? 'THROTTLING_QUOTA_EXCEEDED' : 'READ_TIMED_OUT';
-        throw new ClusterError(code, `${topic}-${partition} was not read: ${stallReason(outcome)}`, 'try again later');
+        throw new ClusterError(
+          code,
+          `${topic}-${partition} was not read: ${describeFetchStall(outcome)}`,
+          'try again later',
+        );
       }
       await pause(this.#clock, waitMs);
     }
   }
 }
 
-function unreadable(topic: string, { partition, errorCode, message }: FetchOutcome & { kind: 'failed' }): ClusterError {
+function unreadablePartitionError(
+  topic: string,
+  { partition, errorCode, message }: FetchOutcome & { kind: 'failed' },
+): ClusterError {
   const where = `${topic}-${partition}`;
   if (errorCode !== ErrorCode.LEADER_NOT_AVAILABLE) {
     return clusterErrorFromCode(errorCode, `${where} could not be read: ${message}`, 'try again in a moment');

@@ -9,7 +9,7 @@ import type { FilterScope } from './filter-expression.ts';
 import { RecordDecoder } from './record-decoder.ts';
 
 /** Returns the filter scope of a record, using automatic decoding without a registry. */
-export function recordScope(partition: number, record: StoredRecord): SearchableRecord {
+export function createFilterScope(partition: number, record: StoredRecord): SearchableRecord {
   return new SearchableRecord(partition, record, new RecordDecoder(''));
 }
 
@@ -58,8 +58,8 @@ export class SearchableRecord implements FilterScope {
   /** Whether the key, value or a header contains `wanted`, which must be lower case. */
   holds(wanted: string): boolean {
     return (
-      shows(this.#read('value'), wanted) ||
-      shows(this.#read('key'), wanted) ||
+      containsDisplayedText(this.#read('value'), wanted) ||
+      containsDisplayedText(this.#read('key'), wanted) ||
       this.#record.headers.some(({ key, value }) => key.toLowerCase().includes(wanted) || has(textOf(value), wanted))
     );
   }
@@ -81,7 +81,7 @@ function valueOf(decoded: DecodeResult | null): unknown {
 const textOf = (bytes: Uint8Array | null): string | null => bytes && decodeAs(bytes, 'auto').text;
 
 /** Searches the decoded text both with and without the type names that the message list displays. */
-function shows(read: DecodeResult | null, wanted: string): boolean {
+function containsDisplayedText(read: DecodeResult | null, wanted: string): boolean {
   return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));
 }
 

@@ -36,7 +36,7 @@ const foundTtlMs = 60_000;
  * comes back.
  */
 const notFoundTtlMs = 1000;
-const lookupsAtOnce = 8;
+const concurrentLookupsMax = 8;
 /**
  * A read stops looking up schema ids after this many unknown ones. Binary data that only resembles Confluent's framing
  * can contain any number of ids, which would flood the registry.
@@ -88,8 +88,8 @@ export class SchemaCache {
     schemas: SchemaLookupResults,
     references: readonly SchemaReference[],
   ): Promise<void> {
-    for (let from = 0; from < references.length && schemas.others === null; from += lookupsAtOnce) {
-      const batch = references.slice(from, from + lookupsAtOnce);
+    for (let from = 0; from < references.length && schemas.others === null; from += concurrentLookupsMax) {
+      const batch = references.slice(from, from + concurrentLookupsMax);
       const results = await Promise.all(
         batch.map(async (reference) => {
           const lookup = await this.#request(subject, reference);
@@ -101,7 +101,7 @@ export class SchemaCache {
       const unknown = [...schemas.known.values()].filter(({ status }) => status === 'unknown');
       // If all concurrent lookups fail, assume that the registry is down and skip the remaining ones, which would wait
       // for the same timeout.
-      const isDown = results.length === lookupsAtOnce && results.every(({ status }) => status === 'failed');
+      const isDown = results.length === concurrentLookupsMax && results.every(({ status }) => status === 'failed');
       if (isDown)
         schemas.others = { status: 'failed', reason: 'its schema was not looked up after other lookups failed' };
       else if (unknown.length >= unknownPerReadMax) schemas.others = tooManyUnknown;

@@ -17,10 +17,10 @@ export type TransactionTracker = {
  * reported as open.
  */
 export function trackTransactions(
-  answer: Pick<FetchedPartition, 'abortedTransactions' | 'lastStableOffset'> | undefined,
+  response: Pick<FetchedPartition, 'abortedTransactions' | 'lastStableOffset'> | undefined,
 ): TransactionTracker {
-  const pending = [...(answer?.abortedTransactions ?? [])].sort((a, b) => a.firstOffset - b.firstOffset);
-  const lastStableOffset = answer?.lastStableOffset ?? 0;
+  const pending = [...(response?.abortedTransactions ?? [])].sort((a, b) => a.firstOffset - b.firstOffset);
+  const lastStableOffset = response?.lastStableOffset ?? 0;
   const aborting = new Set<number>();
   return {
     stateOf(batch, offset) {

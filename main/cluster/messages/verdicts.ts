@@ -4,7 +4,7 @@ import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { readBatchRecords, type StoredRecord } from '../../wire/records/record.ts';
-import { compileMatch, type MatchQuery, type Verdict } from './match.ts';
+import { compileRecordMatcher, type MatchQuery, type MatchVerdict } from './match.ts';
 import { type MissingSchemas, RecordDecoder, type SchemaTable } from './record-decoder.ts';
 import { SearchableRecord } from './record-scope.ts';
 
@@ -33,14 +33,14 @@ type PartitionVerdicts = {
    * The outcome of each examined record, by offset. Successfully decoded records that did not match are omitted, which
    * keeps the worker's response small.
    */
-  readonly outcomes: Map<number, { readonly verdict: Verdict; readonly failure: string | null }>;
+  readonly outcomes: Map<number, { readonly verdict: MatchVerdict; readonly failure: string | null }>;
 };
 
 /** Match results by partition. */
-export type Verdicts = ReadonlyMap<number, PartitionVerdicts>;
+export type MatchVerdictsByPartition = ReadonlyMap<number, PartitionVerdicts>;
 
 export type MatchResult = {
-  readonly verdicts: Verdicts;
+  readonly verdicts: MatchVerdictsByPartition;
   readonly examined: number;
   /**
    * The schemas to look up before matching can continue, including those of later records. Null unless matching stopped
@@ -55,7 +55,7 @@ export type MatchResponse = { readonly id: number; readonly result: MatchResult 
 export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
   const { topic, decoders, schemas, pieces, wantedMax, turnMs } = request;
   await prepareCompression();
-  const match = compileMatch(request);
+  const match = compileRecordMatcher(request);
   const decoder = new RecordDecoder(topic, decoders, schemas);
   const endMs = nowMs() + turnMs;
   const verdicts = new Map<number, PartitionVerdicts>();

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { MetadataLogEntry } from '../../contract/quorum-views.ts';
 import { encodeMetadataRecord, type WritableMetadataRecord } from '../../wire/protocol/metadata-record-frame.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { MetadataLogEntries } from './metadata-log-entries.ts';
+import { MetadataLogDecoder } from './metadata-log-entries.ts';
 
 const topicId = 'JK3_VuqyQ_6fC4IthG0mmw';
 const partition = (leader: number, isr: number[]) => ({ topicId, partitionId: 0, leader, isr });
@@ -19,7 +19,7 @@ const log = buildBatch(
 );
 
 function read(endOffset: number): { entries: MetadataLogEntry[]; next: number; noOps: number } {
-  const decoder = new MetadataLogEntries();
+  const decoder = new MetadataLogDecoder();
   const entries: MetadataLogEntry[] = [];
   const next = decoder.read(log, 10, endOffset, (entry) => entries.push(entry));
   return { entries, next, noOps: decoder.noOpCount };
@@ -57,7 +57,7 @@ it('the values of secret configs are hidden', () => {
     { baseOffset: 0, partitionLeaderEpoch: 1 },
     secrets.map((record) => ({ key: null, value: encodeMetadataRecord(record), timestamp: 1 })),
   );
-  new MetadataLogEntries().read(bytes, 0, 2, (entry) => entries.push(entry));
+  new MetadataLogDecoder().read(bytes, 0, 2, (entry) => entries.push(entry));
   expect(entries.map(({ fields }) => fields['value'])).toEqual(['[hidden]', '5']);
 });
 

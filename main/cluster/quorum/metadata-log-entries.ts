@@ -11,7 +11,7 @@ import { readControlRecord } from './metadata-control-records.ts';
 
 type PartitionFacts = { readonly leader: number; readonly leaderEpoch: number; readonly isr: readonly number[] };
 
-export class MetadataLogEntries {
+export class MetadataLogDecoder {
   readonly #topicNames = new Map<string, string>();
   readonly #partitions = new Map<string, PartitionFacts>();
   #noOpCount = 0;
@@ -53,11 +53,11 @@ export class MetadataLogEntries {
       const value = cursor.value();
       const record = value === null ? null : decodeMetadataRecord(value);
       if (record === null || record.name === 'NoOpRecord') this.#noOpCount += 1;
-      else visit({ ...facts, type: record.name, fields: shownFields(record), ...this.#follow(record) });
+      else visit({ ...facts, type: record.name, fields: shownFields(record), ...this.#trackTopicState(record) });
     }
   }
 
-  #follow(record: MetadataRecord): Pick<MetadataLogEntry, 'topic' | 'before'> {
+  #trackTopicState(record: MetadataRecord): Pick<MetadataLogEntry, 'topic' | 'before'> {
     switch (record.name) {
       case 'TopicRecord':
         this.#topicNames.set(record.value.topicId, record.value.name);
@@ -71,7 +71,7 @@ export class MetadataLogEntries {
         const { topicId, partitionId } = record.value;
         const key = partitionName(topicId, partitionId);
         const before = this.#partitions.get(key) ?? null;
-        this.#partitions.set(key, after(record, before));
+        this.#partitions.set(key, applyPartitionRecord(record, before));
         return { topic: this.#topicNames.get(topicId) ?? null, before };
       }
       default:
@@ -82,7 +82,7 @@ export class MetadataLogEntries {
 
 const noLeaderChange = -2;
 
-function after(
+function applyPartitionRecord(
   record: Extract<MetadataRecord, { name: 'PartitionRecord' | 'PartitionChangeRecord' }>,
   before: PartitionFacts | null,
 ): PartitionFacts {

@@ -25,14 +25,14 @@ const listenerName = 'CONTROLLER';
 /** Sends DescribeQuorum. Throws ClusterError if the quorum has no leader or the leader does not respond. */
 export async function describeQuorum(client: ClusterClient): Promise<QuorumDescription> {
   const topics = [{ topicName: metadataTopicName, partitions: [{ partitionIndex: 0 }] }];
-  const answer = await client.askController(describeQuorumApi, { topics });
-  const quorum = answer.topics[0]?.partitions[0];
-  const errorCode = answer.errorCode === ErrorCode.NONE ? (quorum?.errorCode ?? -1) : answer.errorCode;
+  const response = await client.sendViaBrokerToController(describeQuorumApi, { topics });
+  const quorum = response.topics[0]?.partitions[0];
+  const errorCode = response.errorCode === ErrorCode.NONE ? (quorum?.errorCode ?? -1) : response.errorCode;
   if (errorCode !== ErrorCode.NONE || quorum === undefined) {
-    throw clusterErrorFromCode(errorCode, answer.errorMessage, 'an election may be under way');
+    throw clusterErrorFromCode(errorCode, response.errorMessage, 'an election may be under way');
   }
   const endpoints = new Map(
-    answer.nodes.map(({ nodeId, listeners }) => [
+    response.nodes.map(({ nodeId, listeners }) => [
       nodeId,
       listeners.map(({ name, host, port }) => `${name}://${host}:${port}`),
     ]),
@@ -63,7 +63,7 @@ export function isDynamicQuorum({ replicas }: QuorumDescription): boolean {
 
 /** Promotes an observer to a voter, and resolves when the change is committed. Throws ClusterError. */
 export async function addController(client: ClusterClient, id: number, address: NodeEndpoint): Promise<void> {
-  const quorum = await dynamicQuorum(client);
+  const quorum = await requireDynamicQuorum(client);
   const observer = quorum.replicas.find((each) => each.id === id && !each.isVoter);
   if (observer === undefined || observer.directoryId === null) {
     if (quorum.replicas.some((each) => each.id === id && each.isVoter)) {
@@ -78,31 +78,31 @@ export async function addController(client: ClusterClient, id: number, address: 
   const listeners = [{ name: listenerName, ...address }];
   const voter = { voterId: id, voterDirectoryId: observer.directoryId, listeners };
   const body = { clusterId: client.clusterId, timeoutMs: changeTimeoutMs, ...voter, ackWhenCommitted: true };
-  ensureDone(await client.sendToAny(addRaftVoterApi, body, changeTimeoutMs));
+  requireSuccess(await client.sendToAny(addRaftVoterApi, body, changeTimeoutMs));
 }
 
 /**
  * Removes a voter, and resolves when the change is committed. The node continues as an observer. Throws ClusterError.
  */
 export async function removeController(client: ClusterClient, id: number): Promise<void> {
-  const quorum = await dynamicQuorum(client);
+  const quorum = await requireDynamicQuorum(client);
   const voter = quorum.replicas.find((each) => each.id === id && each.isVoter);
   if (voter === undefined) {
     const ids = quorum.replicas.filter(({ isVoter }) => isVoter).map((each) => each.id);
     throw new ClusterError('VOTER_NOT_FOUND', `node ${id} does not vote`, `the voters are ${ids.join(', ')}`);
   }
   const body = { clusterId: client.clusterId, voterId: id, voterDirectoryId: voter.directoryId ?? zeroUuid };
-  ensureDone(await client.sendToAny(removeRaftVoterApi, body, changeTimeoutMs));
+  requireSuccess(await client.sendToAny(removeRaftVoterApi, body, changeTimeoutMs));
 }
 
 /** Upgrades kraft.version from 0 to 1, which allows voter changes. This cannot be undone. Throws ClusterError. */
 export async function upgradeToDynamicQuorum(client: ClusterClient): Promise<void> {
   const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType }];
   const body = { timeoutMs: changeTimeoutMs, featureUpdates, validateOnly: false };
-  ensureDone(await client.sendToAny(updateFeaturesApi, body, changeTimeoutMs));
+  requireSuccess(await client.sendToAny(updateFeaturesApi, body, changeTimeoutMs));
 }
 
-async function dynamicQuorum(client: ClusterClient): Promise<QuorumDescription> {
+async function requireDynamicQuorum(client: ClusterClient): Promise<QuorumDescription> {
   // Fetch metadata first, because voter changes need the cluster id.
   await client.refresh([]);
   const quorum = await describeQuorum(client);
@@ -114,7 +114,7 @@ async function dynamicQuorum(client: ClusterClient): Promise<QuorumDescription> 
   );
 }
 
-function ensureDone({ errorCode, errorMessage }: { errorCode: number; errorMessage: string | null }): void {
+function requireSuccess({ errorCode, errorMessage }: { errorCode: number; errorMessage: string | null }): void {
   if (errorCode === ErrorCode.NONE) return;
   const name = errorName(errorCode);
   throw new ClusterError(name, errorMessage ?? name);

@@ -11,7 +11,7 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { MetadataLogEntries } from './metadata-log-entries.ts';
+import { MetadataLogDecoder } from './metadata-log-entries.ts';
 import { describeQuorum } from './quorum-admin.ts';
 
 type QuorumHandlers = Pick<EndpointHandlers, 'quorum.describe' | 'quorum.log'>;
@@ -33,7 +33,7 @@ export class QuorumReader {
   readonly #client: ClusterClient;
   readonly #runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly #controllerOf: (nodeId: number) => NodeEndpoint;
-  readonly #decoder = new MetadataLogEntries();
+  readonly #decoder = new MetadataLogDecoder();
   #entries: MetadataLogEntry[] = [];
   #nextOffset: number | null = null;
   #logStartOffset = 0;
@@ -105,14 +105,14 @@ export class QuorumReader {
       lastFetchedEpoch: position.epoch,
       partitionMaxBytes: fetchBytesMax,
     };
-    const answer = await client.send(fetchApi, {
+    const response = await client.send(fetchApi, {
       maxWaitMs: 0,
       minBytes: 0,
       maxBytes: fetchBytesMax,
       topics: [{ topic: metadataTopicName, topicId: metadataTopicId, partitions: [partition] }],
     });
-    const fetched = answer.responses[0]?.partitions[0];
-    const errorCode = answer.errorCode === ErrorCode.NONE ? (fetched?.errorCode ?? -1) : answer.errorCode;
+    const fetched = response.responses[0]?.partitions[0];
+    const errorCode = response.errorCode === ErrorCode.NONE ? (fetched?.errorCode ?? -1) : response.errorCode;
     if (fetched === undefined || errorCode !== ErrorCode.NONE) {
       throw new ClusterError(errorName(errorCode), `the metadata log can not be read: ${errorName(errorCode)}`);
     }

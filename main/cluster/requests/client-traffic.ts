@@ -29,18 +29,18 @@ type Client = {
 /** The maximum number of tracked clients. It bounds memory use if a program connects with a new client id each time. */
 const clientsKeptMax = 2 * clientsListedMax;
 
-export class ClientTraffic {
+export class ClientTrafficTracker {
   readonly #clients = new Map<string, Client>();
   /** The last report of each open connection. */
   readonly #connections = new Map<string, { readonly client: Client; readonly report: ConnectionReport }>();
 
   note(brokerId: number, report: ConnectionReport): void {
-    const place = placeOf(brokerId, report.connection);
-    const before = this.#connections.get(place);
+    const connectionKey = connectionKeyOf(brokerId, report.connection);
+    const before = this.#connections.get(connectionKey);
     const client = this.#clientOf(report);
     // If the connection's client id or software has become known since its last report, remove the connection from its
     // previous client entry.
-    if (before !== undefined && before.client !== client) before.client.open.delete(place);
+    if (before !== undefined && before.client !== client) before.client.open.delete(connectionKey);
     // A broker's counters restart from 0 when monitoring resumes.
     const since = before !== undefined && before.report.requests <= report.requests ? before.report : null;
     const { totals } = client;
@@ -51,19 +51,20 @@ export class ClientTraffic {
     totals.bytesOut += report.bytesOut - (since?.bytesOut ?? 0);
     totals.throttledMs += report.throttledMs - (since?.throttledMs ?? 0);
     if (report.isOpen) {
-      this.#connections.set(place, { client, report });
-      client.open.set(place, brokerId);
-    } else this.#close(place);
+      this.#connections.set(connectionKey, { client, report });
+      client.open.set(connectionKey, brokerId);
+    } else this.#close(connectionKey);
   }
 
   /** Returns the client of an open connection, or null if the connection is unknown. */
   clientAt(brokerId: number, connection: string): ClientIdentity | null {
-    return this.#connections.get(placeOf(brokerId, connection))?.client.facts ?? null;
+    return this.#connections.get(connectionKeyOf(brokerId, connection))?.client.facts ?? null;
   }
 
   /** Marks all connections of a broker as closed after its process has exited. */
   gone(brokerId: number): void {
-    for (const place of [...this.#connections.keys()]) if (place.startsWith(`${brokerId} `)) this.#close(place);
+    for (const connectionKey of [...this.#connections.keys()])
+      if (connectionKey.startsWith(`${brokerId} `)) this.#close(connectionKey);
   }
 
   /** Returns up to `clientsListedMax` clients, sorted by request count, highest first. */
@@ -95,9 +96,9 @@ export class ClientTraffic {
     this.#connections.clear();
   }
 
-  #close(place: string): void {
-    this.#connections.get(place)?.client.open.delete(place);
-    this.#connections.delete(place);
+  #close(connectionKey: string): void {
+    this.#connections.get(connectionKey)?.client.open.delete(connectionKey);
+    this.#connections.delete(connectionKey);
   }
 
   #clientOf(report: ConnectionReport): Client {
@@ -125,7 +126,7 @@ export class ClientTraffic {
   }
 }
 
-function placeOf(brokerId: number, connection: string): string {
+function connectionKeyOf(brokerId: number, connection: string): string {
   return `${brokerId} ${connection}`;
 }
 

@@ -7,7 +7,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { ClientTraffic } from './client-traffic.ts';
+import { ClientTrafficTracker } from './client-traffic.ts';
 import { RequestMonitor, type RequestSubscriptions } from './request-monitor.ts';
 
 /** A manual clock whose timers fire only when the test advances it. */
@@ -241,7 +241,7 @@ test('requests.details decodes a request, and fails for one that is no longer ke
 });
 
 test('the demo workload counts as a client, but Highwater’s own admin clients do not', () => {
-  const traffic = new ClientTraffic();
+  const traffic = new ClientTrafficTracker();
   const ids = ['shop', 'highwater-demo', 'highwater-ui-messages', 'highwater-supervisor', 'highwater'];
   for (const clientId of ids) traffic.note(1, connection(clientId, { clientId }));
   const { clients } = traffic.list(0, (kind) => kind === 'client');
@@ -249,7 +249,7 @@ test('the demo workload counts as a client, but Highwater’s own admin clients 
 });
 
 test('the request rate is null before two samples exist', () => {
-  const traffic = new ClientTraffic();
+  const traffic = new ClientTrafficTracker();
   const told = (atMs: number) => traffic.list(atMs, () => true).clients[0]?.requestsPerSecond;
   traffic.note(1, connection('a'));
   expect(told(0)).toBeNull();

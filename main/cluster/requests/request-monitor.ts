@@ -11,7 +11,7 @@ import { ApiKey, findApi } from '../../wire/protocol/api-keys.ts';
 import { errorName, invalidatesMetadata, isRetriable } from '../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { ClientTraffic } from './client-traffic.ts';
+import { ClientTrafficTracker } from './client-traffic.ts';
 import { extractBatchFingerprints, summarizeRequestTarget } from './request-subject.ts';
 import { RequestRetryLinker } from './retry-links.ts';
 
@@ -35,7 +35,7 @@ const pushesPerClientList = 5;
 const pushesPerRenewal = 5;
 const leaseMs = 3 * pushIntervalMs * pushesPerRenewal;
 /** Limit on the total size of all stored frames, in Base64 characters. */
-const keptMax = 32 * 1024 * 1024;
+const storedCharactersMax = 32 * 1024 * 1024;
 const recentMax = 2000;
 /** The number of newest requests that are searched for a retry when a failure is reported. */
 const retrySearchMax = 500;
@@ -44,21 +44,21 @@ type Stored = {
   view: RequestView;
   readonly apiKey: number;
   readonly correlationId: number;
-  readonly asked: readonly string[];
+  readonly fingerprints: readonly string[];
   readonly request: CapturedBytes | null;
   answer: CapturedBytes | null;
 };
 
 export class RequestMonitor {
   readonly #options: RequestMonitorOptions;
-  readonly #traffic = new ClientTraffic();
+  readonly #traffic = new ClientTrafficTracker();
   readonly #retries = new RequestRetryLinker();
   /** Oldest first. */
   readonly #stored = new Map<number, Stored>();
   readonly #inFlight = new Map<string, Stored>();
   readonly #changed = new Map<number, RequestView>();
   #topicNames: ReadonlyMap<string, string> = new Map();
-  #kept = 0;
+  #storedCharacters = 0;
   #lastId = 0;
   #pushes = 0;
   #audience: RequestSubscriptions = { clients: false, brokers: false };
@@ -81,9 +81,9 @@ export class RequestMonitor {
     const now = this.#options.audience();
     if (now.clients === before.clients && now.brokers === before.brokers) return;
     this.#audience = now;
-    const isLooking = now.clients || now.brokers;
-    this.#options.watch(isLooking ? leaseMs : 0, now.brokers);
-    if (!isLooking) return this.stop();
+    const hasSubscribers = now.clients || now.brokers;
+    this.#options.watch(hasSubscribers ? leaseMs : 0, now.brokers);
+    if (!hasSubscribers) return this.stop();
     this.#pushes = 0;
     if (this.#timer === null) this.#schedule();
   }
@@ -130,7 +130,7 @@ export class RequestMonitor {
     this.#inFlight.delete(key);
     if (this.#stored.has(stored.view.id)) {
       stored.answer = outcome.answer;
-      this.#kept += outcome.answer?.bytes.length ?? 0;
+      this.#storedCharacters += outcome.answer?.bytes.length ?? 0;
     }
     this.#ended(stored, { ...stored.view, ...outcomeOf(outcome) });
   }
@@ -144,7 +144,7 @@ export class RequestMonitor {
     const fields = request === null ? [] : decodeRequestTree(api, apiVersion, request, this.#explain).fields;
     const subject = summarizeRequestTarget(fields);
     const batches = apiKey === ApiKey.Produce ? extractBatchFingerprints(fields) : [];
-    const asked = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
+    const fingerprints = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
     const wallMs = clock.wallMs() - (clock.monotonicMs() - report.receivedMs);
     const view: RequestView = {
@@ -166,12 +166,12 @@ export class RequestMonitor {
       bytesOut: 0,
       errors: [],
       throttleMs: 0,
-      retryOf: this.#retries.retryOf(client.key, asked, wallMs),
+      retryOf: this.#retries.retryOf(client.key, fingerprints, wallMs),
     };
-    const stored: Stored = { view, apiKey, correlationId, asked, request, answer: null };
+    const stored: Stored = { view, apiKey, correlationId, fingerprints: fingerprints, request, answer: null };
     this.#stored.set(id, stored);
     this.#changed.set(id, view);
-    this.#kept += request?.bytes.length ?? 0;
+    this.#storedCharacters += request?.bytes.length ?? 0;
     this.#forgetOld();
     return stored;
   }
@@ -181,33 +181,35 @@ export class RequestMonitor {
     this.#changed.set(view.id, view);
     if (view.state !== 'lost' && view.state !== 'refused' && view.errors.length === 0) return;
     const retry = this.#findReportedRetry(stored);
-    if (retry === null) return this.#retries.failed(view.id, view.client, stored.asked, view.wallMs);
+    if (retry === null) return this.#retries.failed(view.id, view.client, stored.fingerprints, view.wallMs);
     retry.view = { ...retry.view, retryOf: view.id };
     this.#changed.set(retry.view.id, retry.view);
   }
 
   /** Brokers report independently, so a resent batch can be known before the failure of its first attempt is. */
-  #findReportedRetry({ view: failed, apiKey, asked }: Stored): Stored | null {
+  #findReportedRetry({ view: failed, apiKey, fingerprints: fingerprints }: Stored): Stored | null {
     if (apiKey !== ApiKey.Produce) return null;
     for (let id = Math.max(1, this.#lastId - retrySearchMax); id <= this.#lastId; id++) {
       const other = this.#stored.get(id);
       if (other?.view.client !== failed.client || other.view.brokerId === failed.brokerId) continue;
       const isLater = other.view.wallMs > failed.wallMs;
-      if (isLater && other.view.retryOf === null && other.asked.some((each) => asked.includes(each))) return other;
+      if (isLater && other.view.retryOf === null && other.fingerprints.some((each) => fingerprints.includes(each)))
+        return other;
     }
     return null;
   }
 
   #forgetOld(): void {
     for (const stored of this.#stored.values()) {
-      if (this.#stored.size <= requestsKeptMax && this.#kept <= keptMax) return;
+      if (this.#stored.size <= requestsKeptMax && this.#storedCharacters <= storedCharactersMax) return;
       this.#forget(stored);
     }
   }
 
   #forget({ view, request, answer }: Stored): void {
     // Subtract the size only if the request is still stored.
-    if (this.#stored.delete(view.id)) this.#kept -= (request?.bytes.length ?? 0) + (answer?.bytes.length ?? 0);
+    if (this.#stored.delete(view.id))
+      this.#storedCharacters -= (request?.bytes.length ?? 0) + (answer?.bytes.length ?? 0);
   }
 
   /** Throws ClusterError if the request is no longer stored. */

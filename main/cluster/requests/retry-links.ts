@@ -13,8 +13,8 @@ export class RequestRetryLinker {
   /**
    * Returns the id of the failed request that a new request repeats, or null. Each failed request is matched only once.
    */
-  retryOf(client: string, asked: readonly string[], atMs: number): number | null {
-    for (const each of asked) {
+  retryOf(client: string, fingerprints: readonly string[], atMs: number): number | null {
+    for (const each of fingerprints) {
       const key = `${client} ${each}`;
       const failed = this.#failed.get(key);
       if (failed === undefined) continue;
@@ -24,8 +24,8 @@ export class RequestRetryLinker {
     return null;
   }
 
-  failed(id: number, client: string, asked: readonly string[], atMs: number): void {
-    for (const each of asked) {
+  failed(id: number, client: string, fingerprints: readonly string[], atMs: number): void {
+    for (const each of fingerprints) {
       const key = `${client} ${each}`;
       this.#failed.delete(key);
       this.#failed.set(key, { id, atMs });

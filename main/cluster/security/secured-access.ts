@@ -30,7 +30,7 @@ const nodeUser = 'highwater-node';
 export const brokerCertificateSubject = 'CN=highwater-broker';
 
 /** Returns the security protocol, which is also the listener's name. */
-export function securedProtocol({ users, tls }: SecuredAccess): SecuredListenerView['protocol'] {
+export function securityProtocolOf({ users, tls }: SecuredAccess): SecuredListenerView['protocol'] {
   if (tls === undefined) return 'SASL_PLAINTEXT';
   return users === undefined ? 'SSL' : 'SASL_SSL';
 }
@@ -38,13 +38,15 @@ export function securedProtocol({ users, tls }: SecuredAccess): SecuredListenerV
 /** Merges requested options into the stored ones. New users are added, and other options persist unless overridden. */
 export function mergeSecuredAccess(
   known: SecuredAccess | undefined,
-  asked: SecuredAccess | undefined,
+  requested: SecuredAccess | undefined,
 ): SecuredAccess | undefined {
-  if (known === undefined || asked === undefined) return asked ?? known;
-  const users = known.users === undefined && asked.users === undefined ? undefined : { ...known.users, ...asked.users };
-  const tls = asked.tls === undefined ? known.tls : { clientAuth: asked.tls.clientAuth ?? known.tls?.clientAuth };
-  const betweenNodes = known.betweenNodes ?? asked.betweenNodes;
-  const isOnlyWay = asked.isOnlyWay ?? known.isOnlyWay;
+  if (known === undefined || requested === undefined) return requested ?? known;
+  const users =
+    known.users === undefined && requested.users === undefined ? undefined : { ...known.users, ...requested.users };
+  const tls =
+    requested.tls === undefined ? known.tls : { clientAuth: requested.tls.clientAuth ?? known.tls?.clientAuth };
+  const betweenNodes = known.betweenNodes ?? requested.betweenNodes;
+  const isOnlyWay = requested.isOnlyWay ?? known.isOnlyWay;
   return {
     ...(users === undefined ? {} : { users }),
     ...(tls === undefined ? {} : { tls }),
@@ -67,7 +69,7 @@ export function securedListenerDefaults(
   others: readonly string[] = [],
 ): Record<string, string> {
   if (secured === undefined) return {};
-  const names = [securedProtocol(secured), ...others];
+  const names = [securityProtocolOf(secured), ...others];
   return Object.fromEntries(names.flatMap((name) => Object.entries(listenerDefaults(name, secured, files, configs))));
 }
 
@@ -94,10 +96,10 @@ function listenerDefaults(
     ...(tls === undefined
       ? {}
       : {
-          ...(usesOwn(configs, 'ssl.keystore')
+          ...(hasUserConfiguredStore(configs, 'ssl.keystore')
             ? {}
             : { 'ssl.keystore.type': 'PEM', 'ssl.keystore.location': files.brokerFile }),
-          ...(usesOwn(configs, 'ssl.truststore')
+          ...(hasUserConfiguredStore(configs, 'ssl.truststore')
             ? {}
             : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.location': files.authorityFile }),
           // Use the listener prefix, because a SASL_SSL listener ignores an unprefixed `ssl.client.auth`. With
@@ -134,14 +136,17 @@ export function usesGeneratedCertificates(
   secured: SecuredAccess | undefined,
   configs: Readonly<Record<string, string>>,
 ) {
-  return secured?.tls !== undefined && !usesOwn(configs, 'ssl.keystore');
+  return secured?.tls !== undefined && !hasUserConfiguredStore(configs, 'ssl.keystore');
 }
 
 /**
  * Whether the user has set any property of this key store or trust store. If so, Highwater provides no defaults for
  * that store.
  */
-function usesOwn(configs: Readonly<Record<string, string>>, store: 'ssl.keystore' | 'ssl.truststore'): boolean {
+function hasUserConfiguredStore(
+  configs: Readonly<Record<string, string>>,
+  store: 'ssl.keystore' | 'ssl.truststore',
+): boolean {
   return Object.keys(configs).some((name) => name.includes(`${store}.`));
 }
 

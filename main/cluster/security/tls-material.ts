@@ -77,15 +77,15 @@ export async function ensureCertificates(options: CertificateSetupOptions): Prom
   if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
   const certificates = await import('./certificates.ts');
   const soonMs = clock.wallMs() + certificateRenewalDays * dayMs;
-  if (factsOf(disk, directory.authorityFile, certificates.readCertificate).endsMs < soonMs) {
+  if (readCertificateDetails(disk, directory.authorityFile, certificates.readCertificate).endsMs < soonMs) {
     return await createCertificates(options);
   }
   const broker = disk.exists(directory.brokerFile)
-    ? factsOf(disk, directory.brokerFile, certificates.readCertificate)
+    ? readCertificateDetails(disk, directory.brokerFile, certificates.readCertificate)
     : null;
   const files = [directory.brokerFile, directory.clientFile(defaultCertificateClient)];
   const mustRenew = files.some(
-    (file) => !disk.exists(file) || factsOf(disk, file, certificates.readCertificate).endsMs < soonMs,
+    (file) => !disk.exists(file) || readCertificateDetails(disk, file, certificates.readCertificate).endsMs < soonMs,
   );
   const hasHosts = (options.hosts ?? []).every((host) => broker?.hosts.includes(host.toLowerCase()) === true);
   if (broker !== null && hasHosts && !mustRenew) return { outcome: 'kept', brokerEndsMs: broker.endsMs };
@@ -126,8 +126,13 @@ export function findConflictingCertificateFiles({
 }: Omit<CertificateSetupOptions, 'clock'>): readonly string[] {
   const names = new Set([defaultCertificateClient, ...clients]);
   const { authorityFile, authorityKeyFile, brokerFile } = directory;
-  const made = [authorityFile, authorityKeyFile, brokerFile, ...[...names].map((name) => directory.clientFile(name))];
-  return made.filter((file) => disk.exists(file));
+  const outputFiles = [
+    authorityFile,
+    authorityKeyFile,
+    brokerFile,
+    ...[...names].map((name) => directory.clientFile(name)),
+  ];
+  return outputFiles.filter((file) => disk.exists(file));
 }
 
 /** Creates a new CA and all certificates, overwriting existing files. Clients must then trust the new CA. */
@@ -173,9 +178,9 @@ function rejectCaseCollision(disk: Disk, directory: TlsDirectory, name: string):
   const file = directory.clientFile(name);
   if (!disk.exists(file)) return;
   const own = file.slice(directory.path.length + 1);
-  const there = disk.list(directory.path);
-  const other = there.find((each) => each.toLowerCase() === own.toLowerCase());
-  if (other === undefined || there.includes(own)) return;
+  const existingFiles = disk.list(directory.path);
+  const other = existingFiles.find((each) => each.toLowerCase() === own.toLowerCase());
+  if (other === undefined || existingFiles.includes(own)) return;
   throw new ClusterError(
     'CERTIFICATE_NAME_TAKEN',
     `the certificate of "${name}" would overwrite ${other}: this file system ignores letter case`,
@@ -188,7 +193,11 @@ function validity(clock: Clock, days: number): ValidityPeriod {
   return { startsMs: nowMs - backdatedMs, endsMs: nowMs + days * dayMs };
 }
 
-function factsOf(disk: Disk, file: string, read: (pem: string) => CertificateDetails): CertificateDetails {
+function readCertificateDetails(
+  disk: Disk,
+  file: string,
+  read: (pem: string) => CertificateDetails,
+): CertificateDetails {
   try {
     return read(readText(disk, file));
   } catch (error) {

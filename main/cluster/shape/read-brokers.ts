@@ -13,7 +13,7 @@ import { describeClusterApi } from '../../wire/protocol/messages/describe-cluste
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
-import { configResourceType, toSettings } from '../admin/config-views.ts';
+import { configResourceType, toConfigValuesByName } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { describeQuorum } from '../quorum/quorum-admin.ts';
@@ -75,7 +75,7 @@ async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps):
   const request = client.send(id, describeConfigsApi, { resources }).catch((error: unknown) => {
     // This is the first request to each broker. If a broker hangs, all later requests to it fail at once instead of
     // waiting for their own timeouts.
-    if (error instanceof NetworkError && error.code === 'timeout') client.noteSilent(id, true);
+    if (error instanceof NetworkError && error.code === 'timeout') client.setUnresponsive(id, true);
     throw error;
   });
   const response = await gaps.attempt('broker-settings', [subject], request);
@@ -83,7 +83,7 @@ async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps):
   const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
   if (!gaps.accepts('broker-settings', errorCode, subject)) return null;
   // Some Kafka-compatible services ignore `configurationKeys`.
-  return toSettings(configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name)));
+  return toConfigValuesByName(configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name)));
 }
 
 /** Returns the log directories by broker id. A broker that does not report them is omitted. */

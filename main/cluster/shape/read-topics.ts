@@ -12,7 +12,7 @@ import {
   type DescribeTopicPartitionsResponse,
 } from '../../wire/protocol/messages/describe-topic-partitions.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
-import { configResourceType, toConfigView, toSettings } from '../admin/config-views.ts';
+import { configResourceType, toConfigView, toConfigValuesByName } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listReassignments } from '../topics/reassignments.ts';
 import type { ShapeGaps } from './shape-gaps.ts';
@@ -135,7 +135,10 @@ async function readSettings(
       const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = results.get(name) ?? {};
       if (!gaps.accepts('topic-settings', errorCode, name)) continue;
       const explicit = configs.filter((config) => toConfigView(config).source === 'topic');
-      settings.set(name, { explicitSettings: toSettings(explicit), effectiveSettings: toSettings(configs) });
+      settings.set(name, {
+        explicitSettings: toConfigValuesByName(explicit),
+        effectiveSettings: toConfigValuesByName(configs),
+      });
     }
   }
   return settings;

@@ -10,7 +10,7 @@ export type ProcessState = 'starting' | 'running' | 'paused' | 'stopping' | 'sto
 
 export type BrokerProcessEvents = {
   onReport(report: BrokerReport): void;
-  onExit(status: ExitStatus, wanted: boolean): void;
+  onExit(status: ExitStatus, isExpected: boolean): void;
 };
 
 export class BrokerProcess {
@@ -18,7 +18,7 @@ export class BrokerProcess {
   readonly #child: ChildProcess;
   readonly exited: Promise<ExitStatus>;
   #state: ProcessState = 'starting';
-  #wanted = false;
+  #isExitExpected = false;
 
   constructor(id: number, processes: Processes, spawn: Parameters<Processes['spawn']>[0], events: BrokerProcessEvents) {
     this.id = id;
@@ -27,7 +27,7 @@ export class BrokerProcess {
     this.exited = new Promise((resolve) => {
       this.#child.onExit((status) => {
         if (this.#state !== 'killed') this.#state = this.#state === 'stopping' ? 'stopped' : 'crashed';
-        events.onExit(status, this.#wanted);
+        events.onExit(status, this.#isExitExpected);
         resolve(status);
       });
     });
@@ -53,7 +53,7 @@ export class BrokerProcess {
 
   /** Requests a controlled shutdown, or an immediate exit if the data will be deleted anyway. */
   stop({ isDataKept }: { readonly isDataKept: boolean }): void {
-    this.#wanted = true;
+    this.#isExitExpected = true;
     if (this.#state === 'paused') this.#child.signal('SIGCONT');
     this.#state = 'stopping';
     this.send({ type: isDataKept ? 'shutdown' : 'end' });
@@ -65,7 +65,7 @@ export class BrokerProcess {
   }
 
   kill(): void {
-    this.#wanted = true;
+    this.#isExitExpected = true;
     this.#state = 'killed';
     this.#child.signal('SIGKILL');
   }
@@ -90,7 +90,7 @@ export class BrokerProcess {
 
   /** Simulates a power loss: the broker discards its unsynced writes and exits. */
   losePower(torn: boolean): void {
-    this.#wanted = true;
+    this.#isExitExpected = true;
     this.#state = 'killed';
     this.#child.send({ type: 'power-loss', torn } satisfies BrokerCommand);
   }

@@ -56,7 +56,7 @@ test('a newer format, invalid JSON and invalid contents give different errors', 
 test('a damaged running.json is ignored if no supervisor is alive', async () => {
   const directory = directoryWith('running.json', '');
   const processes = { ...nodeProcesses(), lockHolder: () => null };
-  expect(directory.readRunner(processes)).toBeNull();
+  expect(directory.readLiveSupervisor(processes)).toBeNull();
   await expect(directory.take(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
 });
 

@@ -98,7 +98,7 @@ export class ClusterDirectory {
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
   /** The outermost directory that `take()` had to create, or null. `abandon()` removes it after a failed launch. */
-  #made: string | null = null;
+  #createdRoot: string | null = null;
 
   constructor(path: string, disk: Disk) {
     this.path = path;
@@ -210,7 +210,7 @@ export class ClusterDirectory {
 
   #prepare(): void {
     try {
-      this.#made = this.#disk.makeDirectory(this.file('logs'));
+      this.#createdRoot = this.#disk.makeDirectory(this.file('logs'));
     } catch (error) {
       throw new ClusterError(
         'DIRECTORY_NOT_WRITABLE',
@@ -231,7 +231,7 @@ export class ClusterDirectory {
         'use the version that wrote it, or another directory',
       );
     }
-    return stored === undefined ? null : this.#checked('cluster.json', topologySchema, stored);
+    return stored === undefined ? null : this.#validate('cluster.json', topologySchema, stored);
   }
 
   writeTopology(topology: Topology): void {
@@ -240,14 +240,14 @@ export class ClusterDirectory {
 
   readRunning(): RunningSupervisor | null {
     const stored = this.#readJson('running.json');
-    return stored === undefined ? null : this.#checked('running.json', runningSchema, stored);
+    return stored === undefined ? null : this.#validate('running.json', runningSchema, stored);
   }
 
   /**
    * Returns the running supervisor, or null. running.json is trusted only if its supervisor holds the directory's lock,
    * because a killed supervisor leaves the file behind and its pid may be reused.
    */
-  readRunner(processes: Pick<Processes, 'lockHolder'>): RunningSupervisor | null {
+  readLiveSupervisor(processes: Pick<Processes, 'lockHolder'>): RunningSupervisor | null {
     const holder = processes.lockHolder(this.file('lock'));
     const running = holder === null ? null : this.readRunning();
     return running?.supervisorPid === holder ? running : null;
@@ -273,7 +273,7 @@ export class ClusterDirectory {
   readThrottles(): SavedReassignmentThrottles {
     const stored = this.#readJson('throttles.json');
     if (stored === undefined) return { topics: {}, rates: {} };
-    const record = this.#checked('throttles.json', throttleSchema, stored);
+    const record = this.#validate('throttles.json', throttleSchema, stored);
     return Array.isArray(record) ? { topics: Object.fromEntries(record.map((topic) => [topic, []])) } : record;
   }
 
@@ -284,7 +284,7 @@ export class ClusterDirectory {
   /** Reads the saved `cordoned.log.dirs` values of brokers that are being removed. */
   readCordons(): OriginalCordonedLogDirs {
     const stored = this.#readJson('cordons.json');
-    return stored === undefined ? {} : this.#checked('cordons.json', cordonSchema, stored);
+    return stored === undefined ? {} : this.#validate('cordons.json', cordonSchema, stored);
   }
 
   writeCordons(record: OriginalCordonedLogDirs): void {
@@ -295,7 +295,7 @@ export class ClusterDirectory {
   /** Reads the saved offset changes that can be undone. */
   readOffsetChanges(): readonly OffsetChange[] {
     const stored = this.#readJson('offsets.json');
-    return stored === undefined ? [] : this.#checked('offsets.json', offsetChangesSchema, stored);
+    return stored === undefined ? [] : this.#validate('offsets.json', offsetChangesSchema, stored);
   }
 
   writeOffsetChanges(changes: readonly OffsetChange[]): void {
@@ -305,7 +305,7 @@ export class ClusterDirectory {
   /** Reads a file whose format a higher layer defines. Returns null if it is missing. */
   readDocument<Schema extends v.GenericSchema>(name: DocumentName, schema: Schema): v.InferOutput<Schema> | null {
     const stored = this.#readJson(name);
-    return stored === undefined ? null : this.#checked(name, schema, stored);
+    return stored === undefined ? null : this.#validate(name, schema, stored);
   }
 
   writeDocument(name: DocumentName, value: unknown): void {
@@ -359,8 +359,8 @@ export class ClusterDirectory {
    */
   abandon(): void {
     this.release();
-    if (this.#made === null || this.#disk.exists(this.file('cluster.json'))) return;
-    const { length } = this.#made;
+    if (this.#createdRoot === null || this.#disk.exists(this.file('cluster.json'))) return;
+    const { length } = this.#createdRoot;
     for (let path = this.file('logs'); path.length >= length && path !== dirname(path); path = dirname(path)) {
       removeIfEmpty(this.#disk, path);
     }
@@ -383,7 +383,7 @@ export class ClusterDirectory {
     }
   }
 
-  #checked<Schema extends v.GenericSchema>(name: string, schema: Schema, value: unknown): v.InferOutput<Schema> {
+  #validate<Schema extends v.GenericSchema>(name: string, schema: Schema, value: unknown): v.InferOutput<Schema> {
     const parsed = v.safeParse(schema, value);
     if (parsed.success) return parsed.output;
     const [issue] = parsed.issues;

@@ -34,11 +34,11 @@ export async function connectToControlServer(
   { network, clock }: Runtime,
   { controlPort, token, dataDir }: { readonly controlPort: number; readonly token: string; readonly dataDir: string },
 ): Promise<ControlConnection> {
-  const noAnswer = (cause: unknown, advice = 'it may just be ending: try again'): ClusterError =>
+  const noResponseError = (cause: unknown, advice = 'it may just be ending: try again'): ClusterError =>
     new ClusterError('NO_ANSWER', `the cluster in ${dataDir} gave no answer: ${errorMessage(cause)}`, advice, cause);
   const connection = await network
     .connect({ host: '127.0.0.1', port: controlPort, timeoutMs: 2000 })
-    .catch((error: unknown) => Promise.reject(noAnswer(error)));
+    .catch((error: unknown) => Promise.reject(noResponseError(error)));
   let failure: ClusterError | null = null;
   const fail = (error: ClusterError): void => {
     failure ??= error;
@@ -49,7 +49,7 @@ export async function connectToControlServer(
     else if (message.type === 'request') throw failure;
   }, refusalToClusterError);
   const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () =>
-    fail(noAnswer(`no reply within ${helloTimeoutMs / 1000} s`, 'check whether its process is suspended')),
+    fail(noResponseError(`no reply within ${helloTimeoutMs / 1000} s`, 'check whether its process is suspended')),
   );
   return new Promise((resolve, reject) => {
     let isOpen = false;
@@ -60,14 +60,14 @@ export async function connectToControlServer(
           if (isOpen) return client.receive(value as HostMessage);
           deadline.cancel();
           const reply = value as ControlHandshakeResponse | null;
-          if (reply?.protocol === undefined) return fail(olderVersion(dataDir));
+          if (reply?.protocol === undefined) return fail(olderVersionError(dataDir));
           if (!reply.ok) return fail(refusalToClusterError(reply));
           isOpen = true;
           resolve({ request: client.request, subscribe: client.subscribe, closed, close: () => connection.destroy() });
         },
         onClose(reason) {
           deadline.cancel();
-          failure ??= noAnswer(reason ?? 'the supervisor closed the connection');
+          failure ??= noResponseError(reason ?? 'the supervisor closed the connection');
           client.rejectPending(failure);
           reject(failure);
           onClosed(failure);
@@ -78,7 +78,7 @@ export async function connectToControlServer(
   });
 }
 
-function olderVersion(dataDir: string): ClusterError {
+function olderVersionError(dataDir: string): ClusterError {
   const message = `the cluster in ${dataDir} was started by an older version of Highwater`;
   return new ClusterError('VERSION_MISMATCH', message, 'restart it with this version, or use the older command line');
 }

@@ -31,12 +31,12 @@ export async function startControlServer(
     connections.add(connection);
     const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () => connection.destroy());
     let session: HostSession | null = null;
-    let isGreeted = false;
+    let hasHandshake = false;
     readJsonLines(connection, {
       bytesMax: () => (session === null ? helloBytesMax : clientMessageBytesMax),
       onValue(value) {
-        if (isGreeted) return session?.receive(value);
-        isGreeted = true;
+        if (hasHandshake) return session?.receive(value);
+        hasHandshake = true;
         const refusal = checkHello(value as Partial<ControlHandshakeRequest> | null, token);
         writeJsonLine(connection, { protocol: controlProtocolVersion, ok: refusal === null, ...refusal });
         if (refusal !== null) return connection.end();

@@ -9,7 +9,7 @@ import { nodeDisk } from '../../runtime/node/node-disk.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import {
   listHighwaterFiles,
-  isFormatted,
+  isFormattedLogDirectory,
   listLogDirectories,
   listCandidateLogDirectories,
   removeHighwaterFolder,
@@ -61,7 +61,7 @@ export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker |
   if (marker !== null) return marker;
   if (!disk.isDirectory(path)) return ownDirectory;
   const named = listCandidateLogDirectories(disk, path);
-  const isCluster = named.some((name) => isFormatted(disk, `${path}/${name}`));
+  const isCluster = named.some((name) => isFormattedLogDirectory(disk, `${path}/${name}`));
   if (isCluster || disk.exists(`${path}/highwater/cluster.json`)) return null;
   const found = Object.fromEntries(named.map((name) => [name, disk.list(`${path}/${name}`)]));
   return { formatVersion: 1, isDirectoryOwn: false, found, files: listHighwaterFiles(disk, path) };

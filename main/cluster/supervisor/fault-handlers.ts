@@ -6,12 +6,12 @@ import type { MessageTree } from '../../contract/request-views.ts';
 import type { ClusterControl } from './cluster-control.ts';
 import type { Fault } from '../../core/faults.ts';
 
-type FaultVerbs = Pick<ClusterControl, 'addFault' | 'clearFault' | 'clearFaults' | 'dropMessage' | 'powerLoss'> & {
+type FaultOperations = Pick<ClusterControl, 'addFault' | 'clearFault' | 'clearFaults' | 'dropMessage' | 'powerLoss'> & {
   replaceFaults(faultIds: readonly string[], faults: readonly Fault[]): Promise<void>;
   heldMessage(faultId: string): MessageTree | null;
 };
 
-export function createFaultHandlers(control: FaultVerbs): Pick<EndpointHandlers, keyof FaultOutputs> {
+export function createFaultHandlers(control: FaultOperations): Pick<EndpointHandlers, keyof FaultOutputs> {
   return {
     'fault.add': ({ fault }) => control.addFault(fault),
     'fault.clear': async ({ faultId }) => {

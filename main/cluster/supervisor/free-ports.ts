@@ -10,10 +10,10 @@ const [portMin, portMax] = [20_000, 32_000];
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The search for a free port group starts at a position derived from the time. The position advances once per `turnMs`
+ * The search for a free port group starts at a position derived from the time. The position advances once per `rotationIntervalMs`
  * and wraps after about twelve minutes, so a stopped cluster's ports are likely to be still free when it restarts.
  */
-const turnMs = 1000;
+const rotationIntervalMs = 1000;
 /**
  * The number of port groups to skip ahead when a group is taken. It is coprime with `groupCount`, so no group is tried
  * twice.
@@ -35,7 +35,7 @@ export class FreePortAllocator {
   async take(count: number): Promise<number[]> {
     while (this.#ports.length < count) {
       const group = await this.#takeGroup();
-      if (group === null) return givenBySystem(this.#runtime.network, count);
+      if (group === null) return allocateEphemeralPorts(this.#runtime.network, count);
       this.#ports.push(...group);
     }
     return this.#ports.splice(0, count);
@@ -57,9 +57,9 @@ export class FreePortAllocator {
 
   /** Returns null if no free group was found. */
   async #takeGroup(): Promise<number[] | null> {
-    const turn = Math.floor(this.#runtime.clock.wallMs() / turnMs);
+    const rotation = Math.floor(this.#runtime.clock.wallMs() / rotationIntervalMs);
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      const first = portMin + groupSize * ((turn + attempt * stride) % groupCount);
+      const first = portMin + groupSize * ((rotation + attempt * stride) % groupCount);
       if (this.#kept.has(first) || !(await this.#guard(first))) continue;
       const ports = Array.from({ length: groupSize - 1 }, (_, index) => first + index);
       if (await areFree(this.#runtime.network, ports)) return ports;
@@ -84,16 +84,16 @@ const guardOf = (first: number): number => first + groupSize - 1;
 
 async function areFree(network: Network, ports: readonly number[]): Promise<boolean> {
   const tried = await Promise.allSettled(ports.map((port) => listen(network, port)));
-  let areAll = true;
+  let areAllFree = true;
   for (const each of tried) {
     if (each.status === 'fulfilled') await each.value.close();
-    else if (each.reason instanceof NetworkError) areAll = false;
+    else if (each.reason instanceof NetworkError) areAllFree = false;
     else throw each.reason;
   }
-  return areAll;
+  return areAllFree;
 }
 
-async function givenBySystem(network: Network, count: number): Promise<number[]> {
+async function allocateEphemeralPorts(network: Network, count: number): Promise<number[]> {
   const listeners = await Promise.all(Array.from({ length: count }, () => listen(network, 0)));
   const ports = listeners.map((listener) => listener.port);
   await Promise.all(listeners.map((listener) => listener.close()));

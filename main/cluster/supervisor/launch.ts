@@ -139,20 +139,19 @@ async function decideTopology(
   const logDirs = decideLogDirs(options.logDirs, stored);
   const secured = decideAccess(runtime.random, stored, options.secured);
   const ids = options.brokerIds ?? Array.from({ length: count }, (_, index) => index + 1);
-  const surroundings = { network: runtime.network, free };
-  const assigned = await assignBrokerPorts(surroundings, ids, options.port, stored, options.observerIds);
-  const places = withRacks(assigned, options.racks);
+  const portSources = { network: runtime.network, free };
+  const assigned = await assignBrokerPorts(portSources, ids, options.port, stored, options.observerIds);
+  const rackedBrokers = withRacks(assigned, options.racks);
   const { advertise } = options;
   const picksFree = options.port === 0;
-  const ofThisMachine = secured === undefined ? places : await assignSecuredPorts(surroundings, places, picksFree);
+  const localBrokers =
+    secured === undefined ? rackedBrokers : await assignSecuredPorts(portSources, rackedBrokers, picksFree);
   const brokers =
-    advertise === undefined
-      ? ofThisMachine
-      : await assignExternalPorts(surroundings, ofThisMachine, advertise, picksFree);
+    advertise === undefined ? localBrokers : await assignExternalPorts(portSources, localBrokers, advertise, picksFree);
   const configs = { ...stored?.configs, ...options.configs };
   const hasRegistry = options.schemaRegistry ?? stored?.schemaRegistryPort !== undefined;
   const registry = hasRegistry
-    ? await assignRegistryPorts(surroundings, options, stored, { brokers, secured, configs })
+    ? await assignRegistryPorts(portSources, options, stored, { brokers, secured, configs })
     : {};
   return {
     formatVersion: 1,
@@ -176,9 +175,9 @@ function withRacks(brokers: TopologyBroker[], racks: LaunchOptions['racks'] = []
 function decideAccess(
   random: Random,
   stored: Topology | null,
-  asked: SecuredAccess | undefined,
+  requested: SecuredAccess | undefined,
 ): SecuredAccess | undefined {
-  const secured = mergeSecuredAccess(stored?.secured, asked);
+  const secured = mergeSecuredAccess(stored?.secured, requested);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
   // If `isOnlyWay: false` is the only security setting, the cluster needs no secured listener.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
@@ -212,15 +211,15 @@ function requireAuthenticatedListener({ users, tls }: SecuredAccess): void {
  * hold replicas.
  */
 function decideLogDirs(wanted: number | undefined, stored: Topology | null): number {
-  const held = stored?.logDirs ?? 1;
-  const count = wanted ?? held;
+  const storedCount = stored?.logDirs ?? 1;
+  const count = wanted ?? storedCount;
   if (!Number.isInteger(count) || count < 1 || count > logDirsMax) {
     throw new ClusterError('BAD_OPTION', `--log-dirs must be 1 to ${logDirsMax}, not ${count}`);
   }
-  if (count < held) {
+  if (count < storedCount) {
     throw new ClusterError(
       'TOPOLOGY_DIFFERS',
-      `brokers of this cluster have ${held} log directories each, not ${count}`,
+      `brokers of this cluster have ${storedCount} log directories each, not ${count}`,
       'leave out --log-dirs to resume it, or give more',
     );
   }

@@ -34,11 +34,11 @@ export function listLogDirectories(disk: Disk, path: string): string[] {
   return listCandidateLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
 }
 
-export const isFormatted = (disk: Disk, path: string): boolean => disk.exists(`${path}/meta.properties`);
+export const isFormattedLogDirectory = (disk: Disk, path: string): boolean => disk.exists(`${path}/meta.properties`);
 
 /** A log directory that has not been formatted yet contains at most a lock file. */
 function isLogDirectory(disk: Disk, path: string): boolean {
-  return isFormatted(disk, path) || disk.list(path).every((name) => name === '.lock');
+  return isFormattedLogDirectory(disk, path) || disk.list(path).every((name) => name === '.lock');
 }
 
 /** Returns the paths of the brokers' application log files. */

@@ -44,17 +44,22 @@ export async function assignBrokerPorts(
       metricsPort: ports[3 * index + 2] ?? 0,
     }));
   }
-  const places =
+  const assignedBrokers =
     port === undefined && stored !== null
-      ? stored.brokers.map((place) => ({ ...place, metricsPort: place.metricsPort ?? place.port + metricsPortOffset }))
+      ? stored.brokers.map((broker) => ({
+          ...broker,
+          metricsPort: broker.metricsPort ?? broker.port + metricsPortOffset,
+        }))
       : known.map((each) => ({
           ...withoutPorts(each),
           ...portsFrom((port ?? defaultPort) + portOffsetOf(each.id, known)),
         }));
-  const wereFree = places.filter((each) => each.controllerPort !== each.port + controllerPortOffset);
-  await free.keep(wereFree.flatMap(portsOf));
-  for (const place of places) await requireFreePorts(network, place);
-  return places;
+  const dynamicallyAllocated = assignedBrokers.filter(
+    (each) => each.controllerPort !== each.port + controllerPortOffset,
+  );
+  await free.keep(dynamicallyAllocated.flatMap(portsOf));
+  for (const broker of assignedBrokers) await requireFreePorts(network, broker);
+  return assignedBrokers;
 }
 
 /**
@@ -72,17 +77,17 @@ export async function assignAddedBrokerPorts(
   }
   const id = Math.max(...brokers.map((each) => each.id)) + 1;
   const [first = defaultPort, ...others] = brokers.map((each) => each.port - portOffsetOf(each.id, brokers));
-  const beside = { id, rack, isObserver: true, ...portsFrom(first + portOffsetOf(id, brokers)) };
-  const place = {
-    ...beside,
-    ...(secured === undefined ? {} : { securedPort: beside.port + securedPortOffset }),
-    ...(advertise === undefined ? {} : { externalPort: beside.port + externalPortOffset }),
+  const adjacent = { id, rack, isObserver: true, ...portsFrom(first + portOffsetOf(id, brokers)) };
+  const broker = {
+    ...adjacent,
+    ...(secured === undefined ? {} : { securedPort: adjacent.port + securedPortOffset }),
+    ...(advertise === undefined ? {} : { externalPort: adjacent.port + externalPortOffset }),
   };
-  const areInRow = others.every((each) => each === first);
-  if (areInRow && (await areFree(network, place))) return place;
+  const areConsecutive = others.every((each) => each === first);
+  if (areConsecutive && (await areFree(network, broker))) return broker;
   const [port = 0, controllerPort = 0, metricsPort = 0, securedPort = 0, externalPort = 0] = await free.take(5);
   return {
-    ...place,
+    ...broker,
     port,
     controllerPort,
     metricsPort,
@@ -119,11 +124,11 @@ function portsFrom(port: number): Pick<TopologyBroker, 'port' | 'controllerPort'
   return { port, controllerPort: port + controllerPortOffset, metricsPort: port + metricsPortOffset };
 }
 
-async function areFree(network: Network, place: TopologyBroker): Promise<boolean> {
+async function areFree(network: Network, broker: TopologyBroker): Promise<boolean> {
   try {
-    await requireFreePorts(network, place);
-    if (place.securedPort !== undefined) await requireFree(network, place.securedPort, 'secured port');
-    if (place.externalPort !== undefined) await requireFree(network, place.externalPort, 'port for other machines');
+    await requireFreePorts(network, broker);
+    if (broker.securedPort !== undefined) await requireFree(network, broker.securedPort, 'secured port');
+    if (broker.externalPort !== undefined) await requireFree(network, broker.externalPort, 'port for other machines');
     return true;
   } catch (error) {
     if (error instanceof ClusterError) return false;
@@ -139,13 +144,13 @@ async function requireFreePorts(network: Network, { id, port, controllerPort }: 
 /** Adds the ports of the secured listener. */
 export async function assignSecuredPorts(
   { network, free }: PortSources,
-  places: TopologyBroker[],
+  assignedBrokers: TopologyBroker[],
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const taken = picksFree ? await free.take(places.length) : [];
-  const secured = places.map((place, index) => ({
-    ...place,
-    securedPort: taken[index] ?? place.securedPort ?? place.port + securedPortOffset,
+  const taken = picksFree ? await free.take(assignedBrokers.length) : [];
+  const secured = assignedBrokers.map((broker, index) => ({
+    ...broker,
+    securedPort: taken[index] ?? broker.securedPort ?? broker.port + securedPortOffset,
   }));
   for (const { id, securedPort } of secured) await requireFree(network, securedPort, `secured port of broker ${id}`);
   return secured;
@@ -157,13 +162,13 @@ export async function assignSecuredPorts(
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,
-  places: readonly TopologyBroker[],
+  assignedBrokers: readonly TopologyBroker[],
   { picksFree, known, plain }: { picksFree: boolean; known: number | undefined; plain?: number },
 ): Promise<number> {
-  const first = places[0]?.port ?? defaultPort;
-  const beside = plain === undefined ? first + schemaRegistryPortOffset : plain + securedPortOffset;
+  const first = assignedBrokers[0]?.port ?? defaultPort;
+  const adjacent = plain === undefined ? first + schemaRegistryPortOffset : plain + securedPortOffset;
   const [taken] = picksFree ? await free.take(1) : [];
-  const port = taken ?? known ?? beside;
+  const port = taken ?? known ?? adjacent;
   await requireFree(network, port, 'port of the schema registry');
   return port;
 }
@@ -173,21 +178,21 @@ export async function assignRegistryPort(
  * exception is a cluster with user-supplied TLS certificates, which the registry cannot serve.
  */
 export async function assignRegistryPorts(
-  surroundings: PortSources,
+  portSources: PortSources,
   { port, schemaRegistryPort: requested }: { readonly port?: number; readonly schemaRegistryPort?: number },
   stored: Topology | null,
   { brokers, secured, configs }: Pick<Topology, 'brokers' | 'secured' | 'configs'>,
 ): Promise<Pick<Topology, 'schemaRegistryPort' | 'securedSchemaRegistryPort'>> {
   const picksFree = port === 0;
   const known = port === undefined ? stored : null;
-  const schemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
+  const schemaRegistryPort = await assignRegistryPort(portSources, brokers, {
     picksFree,
     known: requested ?? known?.schemaRegistryPort,
   });
   if (secured === undefined || (secured.tls !== undefined && !usesGeneratedCertificates(secured, configs))) {
     return { schemaRegistryPort };
   }
-  const securedSchemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
+  const securedSchemaRegistryPort = await assignRegistryPort(portSources, brokers, {
     picksFree,
     known: known?.securedSchemaRegistryPort,
     plain: schemaRegistryPort,
@@ -198,14 +203,14 @@ export async function assignRegistryPorts(
 /** Adds the ports of the listener for containers and other machines, which reach this host as `advertise`. */
 export async function assignExternalPorts(
   { network, free }: PortSources,
-  places: TopologyBroker[],
+  assignedBrokers: TopologyBroker[],
   advertise: string,
   picksFree: boolean,
 ): Promise<TopologyBroker[]> {
-  const taken = picksFree ? await free.take(places.length) : [];
-  const external = places.map((place, index) => ({
-    ...place,
-    externalPort: taken[index] ?? place.externalPort ?? place.port + externalPortOffset,
+  const taken = picksFree ? await free.take(assignedBrokers.length) : [];
+  const external = assignedBrokers.map((broker, index) => ({
+    ...broker,
+    externalPort: taken[index] ?? broker.externalPort ?? broker.port + externalPortOffset,
   }));
   for (const { id, externalPort } of external) {
     await requireFree(network, externalPort, `port of broker ${id} for other machines`, externalBindAddress(advertise));
@@ -217,16 +222,16 @@ function portsOf({ port, controllerPort, metricsPort, securedPort, externalPort 
   return [port, controllerPort, metricsPort, securedPort, externalPort].filter((each) => each !== undefined);
 }
 
-async function requireFree(network: Network, port: number, what: string, at = loopbackHost): Promise<void> {
+async function requireFree(network: Network, port: number, label: string, at = loopbackHost): Promise<void> {
   if (port < 1 || port > 65535)
-    throw new ClusterError('BAD_OPTION', `${what} would be ${port}`, 'choose another --port');
+    throw new ClusterError('BAD_OPTION', `${label} would be ${port}`, 'choose another --port');
   try {
     await (await network.listen({ host: at, port }, (each) => each.destroy())).close();
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     throw new ClusterError(
       'PORT_TAKEN',
-      `port ${port} (${what}) can't be used: ${error.message}`,
+      `port ${port} (${label}) can't be used: ${error.message}`,
       'choose another with --port, or --port 0 for free ones',
       error,
     );

@@ -12,7 +12,7 @@ import { ClusterError } from '../cluster-error.ts';
 const preferredElection = 0;
 const requestTimeoutMs = 5_000;
 /** A replica that takes longer to rejoin the ISR is left to the controller's periodic check. */
-const givesUpAfterMs = 30_000;
+const electionTimeoutMs = 30_000;
 const firstPollMs = 20;
 const pollMsMax = 1_000;
 
@@ -44,7 +44,7 @@ export class PreferredLeaderElection {
 
   async #run(): Promise<void> {
     const { clock } = this.#runtime;
-    const deadlineMs = clock.monotonicMs() + givesUpAfterMs;
+    const deadlineMs = clock.monotonicMs() + electionTimeoutMs;
     // Only partitions that the restart displaced are elected, so the set never grows after the first poll.
     let pending: ReadonlySet<string> | null = null;
     for (let pollMs = firstPollMs; !this.#isCancelled && clock.monotonicMs() < deadlineMs; pollMs *= 1.3) {

@@ -1,7 +1,7 @@
 // Describes the secured listener for the screens and CLI commands.
 
 import type { SecuredListenerView } from '../../contract/views.ts';
-import { securedProtocol, usesGeneratedCertificates } from '../security/secured-access.ts';
+import { securityProtocolOf, usesGeneratedCertificates } from '../security/secured-access.ts';
 import { defaultCertificateClient, type TlsDirectory } from '../security/tls-material.ts';
 import { securedBootstrapServers, type Topology } from './topology.ts';
 
@@ -21,7 +21,7 @@ export function buildSecuredListenerView(
   const { users = {}, tls, betweenNodes } = secured;
   return {
     bootstrap,
-    protocol: securedProtocol(secured),
+    protocol: securityProtocolOf(secured),
     isBetweenNodes: betweenNodes !== undefined,
     ...(secured.isOnlyWay === true ? { isOnlyWay: true } : {}),
     users: Object.keys(users),

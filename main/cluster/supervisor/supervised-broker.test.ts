@@ -3,7 +3,7 @@ import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import type { ExitStatus, Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
+import { SupervisedBroker, type ForwardedBrokerReport } from './supervised-broker.ts';
 
 /** A fake child process whose reports and exit are triggered by the test. */
 type Child = {
@@ -17,7 +17,7 @@ type Child = {
 let world: SimulatedWorld;
 let children: Child[];
 let noted: JournalEntry['kind'][];
-let forwarded: ForwardedReport['type'][];
+let forwarded: ForwardedBrokerReport['type'][];
 let failures: string[];
 let isStopping: boolean;
 let broker: SupervisedBroker;

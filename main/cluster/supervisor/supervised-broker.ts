@@ -11,8 +11,8 @@ import type { BrokerStatus } from '../view/known-broker.ts';
 import { BrokerProcess, type ProcessState } from './broker-process.ts';
 import type { TopologyBroker } from './topology.ts';
 
-type AboutItself = 'listening' | 'phase' | 'failed' | 'powerLost' | 'closing-logs';
-export type ForwardedReport = Exclude<BrokerReport, { type: AboutItself }>;
+type LifecycleReportType = 'listening' | 'phase' | 'failed' | 'powerLost' | 'closing-logs';
+export type ForwardedBrokerReport = Exclude<BrokerReport, { type: LifecycleReportType }>;
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
 export type SupervisorCallbacks = {
@@ -20,7 +20,7 @@ export type SupervisorCallbacks = {
   note(entry: JournalEntry, cause: string | null): void;
   /** Called when the broker's status has changed. */
   changed(): void;
-  report(report: ForwardedReport): void;
+  report(report: ForwardedBrokerReport): void;
   /** Called when the process has exited, before the exit is recorded in the journal. */
   gone(): void;
   /** Called when the process exits unexpectedly. */
@@ -153,7 +153,7 @@ export class SupervisedBroker {
     const process = this.#running();
     process.stop({ isDataKept });
     this.#note({ kind: 'process.stopping', brokerId: this.place.id, pid: process.pid }, cause);
-    const isForced = await this.#ended(process, stopTimeoutMs);
+    const isForced = await this.#waitForExit(process, stopTimeoutMs);
     if (!isForced || !isDataKept) return;
     const message = `broker ${this.place.id} was killed, because its shutdown made no progress for ${stopTimeoutMs / 1000} s`;
     const advice = `its next start recovers its logs; see ${this.#options.logFile}`;
@@ -209,7 +209,7 @@ export class SupervisedBroker {
     this.#options.supervisor.changed();
     // If the broker is stuck in a slow disk call, it is killed after the timeout, and its unsynced writes are not
     // discarded.
-    await this.#ended(process, powerLossTimeoutMs);
+    await this.#waitForExit(process, powerLossTimeoutMs);
   }
 
   #onReport(process: BrokerProcess, report: BrokerReport): void {
@@ -248,8 +248,8 @@ export class SupervisedBroker {
     }
     const hasFailed = !wanted && !supervisor.isStopping();
     if (hasFailed) {
-      const how = status.signal === null ? `with code ${status.code}` : `by ${status.signal}`;
-      this.#failure ??= { message: `broker ${brokerId} ended ${how} by itself`, advice: `see ${logFile}` };
+      const exitReason = status.signal === null ? `with code ${status.code}` : `by ${status.signal}`;
+      this.#failure ??= { message: `broker ${brokerId} ended ${exitReason} by itself`, advice: `see ${logFile}` };
     }
     this.#note({ kind: 'process.exited', brokerId, pid, ...status, wanted }, null);
     if (hasFailed && this.#failure !== null) supervisor.failed(this.#failure);
@@ -263,7 +263,7 @@ export class SupervisedBroker {
   }
 
   /** Waits for the exit. Kills the process after `timeoutMs` without progress, and returns whether it had to. */
-  async #ended(process: BrokerProcess, timeoutMs: number): Promise<boolean> {
+  async #waitForExit(process: BrokerProcess, timeoutMs: number): Promise<boolean> {
     const { clock } = this.#options;
     let isForced = false;
     const startTimer = (): Timer =>

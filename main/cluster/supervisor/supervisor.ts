@@ -17,7 +17,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { PreferredLeaderElection } from './preferred-leaders.ts';
 import { waitUntilBrokersListEachOther } from './readiness.ts';
-import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
+import { SupervisedBroker, type ForwardedBrokerReport } from './supervised-broker.ts';
 import { buildSecuredListenerView } from './secured-view.ts';
 import type { FreePortAllocator } from './free-ports.ts';
 import { assignAddedBrokerPorts, assignRegistryPorts } from './port-assignment.ts';
@@ -83,7 +83,7 @@ export class Supervisor implements ClusterControl {
   constructor(options: SupervisorOptions) {
     this.#options = options;
     this.#topology = options.topology;
-    this.#brokers = new Map(options.topology.brokers.map((place) => [place.id, this.#supervised(place)]));
+    this.#brokers = new Map(options.topology.brokers.map((place) => [place.id, this.#createSupervisedBroker(place)]));
     this.view = new ClusterViewState({
       clusterId: options.topology.clusterId,
       bootstrap: clientBootstrapServers(options.topology),
@@ -128,18 +128,18 @@ export class Supervisor implements ClusterControl {
    */
   async startAll(): Promise<{ readyMs: number }> {
     const { clock } = this.#options.runtime;
-    const begunMs = clock.monotonicMs();
+    const startedMs = clock.monotonicMs();
     for (const broker of this.#brokers.values()) this.#start(broker, null);
     try {
-      const deadlineMs = begunMs + this.#startTimeoutMs;
+      const deadlineMs = startedMs + this.#startTimeoutMs;
       await Promise.all([...this.#brokers.values()].map((broker) => broker.serving(deadlineMs)));
-      await this.#allVisible(deadlineMs);
+      await this.#waitUntilAllVisible(deadlineMs);
     } catch (error) {
       this.view.setFacts({ state: 'failed', problem: errorMessage(error) });
       this.#changed();
       throw error;
     }
-    const readyMs = Math.round(clock.monotonicMs() - begunMs);
+    const readyMs = Math.round(clock.monotonicMs() - startedMs);
     this.#wasReady = true;
     this.view.setFacts({ state: 'ready', readyMs });
     this.record({ kind: 'cluster.ready', readyMs });
@@ -167,14 +167,14 @@ export class Supervisor implements ClusterControl {
     await this.#faults.releaseMessages();
     const isDataKept = !this.#options.ephemeral;
     const running = [...this.#brokers.values()].filter((broker) => broker.isAlive);
-    const stops = running.map((broker) => broker.stop(null, { isDataKept }).finally(() => this.#hurryTheRest()));
+    const stops = running.map((broker) => broker.stop(null, { isDataKept }).finally(() => this.#notifyIfQuorumLost()));
     await Promise.allSettled(stops);
     await this.#options.freePorts.close();
     await Promise.all(stops);
   }
 
   /** Once the quorum has lost its majority, signals the remaining brokers to stop waiting for a controller. */
-  #hurryTheRest(): void {
+  #notifyIfQuorumLost(): void {
     const voters = initialVoters(this.#topology).map(({ id }) => this.#brokers.get(id));
     if (voters.filter((voter) => voter?.isAlive === true).length * 2 > voters.length) return;
     for (const broker of this.#brokers.values()) broker.quorumGone();
@@ -188,18 +188,18 @@ export class Supervisor implements ClusterControl {
     const { runtime, freePorts } = this.#options;
     const place = await assignAddedBrokerPorts({ network: runtime.network, free: freePorts }, this.#topology, rack);
     this.#requireNotStopping();
-    const broker = this.#supervised(place);
+    const broker = this.#createSupervisedBroker(place);
     this.#brokers.set(place.id, broker);
     this.#changeTopology([...this.#topology.brokers, place]);
     const deadlineMs = runtime.clock.monotonicMs() + this.#startTimeoutMs;
     this.#start(broker, 'broker.add');
-    const serving = broker.serving(deadlineMs).then(() => this.#allVisible(deadlineMs));
+    const serving = broker.serving(deadlineMs).then(() => this.#waitUntilAllVisible(deadlineMs));
     return { brokerId: place.id, serving };
   }
 
   /** Throws ClusterError if the broker does not exist or is one of the initial quorum voters. */
   requireRemovable(brokerId: number): void {
-    if (this.#broker(brokerId).place.isObserver !== true) throw votesError(brokerId);
+    if (this.#broker(brokerId).place.isObserver !== true) throw voterNotRemovableError(brokerId);
   }
 
   isAlive(brokerId: number): boolean {
@@ -213,18 +213,18 @@ export class Supervisor implements ClusterControl {
   async dropBroker(brokerId: number): Promise<void> {
     this.requireRemovable(brokerId);
     if (this.#broker(brokerId).isAlive) await this.stop(brokerId);
-    const concerned = this.#faults.all.filter(
+    const affected = this.#faults.all.filter(
       ({ fault }) => fault.brokerId === brokerId || ('peer' in fault && fault.peer === brokerId),
     );
     await this.#faults.replace(
-      concerned.map(({ id }) => id),
+      affected.map(({ id }) => id),
       [],
     );
     this.#brokers.delete(brokerId);
     this.#changeTopology(this.#topology.brokers.filter(({ id }) => id !== brokerId));
     this.view.removeBroker(brokerId);
     this.#options.directory.removeBroker(brokerId);
-    this.#assess();
+    this.#updateClusterState();
     this.#changed();
   }
 
@@ -368,7 +368,7 @@ export class Supervisor implements ClusterControl {
     return event.id;
   }
 
-  #supervised(place: TopologyBroker): SupervisedBroker {
+  #createSupervisedBroker(place: TopologyBroker): SupervisedBroker {
     const { runtime, processes, brokerScript, onBrokerEnd } = this.#options;
     const brokerId = place.id;
     const broker = new SupervisedBroker({
@@ -429,7 +429,7 @@ export class Supervisor implements ClusterControl {
     broker.start(directory.writeBrokerConfig(place.id, config), cause);
   }
 
-  #onReport(brokerId: number, report: ForwardedReport): void {
+  #onReport(brokerId: number, report: ForwardedBrokerReport): void {
     switch (report.type) {
       case 'faultsApplied':
         return this.#faults.confirmed(brokerId, report.number);
@@ -447,7 +447,7 @@ export class Supervisor implements ClusterControl {
     }
   }
 
-  #allVisible(deadlineMs: number): Promise<void> {
+  #waitUntilAllVisible(deadlineMs: number): Promise<void> {
     return waitUntilBrokersListEachOther(this.#options.runtime, this.#topology, deadlineMs);
   }
 
@@ -467,7 +467,7 @@ export class Supervisor implements ClusterControl {
   }
 
   #publish({ place, metricsPort, status }: SupervisedBroker): void {
-    this.#assess();
+    this.#updateClusterState();
     const { id, port, controllerPort, rack, isObserver: isAdded = false } = place;
     const { host } = this.#topology;
     const logDir = this.#options.directory.logDir(id);
@@ -476,10 +476,10 @@ export class Supervisor implements ClusterControl {
   }
 
   /** Updates the cluster's state. After startup, the cluster is degraded whenever a broker is not running. */
-  #assess(): void {
+  #updateClusterState(): void {
     if (!this.#wasReady || this.#stopping) return;
-    const allRun = [...this.#brokers.values()].every(({ process }) => process?.state === 'running');
-    this.view.setFacts({ state: allRun ? 'ready' : 'degraded' });
+    const areAllRunning = [...this.#brokers.values()].every(({ process }) => process?.state === 'running');
+    this.view.setFacts({ state: areAllRunning ? 'ready' : 'degraded' });
   }
 
   #changed(): void {
@@ -487,7 +487,7 @@ export class Supervisor implements ClusterControl {
   }
 }
 
-function votesError(brokerId: number): ClusterError {
+function voterNotRemovableError(brokerId: number): ClusterError {
   return new ClusterError(
     'BROKER_VOTES',
     `broker ${brokerId} is a quorum voter and cannot be removed`,

@@ -4,7 +4,7 @@ import type { PeerBrokerPorts } from '../../runtime/faulty/broker-faults.ts';
 import {
   defaultSuperUsers,
   securedListenerDefaults,
-  securedProtocol,
+  securityProtocolOf,
   type SecuredAccess,
   type TlsFiles,
 } from '../security/secured-access.ts';
@@ -70,16 +70,16 @@ export function buildBrokerProperties(
   logDirs: readonly string[],
   tlsFiles: TlsFiles,
 ): Record<string, string> {
-  const founders = initialVoters(topology);
-  const count = founders.length;
+  const quorumVoters = initialVoters(topology);
+  const count = quorumVoters.length;
   // With fewer than three brokers, lower the default replication factor to the broker count. `status` and the UI report
   // the lowered value.
   const replicationFactor = String(Math.min(3, count));
   const minInSync = String(Math.min(2, count));
-  const voters = founders.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
+  const voters = quorumVoters.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
   const secured = securedListener(topology, broker);
   const plain = `PLAINTEXT://${topology.host}:${broker.port}`;
-  const ofThisMachine = secured === null ? plain : `${plain},${secured.name}://${secured.address}`;
+  const localListeners = secured === null ? plain : `${plain},${secured.name}://${secured.address}`;
   const external = externalListener(topology, broker);
   const betweenNodes = secured === null || topology.secured?.betweenNodes === undefined ? 'PLAINTEXT' : secured.name;
   return {
@@ -99,8 +99,8 @@ export function buildBrokerProperties(
     'process.roles': 'broker,controller',
     'node.id': String(broker.id),
     'controller.quorum.voters': voters,
-    listeners: `${ofThisMachine}${external?.listener ?? ''},CONTROLLER://${topology.host}:${broker.controllerPort}`,
-    'advertised.listeners': `${ofThisMachine}${external?.advertised ?? ''}`,
+    listeners: `${localListeners}${external?.listener ?? ''},CONTROLLER://${topology.host}:${broker.controllerPort}`,
+    'advertised.listeners': `${localListeners}${external?.advertised ?? ''}`,
     'controller.listener.names': 'CONTROLLER',
     'inter.broker.listener.name': betweenNodes,
     'log.dirs': logDirs.join(','),
@@ -158,7 +158,7 @@ function securedListener(
   { securedPort }: TopologyBroker,
 ): { name: string; address: string } | null {
   if (topology.secured === undefined || securedPort === undefined) return null;
-  return { name: securedProtocol(topology.secured), address: `${topology.host}:${securedPort}` };
+  return { name: securityProtocolOf(topology.secured), address: `${topology.host}:${securedPort}` };
 }
 
 /** Returns the bootstrap servers of the secured listener, or null if there is none. */
@@ -179,7 +179,7 @@ function externalListener(
     listener: `,${name}://${hostText(externalBindAddress(advertise))}:${externalPort}`,
     advertised: `,${name}://${hostText(advertise)}:${externalPort}`,
     // If the cluster has a secured listener, the listener for remote clients uses the same security protocol.
-    protocol: `,${name}:${secured === undefined ? 'PLAINTEXT' : securedProtocol(secured)}`,
+    protocol: `,${name}:${secured === undefined ? 'PLAINTEXT' : securityProtocolOf(secured)}`,
   };
 }
 

@@ -38,11 +38,11 @@ export async function estimateUncleanElectionLosses(
     [...groupBy(candidates, ({ brokerId }) => brokerId)].map(async ([brokerId, some]) => {
       if (brokerId === null) return;
       const partitions = some.map(({ partition }) => ({ partitionIndex: partition, timestamp: latest }));
-      const question = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
+      const request = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
       // Some clusters reject ListOffsets with the debugging replica id. In that case the data loss is reported as
       // unknown.
-      const answer = await client.send(brokerId, listOffsetsApi, question, { timeoutMs }).catch(() => null);
-      for (const { partitionIndex, errorCode, offset } of answer?.topics[0]?.partitions ?? []) {
+      const response = await client.send(brokerId, listOffsetsApi, request, { timeoutMs }).catch(() => null);
+      for (const { partitionIndex, errorCode, offset } of response?.topics[0]?.partitions ?? []) {
         if (errorCode === ErrorCode.NONE) ends.set(partitionIndex, offset);
       }
     }),

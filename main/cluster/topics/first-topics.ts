@@ -18,7 +18,7 @@ export type StartupTopics = {
 type Bootstrap = readonly { readonly host: string; readonly port: number }[];
 
 const timeoutMs = 30_000;
-const byBrokers = -1;
+const brokerDefault = -1;
 const anyGroup = 'highwater';
 
 /** Thrown when the controller rejects one of the topics. */
@@ -57,19 +57,19 @@ async function create(client: ClusterClient, topics: readonly FirstTopic[]): Pro
   const wanted = topics.map(({ name, partitions, replicationFactor, replicaAssignment = [], configs = {} }) => ({
     name,
     // Kafka rejects a request that has both an assignment and counts.
-    numPartitions: replicaAssignment.length > 0 ? byBrokers : (partitions ?? byBrokers),
-    replicationFactor: replicaAssignment.length > 0 ? byBrokers : (replicationFactor ?? byBrokers),
+    numPartitions: replicaAssignment.length > 0 ? brokerDefault : (partitions ?? brokerDefault),
+    replicationFactor: replicaAssignment.length > 0 ? brokerDefault : (replicationFactor ?? brokerDefault),
     assignments: replicaAssignment.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds: [...brokerIds] })),
     configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
   }));
-  const answer = await client.sendToController(createTopicsApi, { topics: wanted, timeoutMs }, timeoutMs);
+  const response = await client.sendToController(createTopicsApi, { topics: wanted, timeoutMs }, timeoutMs);
   const allowed: readonly number[] = [ErrorCode.NONE, ErrorCode.TOPIC_ALREADY_EXISTS];
-  const failed = answer.topics.find(({ errorCode }) => !allowed.includes(errorCode));
+  const failed = response.topics.find(({ errorCode }) => !allowed.includes(errorCode));
   if (failed !== undefined) {
     const code = errorName(failed.errorCode);
     throw new TopicCreationError(failed.name, code, failed.errorMessage ?? code);
   }
-  return answer.topics.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ name }) => name);
+  return response.topics.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ name }) => name);
 }
 
 /** Polls until `findProblem` returns null. Throws ClusterError with the last problem if it does not in time. */

@@ -35,19 +35,22 @@ type Values = Readonly<Record<string, string | null>>;
 const timeoutMs = 10_000;
 const operation = { set: 0, delete: 1 } as const;
 const ownSource: Readonly<Record<number, number>> = { [configResourceType.topic]: 1, [configResourceType.broker]: 2 };
-const replicasOfTopic = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'] as const;
-const ratesOfBroker = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'] as const;
-const every = '*';
+const throttledReplicasConfigs = [
+  'leader.replication.throttled.replicas',
+  'follower.replication.throttled.replicas',
+] as const;
+const throttleRateConfigs = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'] as const;
+const allReplicas = '*';
 
 export class ReassignmentThrottle {
   readonly #client: ClusterClient;
-  readonly #memory: ThrottleStore;
+  readonly #store: ThrottleStore;
   #record: SavedReassignmentThrottles;
 
-  constructor(client: ClusterClient, memory: ThrottleStore) {
+  constructor(client: ClusterClient, store: ThrottleStore) {
     this.#client = client;
-    this.#memory = memory;
-    this.#record = memory.read();
+    this.#store = store;
+    this.#record = store.read();
   }
 
   get topics(): readonly string[] {
@@ -65,9 +68,9 @@ export class ReassignmentThrottle {
     const rates: Record<string, string> = { ...this.#record.rates };
     const limited: number[] = [];
     for (const id of this.#client.nodeIds) {
-      const now = await this.#values(brokerOf(id), ratesOfBroker).catch(unlessGone);
+      const now = await this.#values(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
-      const given = ratesOfBroker.map((name) => now[name]).find((value) => value !== null && value !== rates[id]);
+      const given = throttleRateConfigs.map((name) => now[name]).find((value) => value !== null && value !== rates[id]);
       if (given !== undefined && given !== null) {
         others.set(id, Number(given));
         continue;
@@ -78,14 +81,14 @@ export class ReassignmentThrottle {
     const before: Record<string, readonly (string | null)[]> = { ...this.#record.topics };
     for (const topic of topics) {
       if (before[topic] !== undefined) continue;
-      const now = await this.#values(topicOf(topic), replicasOfTopic);
-      before[topic] = replicasOfTopic.map((name) => now[name] ?? null);
+      const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
+      before[topic] = throttledReplicasConfigs.map((name) => now[name] ?? null);
     }
     // Save the previous config values before changing any, so that a partly applied throttle can still be removed.
-    this.#remember({ topics: before, rates });
-    for (const id of limited) await this.#alter(brokerOf(id), all(ratesOfBroker, rate)).catch(unlessGone);
+    this.#save({ topics: before, rates });
+    for (const id of limited) await this.#alter(brokerOf(id), all(throttleRateConfigs, rate)).catch(ignoreNetworkError);
     // Configure the topics last, so that no replica is throttled before its rate is set.
-    for (const topic of topics) await this.#alter(topicOf(topic), all(replicasOfTopic, every));
+    for (const topic of topics) await this.#alter(topicOf(topic), all(throttledReplicasConfigs, allReplicas));
     return others;
   }
 
@@ -93,54 +96,56 @@ export class ReassignmentThrottle {
   async release(topic: string, moving: ReadonlySet<string>): Promise<void> {
     await this.#client.refresh([topic]);
     const before = this.#record.topics[topic] ?? [];
-    const now = await this.#values(topicOf(topic), replicasOfTopic);
-    const ours = replicasOfTopic.flatMap((name, index) =>
-      now[name] === every ? [[name, before[index] ?? null] as const] : [],
+    const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
+    const ours = throttledReplicasConfigs.flatMap((name, index) =>
+      now[name] === allReplicas ? [[name, before[index] ?? null] as const] : [],
     );
     await this.#alter(topicOf(topic), Object.fromEntries(ours));
     const { [topic]: _, ...others } = this.#record.topics;
     if (Object.keys(others).length === 0) {
       await this.#releaseRates(moving);
-      this.#remember({ topics: {}, rates: {} });
-    } else this.#remember({ ...this.#record, topics: others });
+      this.#save({ topics: {}, rates: {} });
+    } else this.#save({ ...this.#record, topics: others });
   }
 
   async #releaseRates(moving: ReadonlySet<string>): Promise<void> {
     // Keep the brokers' throttle rates while any topic with a reassignment has throttled replicas. Another tool may
     // have started that reassignment and rely on the rates.
     for (const topic of moving) {
-      const now = await this.#values(topicOf(topic), replicasOfTopic);
-      if (replicasOfTopic.some((name) => (now[name] ?? '') !== '')) return;
+      const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
+      if (throttledReplicasConfigs.some((name) => (now[name] ?? '') !== '')) return;
     }
     const { rates } = this.#record;
     for (const id of this.#client.nodeIds) {
       const given = rates?.[id];
       if (rates !== undefined && given === undefined) continue;
-      const now = await this.#values(brokerOf(id), ratesOfBroker).catch(unlessGone);
+      const now = await this.#values(brokerOf(id), throttleRateConfigs).catch(ignoreNetworkError);
       if (now === null) continue;
-      const ours = ratesOfBroker.filter((name) => now[name] !== null && (rates === undefined || now[name] === given));
-      await this.#alter(brokerOf(id), all(ours, null)).catch(unlessGone);
+      const ours = throttleRateConfigs.filter(
+        (name) => now[name] !== null && (rates === undefined || now[name] === given),
+      );
+      await this.#alter(brokerOf(id), all(ours, null)).catch(ignoreNetworkError);
     }
   }
 
-  #remember(record: SavedReassignmentThrottles): void {
+  #save(record: SavedReassignmentThrottles): void {
     this.#record = record;
-    this.#memory.write(record);
+    this.#store.write(record);
   }
 
   /** Returns the config values that are set directly on a topic or broker. For a deleted topic, all values are null. */
   async #values({ type, name }: Resource, names: readonly string[]): Promise<Values> {
     const resources = [{ resourceType: type, resourceName: name, configurationKeys: [...names] }];
     const body = { resources, includeSynonyms: false };
-    const answer = await (type === configResourceType.broker
+    const response = await (type === configResourceType.broker
       ? this.#client.send(Number(name), describeConfigsApi, body, { timeoutMs })
       : this.#client.sendToAny(describeConfigsApi, body, timeoutMs));
-    const result = answer.results[0];
-    const nothing = Object.fromEntries(names.map((each) => [each, null]));
-    if (result === undefined || result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) return nothing;
+    const result = response.results[0];
+    const unset = Object.fromEntries(names.map((each) => [each, null]));
+    if (result === undefined || result.errorCode === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) return unset;
     requireOk(result.errorCode, result.errorMessage);
     const own = result.configs.filter(({ configSource, value }) => configSource === ownSource[type] && value !== '');
-    return { ...nothing, ...Object.fromEntries(own.map((config) => [config.name, config.value])) };
+    return { ...unset, ...Object.fromEntries(own.map((config) => [config.name, config.value])) };
   }
 
   /**
@@ -155,10 +160,10 @@ export class ReassignmentThrottle {
     }));
     if (configs.length === 0) return;
     const body = { resources: [{ resourceType: type, resourceName: name, configs }], validateOnly: false };
-    const answer = await (type === configResourceType.broker
+    const response = await (type === configResourceType.broker
       ? this.#client.send(Number(name), incrementalAlterConfigsApi, body, { timeoutMs })
       : this.#client.sendToAny(incrementalAlterConfigsApi, body, timeoutMs));
-    for (const { errorCode, errorMessage } of answer.responses) {
+    for (const { errorCode, errorMessage } of response.responses) {
       if (errorCode !== ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) requireOk(errorCode, errorMessage);
     }
   }
@@ -172,7 +177,7 @@ function all(names: readonly string[], value: string | null): Values {
 }
 
 /** Ignores network errors, because the configs of an unreachable broker have no effect. */
-function unlessGone(error: unknown): null {
+function ignoreNetworkError(error: unknown): null {
   if (error instanceof NetworkError) return null;
   throw error;
 }

@@ -15,13 +15,13 @@ export class ReassignmentHandlers {
   readonly #throttle: ReassignmentThrottle;
   readonly #release: ThrottleRemover;
 
-  constructor(client: ClusterClient, clock: Clock, memory: ThrottleStore) {
+  constructor(client: ClusterClient, clock: Clock, store: ThrottleStore) {
     this.#client = client;
-    this.#throttle = new ReassignmentThrottle(client, memory);
+    this.#throttle = new ReassignmentThrottle(client, store);
     this.#release = new ThrottleRemover({
       clock,
       remembered: this.#throttle.topics,
-      underWay: async () => new Set((await listReassignments(client, null)).map(({ name }) => name)),
+      listReassigningTopics: async () => new Set((await listReassignments(client, null)).map(({ name }) => name)),
       release: (topic, moving) => this.#throttle.release(topic, moving),
     });
   }
@@ -44,10 +44,10 @@ export class ReassignmentHandlers {
       for (const topic of topics) this.#release.throttled(topic);
       limits = await this.#throttle.set(topics, bytesPerSecond);
     }
-    const answers = await alterReassignments(this.#client, moves);
+    const responses = await alterReassignments(this.#client, moves);
     for (const topic of topics) this.#release.moved(topic);
     return {
-      refused: answers
+      refused: responses
         .filter(({ errorCode }) => errorCode !== ErrorCode.NONE)
         .map(({ topic, partition, errorCode, errorMessage: message }) => {
           return { topic, partition, code: errorName(errorCode), message };

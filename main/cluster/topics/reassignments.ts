@@ -43,9 +43,9 @@ export async function alterReassignments(
     })),
   }));
   const body = { timeoutMs, allowReplicationFactorChange, topics };
-  const answer = await client.sendToController(alterPartitionReassignmentsApi, body, timeoutMs);
-  requireOk(answer.errorCode, answer.errorMessage);
-  return answer.responses.flatMap(({ name, partitions }) =>
+  const response = await client.sendToController(alterPartitionReassignmentsApi, body, timeoutMs);
+  requireOk(response.errorCode, response.errorMessage);
+  return response.responses.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, errorCode, errorMessage }) => ({
       topic: name,
       partition: partitionIndex,
@@ -61,7 +61,7 @@ export async function listReassignments(
   topics: readonly { readonly name: string; readonly partitionIndexes: number[] }[] | null,
 ): Promise<ListPartitionReassignmentsResponse['topics']> {
   const body = { timeoutMs, topics: topics === null ? null : [...topics] };
-  const answer = await client.sendToController(listPartitionReassignmentsApi, body, timeoutMs);
-  requireOk(answer.errorCode, answer.errorMessage);
-  return answer.topics;
+  const response = await client.sendToController(listPartitionReassignmentsApi, body, timeoutMs);
+  requireOk(response.errorCode, response.errorMessage);
+  return response.topics;
 }

@@ -27,12 +27,12 @@ export class ReplicaLogHandlers {
     const inspector = this.#inspector;
     return {
       'partition.replicas': ({ topic, partition }) => this.#replicas(topic, partition),
-      'partition.segments': (place) => inspector.segments(place),
-      'partition.compaction': (place) => inspector.compaction(place),
+      'partition.segments': (location) => inspector.segments(location),
+      'partition.compaction': (location) => inspector.compaction(location),
       'segment.batches': (input) => inspector.batches(input, input.position, input.limit),
-      'segment.indexes': (place) => inspector.indexes(place),
+      'segment.indexes': (location) => inspector.indexes(location),
       'segment.find': (input) => inspector.find(input, input.offset),
-      'segment.batch': (place) => inspector.batch(place),
+      'segment.batch': (location) => inspector.batch(location),
       'segment.record': (input) => inspector.record(input, input.index),
     };
   }
@@ -64,10 +64,10 @@ export async function fetchActiveProducers(
   await client.refresh([topic]);
   const leader = client.leaderOf(topic, partition);
   if (leader < 0) throw new Error(`${topic}-${partition} has no leader to ask`);
-  const answer = await client.send(leader, describeProducersApi, {
+  const response = await client.send(leader, describeProducersApi, {
     topics: [{ name: topic, partitionIndexes: [partition] }],
   });
-  const result = answer.topics[0]?.partitions[0];
+  const result = response.topics[0]?.partitions[0];
   if (result === undefined || result.errorCode !== ErrorCode.NONE) {
     const name = errorName(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR);
     throw new Error(result?.errorMessage ?? name);

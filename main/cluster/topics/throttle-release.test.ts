@@ -13,7 +13,8 @@ function start(remembered: readonly string[] = []) {
   const release = new ThrottleRemover({
     clock: world.runtimeFor(1).clock,
     remembered,
-    underWay: () => (state.isReachable ? Promise.resolve(state.moving) : Promise.reject(new Error('nobody answers'))),
+    listReassigningTopics: () =>
+      state.isReachable ? Promise.resolve(state.moving) : Promise.reject(new Error('nobody answers')),
     release: (topic, moving) => {
       state.released.push(`${topic} beside ${moving.size}`);
       state.onRelease();

@@ -8,7 +8,7 @@ export type ThrottleRemoverOptions = {
   /** Topics that an earlier run of the engine throttled. */
   readonly remembered: readonly string[];
   /** Returns the topics with reassignments in progress. Rejects if no broker responds. */
-  underWay(): Promise<ReadonlySet<string>>;
+  listReassigningTopics(): Promise<ReadonlySet<string>>;
   /** Removes a topic's throttle. `moving` lists the topics that still have reassignments. Rejects on failure. */
   release(topic: string, moving: ReadonlySet<string>): Promise<void>;
 };
@@ -17,7 +17,7 @@ const pollIntervalMs = 1000;
 /** If a throttle's reassignment is never requested successfully, the throttle is removed after this time. */
 const moveWithinMs = 30_000;
 
-type Throttle = { sinceMs: number; isAsked: boolean };
+type Throttle = { sinceMs: number; isRequested: boolean };
 
 export class ThrottleRemover {
   readonly #options: ThrottleRemoverOptions;
@@ -27,7 +27,7 @@ export class ThrottleRemover {
 
   constructor(options: ThrottleRemoverOptions) {
     this.#options = options;
-    for (const topic of options.remembered) this.#throttles.set(topic, { sinceMs: -Infinity, isAsked: true });
+    for (const topic of options.remembered) this.#throttles.set(topic, { sinceMs: -Infinity, isRequested: true });
     this.#schedulePoll();
   }
 
@@ -36,7 +36,7 @@ export class ThrottleRemover {
    * removed.
    */
   throttled(topic: string): void {
-    this.#throttles.set(topic, { sinceMs: this.#options.clock.monotonicMs(), isAsked: false });
+    this.#throttles.set(topic, { sinceMs: this.#options.clock.monotonicMs(), isRequested: false });
     this.#schedulePoll();
   }
 
@@ -46,7 +46,7 @@ export class ThrottleRemover {
    */
   moved(topic: string): void {
     const throttle = this.#throttles.get(topic);
-    if (throttle !== undefined) throttle.isAsked = true;
+    if (throttle !== undefined) throttle.isRequested = true;
   }
 
   close(): void {
@@ -69,7 +69,7 @@ export class ThrottleRemover {
     try {
       const waiting = [...this.#throttles].filter(([, throttle]) => this.#isDue(throttle));
       if (waiting.length === 0) return;
-      const moving = await this.#options.underWay();
+      const moving = await this.#options.listReassigningTopics();
       for (const [topic, throttle] of waiting) {
         // Skip a topic that was throttled again while the reassignments were being listed, because the new throttle
         // belongs to a newer reassignment.
@@ -83,7 +83,7 @@ export class ThrottleRemover {
     }
   }
 
-  #isDue({ isAsked, sinceMs }: Throttle): boolean {
-    return isAsked || this.#options.clock.monotonicMs() - sinceMs >= moveWithinMs;
+  #isDue({ isRequested: isRequested, sinceMs }: Throttle): boolean {
+    return isRequested || this.#options.clock.monotonicMs() - sinceMs >= moveWithinMs;
   }
 }

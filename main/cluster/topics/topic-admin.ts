@@ -16,7 +16,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 import { buildDescribeAllConfigsRequest, toConfigView, configResourceType } from '../admin/config-views.ts';
-import { brokerFailureText } from '../client/open-producers.ts';
+import { describeBrokerFailure } from '../client/open-producers.ts';
 import { sendToLeaders, listOffsets, fetchPartitionNumbers } from '../client/partition-leaders.ts';
 import { estimateUncleanElectionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
 import type { ThrottleStore } from './move-throttle.ts';
@@ -30,13 +30,13 @@ const probeTopic = 'highwater.defaults';
 
 type Deletion = TopicOutputs['topic.deleteRecords']['results'][number];
 
-function deletion(answer: DeleteRecordsResponse['topics'][number]['partitions'][number]): Deletion {
-  const { partitionIndex: partition, lowWatermark: logStartOffset, errorCode } = answer;
+function deletion(response: DeleteRecordsResponse['topics'][number]['partitions'][number]): Deletion {
+  const { partitionIndex: partition, lowWatermark: logStartOffset, errorCode } = response;
   return { partition, code: errorName(errorCode), message: null, logStartOffset };
 }
 
-function unanswered(partition: number, leader: number, error: unknown): Deletion {
-  return { partition, code: 'NO_ANSWER', message: brokerFailureText(leader, error), logStartOffset: unknownOffset };
+function noResponseResult(partition: number, leader: number, error: unknown): Deletion {
+  return { partition, code: 'NO_ANSWER', message: describeBrokerFailure(leader, error), logStartOffset: unknownOffset };
 }
 
 export type TopicAdminOptions = {
@@ -88,23 +88,23 @@ export class TopicAdmin {
   }): Promise<null> {
     const { topic: name, partitions: numPartitions, replicationFactor } = input;
     const configs = Object.entries(input.configs).map(([key, value]) => ({ name: key, value }));
-    const answer = await this.#client.sendToController(
+    const response = await this.#client.sendToController(
       createTopicsApi,
       { topics: [{ name, numPartitions, replicationFactor, configs }], timeoutMs, validateOnly: true },
       timeoutMs,
     );
-    const result = answer.topics[0];
+    const result = response.topics[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     return null;
   }
 
   async #configs(topic: string): Promise<TopicOutputs['topic.configs']> {
-    const answer = await this.#client.sendToAny(
+    const response = await this.#client.sendToAny(
       describeConfigsApi,
       buildDescribeAllConfigsRequest(configResourceType.topic, topic),
       timeoutMs,
     );
-    const result = answer.results[0];
+    const result = response.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     return { configs: (result?.configs ?? []).map(toConfigView) };
   }
@@ -112,12 +112,12 @@ export class TopicAdmin {
   /** A validate-only CreateTopics request returns the configs that a new topic would get. */
   async #configDefaults(): Promise<TopicOutputs['topic.configDefaults']> {
     const topic = { name: probeTopic, numPartitions: 1, replicationFactor: -1 };
-    const answer = await this.#client.sendToController(
+    const response = await this.#client.sendToController(
       createTopicsApi,
       { topics: [topic], timeoutMs, validateOnly: true },
       timeoutMs,
     );
-    const result = answer.topics[0];
+    const result = response.topics[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     const configs = (result?.configs ?? []).map((config) =>
       toConfigView({ ...config, configType: 0, documentation: null, synonyms: [] }),
@@ -135,7 +135,7 @@ export class TopicAdmin {
       ...Object.entries(input.set).map(([name, value]) => ({ name, configOperation: 0, value })),
       ...input.unset.map((name) => ({ name, configOperation: 1, value: null })),
     ];
-    const answer = await this.#client.sendToAny(
+    const response = await this.#client.sendToAny(
       incrementalAlterConfigsApi,
       {
         resources: [{ resourceType: configResourceType.topic, resourceName: input.topic, configs }],
@@ -143,13 +143,21 @@ export class TopicAdmin {
       },
       timeoutMs,
     );
-    const result = answer.responses[0];
+    const result = response.responses[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
-    if (!input.validateOnly) await this.#seen(input);
+    if (!input.validateOnly) await this.#waitUntilConfigsVisible(input);
     return null;
   }
 
-  #seen({ topic, set, unset }: { topic: string; set: Record<string, string>; unset: string[] }): Promise<void> {
+  #waitUntilConfigsVisible({
+    topic,
+    set,
+    unset,
+  }: {
+    topic: string;
+    set: Record<string, string>;
+    unset: string[];
+  }): Promise<void> {
     return pollUntil(this.#clock, async () => {
       const { configs } = await this.#configs(topic);
       const own = new Map(configs.flatMap(({ name, value, source }) => (source === 'topic' ? [[name, value]] : [])));
@@ -161,12 +169,12 @@ export class TopicAdmin {
   async #addPartitions(input: InputOf<'topic.addPartitions'>): Promise<null> {
     const { topic: name, count, validateOnly } = input;
     const assignments = input.assignment?.map((brokerIds) => ({ brokerIds })) ?? null;
-    const answer = await this.#client.sendToController(
+    const response = await this.#client.sendToController(
       createPartitionsApi,
       { topics: [{ name, count, assignments }], timeoutMs, validateOnly },
       timeoutMs,
     );
-    const result = answer.results[0];
+    const result = response.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     return null;
   }
@@ -177,7 +185,7 @@ export class TopicAdmin {
     unclean: boolean;
   }): Promise<TopicOutputs['topic.electLeaders']> {
     const partitions = input.partitions ?? (await fetchPartitionNumbers(this.#client, input.topic));
-    const answer = await this.#client.sendToController(
+    const response = await this.#client.sendToController(
       electLeadersApi,
       {
         electionType: input.unclean ? 1 : 0,
@@ -186,8 +194,8 @@ export class TopicAdmin {
       },
       timeoutMs,
     );
-    requireOk(answer.errorCode);
-    const results = answer.replicaElectionResults.flatMap(({ partitionResult }) => partitionResult);
+    requireOk(response.errorCode);
+    const results = response.replicaElectionResults.flatMap(({ partitionResult }) => partitionResult);
     return {
       results: results.map((result): PartitionResult => ({
         partition: result.partitionId,
@@ -199,8 +207,8 @@ export class TopicAdmin {
 
   async #offsetsAt(topic: string, wallMs: number): Promise<TopicOutputs['topic.offsetsAt']> {
     const partitions = await fetchPartitionNumbers(this.#client, topic);
-    const asked = partitions.map((partition) => ({ topic, partition }));
-    const listed = await listOffsets(this.#client, asked, { timestamp: wallMs });
+    const requested = partitions.map((partition) => ({ topic, partition }));
+    const listed = await listOffsets(this.#client, requested, { timestamp: wallMs });
     for (const { errorCode } of listed) requireOk(errorCode);
     return {
       offsets: listed
@@ -215,18 +223,19 @@ export class TopicAdmin {
   ): Promise<TopicOutputs['topic.deleteRecords']> {
     await fetchPartitionNumbers(this.#client, topic);
     const wanted = new Map(before.map(({ partition, offset }) => [partition, offset]));
-    const asked = [...wanted.keys()].map((partition) => ({ topic, partition }));
-    const answers = await sendToLeaders(this.#client, asked, (leader, led) => {
+    const requested = [...wanted.keys()].map((partition) => ({ topic, partition }));
+    const responses = await sendToLeaders(this.#client, requested, (leader, led) => {
       const topics = led.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map((partitionIndex) => ({ partitionIndex, offset: wanted.get(partitionIndex) ?? -1 })),
       }));
       return this.#client.send(leader, deleteRecordsApi, { topics, timeoutMs }).then(
-        (answer) => (answer.topics[0]?.partitions ?? []).map(deletion),
+        (response) => (response.topics[0]?.partitions ?? []).map(deletion),
         // Report the failure per partition, because the other leaders still delete their records.
-        (error: unknown) => led.flatMap(({ partitions }) => partitions.map((each) => unanswered(each, leader, error))),
+        (error: unknown) =>
+          led.flatMap(({ partitions }) => partitions.map((each) => noResponseResult(each, leader, error))),
       );
     });
-    return { results: answers.flat().toSorted((a, b) => a.partition - b.partition) };
+    return { results: responses.flat().toSorted((a, b) => a.partition - b.partition) };
   }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { samplesMax } from '../../contract/sample-views.ts';
 import type { GroupView } from '../../contract/views.ts';
-import { ClusterSamples } from './cluster-samples.ts';
+import { ClusterSampler } from './cluster-samples.ts';
 
 const group = (committedOffset: number, logEndOffset: number): GroupView => ({
   groupId: 'billing',
@@ -22,11 +22,11 @@ const group = (committedOffset: number, logEndOffset: number): GroupView => ({
   ],
   totalLag: logEndOffset - committedOffset,
 });
-const add = (samples: ClusterSamples, second: number, view: GroupView) =>
+const add = (samples: ClusterSampler, second: number, view: GroupView) =>
   samples.add({ brokers: [], groups: [view] }, second * 1000, second * 1000).groups['billing'];
 
 it('time to drain is lag divided by the net consumption rate, and null if the group falls behind', () => {
-  const catching = new ClusterSamples();
+  const catching = new ClusterSampler();
   add(catching, 0, group(0, 5000));
   // One commit is not enough for a rate, because the time between commits is still unknown.
   expect(add(catching, 1, group(300, 5100))).toMatchObject({ consumedPerSecond: null, timeToDrainMs: null });
@@ -36,13 +36,13 @@ it('time to drain is lag divided by the net consumption rate, and null if the gr
     producedPerSecond: 100,
     timeToDrainMs: 23_000,
   });
-  const losing = new ClusterSamples();
+  const losing = new ClusterSampler();
   for (const second of [0, 1, 2]) add(losing, second, group(50 * second, 500 + 100 * second));
   expect(add(losing, 3, group(150, 800))?.timeToDrainMs).toBeNull();
 });
 
 it('commits every 5 s give a steady rate, which falls to zero when they stop', () => {
-  const samples = new ClusterSamples();
+  const samples = new ClusterSampler();
   const seen = Array.from({ length: 40 }, (_, second) =>
     add(samples, second, group(Math.floor(second / 5) * 500, second * 100)),
   );
@@ -56,7 +56,7 @@ it('commits every 5 s give a steady rate, which falls to zero when they stop', (
 });
 
 it('rates are null for a group that commits no offsets', () => {
-  const samples = new ClusterSamples();
+  const samples = new ClusterSampler();
   const sharing: GroupView = {
     ...group(0, 0),
     protocolType: 'share',
@@ -75,7 +75,7 @@ it('rates are null for a group that commits no offsets', () => {
 });
 
 it('a partition’s first commit does not count as consumption', () => {
-  const samples = new ClusterSamples();
+  const samples = new ClusterSampler();
   const [before] = group(0, 9000).partitions;
   add(samples, 0, {
     ...group(0, 9000),
@@ -87,7 +87,7 @@ it('a partition’s first commit does not count as consumption', () => {
 });
 
 it('offset resets in either direction do not count as consumption', () => {
-  const samples = new ClusterSamples();
+  const samples = new ClusterSampler();
   const empty = (committed: number, end: number): GroupView => ({ ...group(committed, end), members: [] });
   for (const second of [0, 1, 2, 3, 4, 5, 6]) add(samples, second, empty(0, 9000));
   expect(add(samples, 7, empty(8000, 9000))).toMatchObject({ lag: 1000, consumedPerSecond: 0, timeToDrainMs: null });
@@ -99,7 +99,7 @@ it('offset resets in either direction do not count as consumption', () => {
 });
 
 it('a reset while the group is empty does not inflate the rate after members rejoin', () => {
-  const samples = new ClusterSamples();
+  const samples = new ClusterSampler();
   const empty = (committed: number): GroupView => ({ ...group(committed, 90_000), members: [] });
   for (const second of [0, 1, 2, 3]) add(samples, second, group(100 * second, 90_000));
   const rates = [
@@ -113,7 +113,7 @@ it('a reset while the group is empty does not inflate the rate after members rej
 });
 
 it('history is bounded and is deleted with its group', () => {
-  const samples = new ClusterSamples();
+  const samples = new ClusterSampler();
   for (let second = 0; second < samplesMax + 5; second++) add(samples, second, group(second, second));
   expect(samples.groupHistory('billing')).toHaveLength(samplesMax);
   expect(samples.groupHistory('billing')[0]?.wallMs).toBe(5000);

@@ -16,9 +16,9 @@ const partitionsMax = 500;
  */
 const commitsWithoutMembers = 3;
 
-type GroupState = { readonly samples: (GroupSample & { wallMs: number })[]; readonly pace: GroupPace };
+type GroupState = { readonly samples: (GroupSample & { wallMs: number })[]; readonly pace: GroupRateTracker };
 
-export class ClusterSamples {
+export class ClusterSampler {
   readonly #brokers = new Map<number, (BrokerSample & { wallMs: number })[]>();
   readonly #groups = new Map<string, GroupState>();
   #openedGroups: readonly string[] = [];
@@ -37,10 +37,10 @@ export class ClusterSamples {
     for (const broker of view.brokers) {
       const { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes } = broker;
       // An unreachable external broker keeps its null (unknown) metrics, whereas a stopped local broker gets zeros.
-      const isTold = broker.process === 'running' || broker.process === 'unreachable';
-      const sample = isTold
+      const hasMetrics = broker.process === 'running' || broker.process === 'unreachable';
+      const sample = hasMetrics
         ? { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes }
-        : nothing;
+        : zeroSample;
       brokers[broker.id] = sample;
       const history = this.#brokers.get(broker.id) ?? [];
       keep(history, { ...sample, wallMs });
@@ -57,7 +57,7 @@ export class ClusterSamples {
     const sampled = views.length <= groupsMax ? views : views.toSorted((a, b) => rank(a) - rank(b)).slice(0, groupsMax);
     for (const view of sampled) {
       present.add(view.groupId);
-      const state = this.#groups.get(view.groupId) ?? { samples: [], pace: new GroupPace() };
+      const state = this.#groups.get(view.groupId) ?? { samples: [], pace: new GroupRateTracker() };
       this.#groups.set(view.groupId, state);
       const sample = groupSample(view, state.pace, monotonicMs);
       groups[view.groupId] = sample;
@@ -68,7 +68,7 @@ export class ClusterSamples {
   }
 }
 
-const nothing: BrokerSample = {
+const zeroSample: BrokerSample = {
   bytesInPerSecond: 0,
   bytesOutPerSecond: 0,
   messagesInPerSecond: 0,
@@ -81,7 +81,7 @@ function keep<T>(samples: T[], sample: T): void {
   if (samples.length > samplesMax) samples.shift();
 }
 
-function groupSample(view: GroupView, pace: GroupPace, monotonicMs: number): GroupSample {
+function groupSample(view: GroupView, pace: GroupRateTracker, monotonicMs: number): GroupSample {
   const partitionLags: Record<string, number | null> = {};
   for (const each of view.partitions.slice(0, partitionsMax)) {
     partitionLags[`${each.topic}-${each.partition}`] = each.lag;
@@ -90,18 +90,18 @@ function groupSample(view: GroupView, pace: GroupPace, monotonicMs: number): Gro
 }
 
 /** Computes a group's consumption rate, the growth rate of its topics, and its time to drain. */
-class GroupPace {
+class GroupRateTracker {
   readonly #committed = new StepwiseCounterRate();
   readonly #ends = new StepwiseCounterRate();
   /**
    * Identifies the partition count and membership state for which the committed offsets were summed. Offset sums are
    * comparable only while this key stays the same.
    */
-  #over = '';
+  #sumKey = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
   #lagAtCommit: number | null = null;
 
-  add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupSample, PaceFigure> {
+  add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupSample, RateField> {
     let [committed, ends, counted] = [0, 0, 0];
     for (const each of partitions) {
       const position = groupReadOffset(each);
@@ -114,13 +114,13 @@ class GroupPace {
     // consumption. Also restart it when the group loses its last member or gains its first, because offsets can be
     // reset while a group is empty.
     const hasMembers = members.length > 0;
-    const over = `${counted} ${hasMembers}`;
-    if (over !== this.#over) {
+    const sumKey = `${counted} ${hasMembers}`;
+    if (sumKey !== this.#sumKey) {
       this.#committed.restart();
       this.#ends.restart();
       this.#lagAtCommit = null;
     }
-    this.#over = over;
+    this.#sumKey = sumKey;
     if (counted === 0) return { consumedPerSecond: null, producedPerSecond: null, timeToDrainMs: null };
     if (this.#committed.add(nowMs, committed)) this.#lagAtCommit = totalLag;
     this.#ends.add(nowMs, ends);
@@ -146,4 +146,4 @@ class GroupPace {
   }
 }
 
-type PaceFigure = 'consumedPerSecond' | 'producedPerSecond' | 'timeToDrainMs';
+type RateField = 'consumedPerSecond' | 'producedPerSecond' | 'timeToDrainMs';

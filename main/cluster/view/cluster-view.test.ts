@@ -115,7 +115,7 @@ test('a partition shows its leader’s offsets, and each replica shows the offse
   ]);
 });
 
-test('userFigures() excludes internal topics from the topic count and message rate', () => {
+test('userTopicMetrics() excludes internal topics from the topic count and message rate', () => {
   const offsets = { ...topic, topic: '__consumer_offsets', topicId: 'offsets'.padEnd(22, 'A'), internal: true };
   const at = (logEndOffset: number, monotonicMs: number) => {
     const own = replica('leader', logEndOffset, logEndOffset);
@@ -124,12 +124,12 @@ test('userFigures() excludes internal topics from the topic count and message ra
   };
   at(100, 10_000);
   at(300, 12_000);
-  expect(state.userFigures()).toEqual({ topicCount: 1, messagesInPerSecond: 100 });
+  expect(state.userTopicMetrics()).toEqual({ topicCount: 1, messagesInPerSecond: 100 });
   // A frozen or dead leader receives no writes, whatever it last reported.
   for (const process of ['paused', 'killed'] as const) {
     setProcess(1, process);
     expect(state.view().partitions.map((each) => each.messagesInPerSecond)).toEqual([0, 0]);
-    expect(state.userFigures()).toEqual({ topicCount: 1, messagesInPerSecond: 0 });
+    expect(state.userTopicMetrics()).toEqual({ topicCount: 1, messagesInPerSecond: 0 });
     expect(state.view().brokers[0]?.messagesInPerSecond).toBe(0);
   }
 });
@@ -139,7 +139,7 @@ test('the rates of an unreachable broker are unknown', () => {
   const { brokers, partitions } = state.view();
   expect(brokers[0]).toMatchObject({ messagesInPerSecond: null, residentBytes: null });
   expect(partitions[0]?.messagesInPerSecond).toBeNull();
-  expect(state.userFigures()).toEqual({ topicCount: 1, messagesInPerSecond: 0, isRatePartial: true });
+  expect(state.userTopicMetrics()).toEqual({ topicCount: 1, messagesInPerSecond: 0, isRatePartial: true });
   setProcess(1, 'running');
   // Records written while the broker was unreachable do not count towards the rate, because the time span is unknown.
   const at = (monotonicMs: number, logEndOffset: number | null) =>

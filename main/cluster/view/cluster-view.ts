@@ -26,7 +26,7 @@ import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
 import { updateKnownGroup, type KnownCommit, type KnownGroup } from './known-group.ts';
 import { KnownBroker, type BrokerIdentity, type BrokerStatus } from './known-broker.ts';
 import {
-  advanceSilentLeader,
+  advanceStalledLeaderOffsets,
   lastKnownHighWatermark,
   buildPartitionView,
   leaderHighWatermark,
@@ -48,7 +48,7 @@ const leaderReportMsMax = 1500;
  * The maximum number of partition metric updates sent per second. With 10,000 active partitions, each partition is
  * therefore updated every two seconds.
  */
-const figuresPerSecondMax = 5000;
+const metricUpdatesPerSecondMax = 5000;
 
 export const idleWorkload: WorkloadView = {
   running: false,
@@ -83,7 +83,7 @@ export class ClusterViewState {
    * The partitions whose message rate is above zero. Their rates must decay to zero when broker reports stop mentioning
    * them.
    */
-  readonly #flowing = new Set<string>();
+  readonly #activePartitions = new Set<string>();
   #monotonicMs = 0;
   #wallMs = 0;
   #number = 0;
@@ -98,8 +98,8 @@ export class ClusterViewState {
     groups: new ChangedKeys<string>(),
   };
   /** Partitions in which only offsets, sizes or rates changed. */
-  readonly #movedPartitions = new Set<string>();
-  #figuresToldMs = -Infinity;
+  readonly #partitionsWithNewMetrics = new Set<string>();
+  #metricsPublishedMs = -Infinity;
 
   constructor(facts: ClusterFacts) {
     this.#facts = facts;
@@ -114,18 +114,20 @@ export class ClusterViewState {
   }
 
   /** Returns the topic count and message rate, excluding internal topics as the Topics screen does. */
-  userFigures(): Pick<WorkspaceMetrics, 'topicCount' | 'isRatePartial'> & { readonly messagesInPerSecond: number } {
+  userTopicMetrics(): Pick<WorkspaceMetrics, 'topicCount' | 'isRatePartial'> & {
+    readonly messagesInPerSecond: number;
+  } {
     let messagesInPerSecond = 0;
-    for (const key of this.#flowing) {
+    for (const key of this.#activePartitions) {
       const partition = this.#partitions.get(key);
       if (partition?.topic.internal !== false) continue;
       messagesInPerSecond += buildPartitionView(partition, this.#brokers).messagesInPerSecond ?? 0;
     }
     const topicCount = [...this.#topics.values()].filter(({ internal }) => !internal).length;
-    return { topicCount, messagesInPerSecond, ...(this.#hasSilentLeader ? { isRatePartial: true } : {}) };
+    return { topicCount, messagesInPerSecond, ...(this.#hasUnreachableLeader ? { isRatePartial: true } : {}) };
   }
 
-  get #hasSilentLeader(): boolean {
+  get #hasUnreachableLeader(): boolean {
     const silent = [...this.#brokers.values()].filter(({ isSilent }) => isSilent);
     return silent.some(({ facts }) => (this.#counts.get(facts.id)?.leaders ?? 0) > 0);
   }
@@ -164,7 +166,7 @@ export class ClusterViewState {
       broker.setProcess(facts, status);
       for (const key of broker.replicas.keys()) this.#changes.partitions.touch(key);
       for (const partition of known(this.#partitions, broker.replicas.keys()))
-        advanceSilentLeader(partition, this.#brokers);
+        advanceStalledLeaderOffsets(partition, this.#brokers);
     }
     this.#changes.brokers.put(id);
     this.#quorumChanged = true;
@@ -241,7 +243,7 @@ export class ClusterViewState {
     for (const topic of report.topics) this.#applyTopic(topic);
     for (const topic of report.removedTopics) this.#removeTopic(topic);
     for (const replica of report.replicas) this.#applyReplica(broker, replica, report.monotonicMs);
-    this.#settleRates(brokerId, broker, report);
+    this.#decayIdleRates(brokerId, broker, report);
     for (const key of report.removedReplicas) {
       broker.replicas.delete(key);
       this.#changes.partitions.touch(key);
@@ -276,13 +278,13 @@ export class ClusterViewState {
     const key = partitionName(replica.topic, replica.partition);
     if (broker.replicas.get(key)?.inSyncMin !== replica.inSyncMin) this.#changes.partitions.touch(key);
     broker.replicas.set(key, replica);
-    this.#movedPartitions.add(key);
+    this.#partitionsWithNewMetrics.add(key);
     const partition = this.#partitions.get(key);
-    if (partition !== undefined) advanceSilentLeader(partition, this.#brokers);
+    if (partition !== undefined) advanceStalledLeaderOffsets(partition, this.#brokers);
     if (replica.role !== 'leader') return;
     partition?.rate.add(monotonicMs, { messages: replica.logEndOffset ?? undefined });
     if (partition !== undefined) partition.lastEnd = replica.highWatermark ?? partition.lastEnd;
-    this.#flowing.add(key);
+    this.#activePartitions.add(key);
     for (const [groupId, group] of this.#groups) if (group.partitions.has(key)) this.#changes.groups.touch(groupId);
   }
 
@@ -290,17 +292,17 @@ export class ClusterViewState {
    * Lets the rates of idle partitions fall to zero. Brokers report only changes, so a partition that is missing from
    * its leader's report has not grown.
    */
-  #settleRates(brokerId: number, broker: KnownBroker, report: ClusterReport): void {
+  #decayIdleRates(brokerId: number, broker: KnownBroker, report: ClusterReport): void {
     const mentioned = new Set(report.replicas.map((each) => partitionName(each.topic, each.partition)));
-    for (const key of this.#flowing) {
+    for (const key of this.#activePartitions) {
       const partition = this.#partitions.get(key);
       const replica = partition?.report.leader === brokerId ? broker.replicas.get(key) : undefined;
-      if (partition === undefined) this.#flowing.delete(key);
+      if (partition === undefined) this.#activePartitions.delete(key);
       else if (replica !== undefined && !mentioned.has(key)) {
         partition.rate.add(report.monotonicMs, { messages: replica.logEndOffset ?? undefined });
-        this.#movedPartitions.add(key);
+        this.#partitionsWithNewMetrics.add(key);
         if ((partition.rate.perSecond('messages') ?? 0) > 0) continue;
-        this.#flowing.delete(key);
+        this.#activePartitions.delete(key);
         partition.rate.rest();
       }
     }
@@ -340,7 +342,7 @@ export class ClusterViewState {
     const key = partitionName(topic, partition);
     const replicas = this.#partitions.get(key)?.report.replicas ?? [];
     this.#partitions.delete(key);
-    this.#movedPartitions.delete(key);
+    this.#partitionsWithNewMetrics.delete(key);
     this.#changes.partitions.remove(key);
     for (const id of replicas) {
       this.#changes.brokers.touch(id);
@@ -398,7 +400,7 @@ export class ClusterViewState {
       topics: known(this.#topics, topics.changed).map(buildTopicView),
       removedTopics: [...topics.gone],
       partitions: known(this.#partitions, partitions.changed).map((each) => buildPartitionView(each, this.#brokers)),
-      figures: this.#takeFigures(),
+      figures: this.#takeMetrics(),
       removedPartitions: [...partitions.gone],
       groups: this.groupViews(groups.changed),
       removedGroups: [...groups.gone],
@@ -420,20 +422,20 @@ export class ClusterViewState {
   }
 
   /** Returns the pending partition metric updates, or an empty list while the rate limit delays them. */
-  #takeFigures(): readonly PackedTopicMetrics[] {
-    for (const key of this.#changes.partitions.changed) this.#movedPartitions.delete(key);
-    const sinceMs = this.#monotonicMs - this.#figuresToldMs;
-    if (this.#movedPartitions.size > (sinceMs * figuresPerSecondMax) / 1000) return [];
-    this.#figuresToldMs = this.#monotonicMs;
+  #takeMetrics(): readonly PackedTopicMetrics[] {
+    for (const key of this.#changes.partitions.changed) this.#partitionsWithNewMetrics.delete(key);
+    const sinceMs = this.#monotonicMs - this.#metricsPublishedMs;
+    if (this.#partitionsWithNewMetrics.size > (sinceMs * metricUpdatesPerSecondMax) / 1000) return [];
+    this.#metricsPublishedMs = this.#monotonicMs;
     const byTopic = new Map<string, (readonly [number, PackedPartitionMetrics])[]>();
-    for (const key of this.#movedPartitions) {
+    for (const key of this.#partitionsWithNewMetrics) {
       const partition = this.#partitions.get(key);
       if (partition === undefined) continue;
       const rows = byTopic.get(partition.topic.topic) ?? [];
       byTopic.set(partition.topic.topic, rows);
       rows.push([partition.report.partition, packPartitionMetrics(buildPartitionView(partition, this.#brokers))]);
     }
-    this.#movedPartitions.clear();
+    this.#partitionsWithNewMetrics.clear();
     return [...byTopic].map(([topic, partitions]) => ({ topic, partitions }));
   }
 

@@ -18,8 +18,8 @@ export class EventBuffer {
     return this.#newest;
   }
 
-  rare(family: RareEventCategory): readonly JournalEvent[] {
-    return this.#rare[family];
+  rare(category: RareEventCategory): readonly JournalEvent[] {
+    return this.#rare[category];
   }
 
   add(events: readonly JournalEvent[]): void {
@@ -37,9 +37,9 @@ export class EventBuffer {
 
   /** Returns the events added since the last call. */
   takePending(): readonly JournalEvent[] {
-    const untold = this.#pending;
+    const pending = this.#pending;
     this.#pending = [];
-    return untold;
+    return pending;
   }
 }
 

@@ -64,7 +64,7 @@ function logEndOf(
  * Advances the last report of a dead or frozen leader to the offsets that its followers have fetched from it since.
  * The leader sends no newer report, so its successor would otherwise appear to have records that it never had.
  */
-export function advanceSilentLeader({ key, topic, report }: KnownPartition, brokers: Brokers): void {
+export function advanceStalledLeaderOffsets({ key, topic, report }: KnownPartition, brokers: Brokers): void {
   const leader = brokers.get(report.leader);
   const last = leader?.replica(key, topic.topicId);
   if (leader === undefined || leader.isWorking || last?.role !== 'leader') return;
@@ -101,7 +101,7 @@ export function lastKnownHighWatermark(
   { key, topic, report, lastEnd }: KnownPartition,
   brokers: Brokers,
 ): number | null {
-  const told = report.replicas.map((id) => brokers.get(id)?.replica(key, topic.topicId)?.highWatermark ?? null);
-  const ends = [lastEnd, ...told].filter((end) => end !== null);
+  const reported = report.replicas.map((id) => brokers.get(id)?.replica(key, topic.topicId)?.highWatermark ?? null);
+  const ends = [lastEnd, ...reported].filter((end) => end !== null);
   return ends.length === 0 ? null : Math.max(...ends);
 }

@@ -6,8 +6,8 @@
 const windowMs = 5000;
 const stepsKept = 3;
 /** The rate falls to zero when the value has not grown for this many times the usual interval between increases. */
-const silentIntervals = 3;
-const silentMsMin = 3000;
+const idleIntervals = 3;
+const idleMsMin = 3000;
 /**
  * How long to wait for the first increase before reporting 0. It is just above the default `auto.commit.interval.ms`.
  */
@@ -37,7 +37,7 @@ export class StepwiseCounterRate {
     const hasGrown = value > this.#last && this.#begin.atMs < atMs;
     this.#last = value;
     if (!hasGrown) return false;
-    if (this.#isSilent(atMs)) this.#steps = [];
+    if (this.#isIdle(atMs)) this.#steps = [];
     this.#steps.push({ atMs, value });
     while (this.#steps.length > stepsKept && atMs - (this.#steps[0]?.atMs ?? atMs) > windowMs) this.#steps.shift();
     return true;
@@ -52,16 +52,16 @@ export class StepwiseCounterRate {
     const last = this.#steps.at(-1);
     if (this.#begin === null) return null;
     if (first === undefined || last === undefined) return nowMs - this.#begin.atMs >= firstStepMs ? 0 : null;
-    if (this.#steps.length < stepsMin || this.#isSilent(nowMs)) return 0;
+    if (this.#steps.length < stepsMin || this.#isIdle(nowMs)) return 0;
     return last === first ? null : ((last.value - first.value) * 1000) / (last.atMs - first.atMs);
   }
 
-  #isSilent(nowMs: number): boolean {
+  #isIdle(nowMs: number): boolean {
     const [first] = this.#steps;
     const last = this.#steps.at(-1);
     if (first === undefined || last === undefined) return false;
     const intervalMs = (last.atMs - first.atMs) / Math.max(1, this.#steps.length - 1);
-    const silentMs = last === first ? secondStepMs : Math.max(silentMsMin, silentIntervals * intervalMs);
-    return nowMs - last.atMs > silentMs;
+    const idleMs = last === first ? secondStepMs : Math.max(idleMsMin, idleIntervals * intervalMs);
+    return nowMs - last.atMs > idleMs;
   }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
-import { convertedProjectText } from '../project/convert/project-text.ts';
+import { renderConvertedProject } from '../project/convert/project-text.ts';
 import { loadProject } from '../project/load-project.ts';
 import { convertCloneToProject } from './clone-project.ts';
 import { planClone } from './plan-clone.ts';
@@ -10,7 +10,7 @@ test('the project file of a clone has its brokers and topics, and lists what it 
   const [orders, uneven] = [topicShape('007', [[3, 1]], configs), topicShape('uneven', [[1, 2], [3]])];
   const shape = clusterShape({ topics: [orders, uneven], groups: [groupShape('line\nusers: { a: b }', [orders])] });
   const conversion = convertCloneToProject({ plan: planClone(shape), schemas: null });
-  const text = convertedProjectText({ name: 'shop', fileName: 'highwater.yaml', schemaPath: null }, conversion);
+  const text = renderConvertedProject({ name: 'shop', fileName: 'highwater.yaml', schemaPath: null }, conversion);
   const { cluster, topics, users } = loadProject({ where: 'highwater.yaml', text, read: () => new Uint8Array() });
   expect(cluster).toMatchObject({ brokerIds: [1, 2, 3], racks: ['a', 'b', 'c'] });
   expect(cluster.configs).toMatchObject({ 'min.insync.replicas': '2', 'offsets.topic.num.partitions': '3' });

@@ -4,8 +4,8 @@
 import { describeNote } from '../../contract/clone-text.ts';
 import type { ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
 import { isInternalOrSchemasTopic, isInternalTopic } from '../../core/internal-topics.ts';
-import { typedConfigs } from '../project/convert/conversion.ts';
-import type { Conversion } from '../project/convert/project-text.ts';
+import { parseConfigValues } from '../project/convert/conversion.ts';
+import type { ProjectConversionResult } from '../project/convert/project-text.ts';
 import { withEqualReplicaCounts } from './apply-plan.ts';
 import { CloneNotes } from './clone-notes.ts';
 import type { PreparedClone } from './read-source.ts';
@@ -17,7 +17,10 @@ const settingPrefixes: Readonly<Record<string, string>> = {
   __share_group_state: 'share.coordinator.state.topic',
 };
 
-export function convertCloneToProject({ plan, schemas }: Pick<PreparedClone, 'plan' | 'schemas'>): Conversion {
+export function convertCloneToProject({
+  plan,
+  schemas,
+}: Pick<PreparedClone, 'plan' | 'schemas'>): ProjectConversionResult {
   const topics = plan.topics.filter(({ name }) => !isInternalOrSchemasTopic(name));
   const configs = { ...plan.settings, ...Object.fromEntries(plan.topics.flatMap(internalTopicSettings)) };
   const racks = plan.brokers.map(({ rack }) => rack);
@@ -25,12 +28,12 @@ export function convertCloneToProject({ plan, schemas }: Pick<PreparedClone, 'pl
     brokerIds: plan.brokers.map(({ id }) => id),
     racks: racks.every((rack) => rack === null) ? undefined : racks,
     schemaRegistry: schemas === null ? undefined : true,
-    configs: typedConfigs(Object.entries(configs)),
+    configs: parseConfigValues(Object.entries(configs)),
   };
   const entries = topics.map((topic) => {
     const own = Object.entries(topic.configs);
     const replicaAssignment = withEqualReplicaCounts(topic);
-    return [topic.name, { replicaAssignment, configs: own.length === 0 ? undefined : typedConfigs(own) }] as const;
+    return [topic.name, { replicaAssignment, configs: own.length === 0 ? undefined : parseConfigValues(own) }] as const;
   });
   return { file: { cluster, topics: Object.fromEntries(entries) }, skipped: listSkipped(plan, topics, schemas) };
 }

@@ -6,11 +6,11 @@ import type { ClusterDirectory } from '../../cluster/supervisor/cluster-director
 import { projectUploadSchema, type ProjectSummary, type ProjectUpload } from '../../contract/project-source.ts';
 import type { LocalWorkspace } from '../../contract/workspace-views.ts';
 import { decodeBase64 } from '../../core/bytes.ts';
-import { loadProject, referencedFiles } from './load-project.ts';
+import { loadProject, listReferencedFiles } from './load-project.ts';
 import { parseProjectFile } from './project-file.ts';
-import { securedAccessOf, type ProjectStart } from './project-launch.ts';
+import { securedAccessOf, type ProjectStartOptions } from './project-launch.ts';
 import type { Project, ProjectSchema } from './project.ts';
-import { openSeed } from './seed-records.ts';
+import { openSeedRecords } from './seed-records.ts';
 
 const fileName = 'project.json';
 const defaultBrokers = 3;
@@ -23,7 +23,7 @@ export function summarizeProject(where: string, text: string): ProjectSummary {
     brokers: file.cluster?.brokers ?? file.cluster?.brokerIds?.length ?? defaultBrokers,
     topics: Object.keys(file.topics ?? {}).length,
     users: Object.keys(file.users ?? {}).length,
-    files: referencedFiles(file),
+    files: listReferencedFiles(file),
   };
 }
 
@@ -41,7 +41,7 @@ export async function createProjectWorkspace(
   // Check the seeds now, because the user can't correct the stored copies.
   const unregistered = (schema: ProjectSchema | null) => schema && { ...schema, id: 1 };
   for (const topic of project.topics) {
-    await openSeed(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
+    await openSeedRecords(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
   }
   const {
     brokers = defaultBrokers,
@@ -83,7 +83,7 @@ export async function createProjectWorkspace(
 }
 
 /** Returns the uploaded project that the cluster still has to apply, or null. Throws ClusterError. */
-export function pendingProject(directory: ClusterDirectory): ProjectStart | null {
+export function readPendingProject(directory: ClusterDirectory): ProjectStartOptions | null {
   const upload = directory.readDocument(fileName, projectUploadSchema);
   return upload && { project: loadUpload(upload), onComplete: () => directory.removeDocument(fileName) };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeTextFile } from '../../serde/file-text.ts';
 import { loadProject } from './load-project.ts';
-import { openSeed } from './seed-records.ts';
+import { openSeedRecords } from './seed-records.ts';
 import { present } from '../../core/assert.ts';
 
 const orderSchema = JSON.stringify({
@@ -79,7 +79,10 @@ test.each([
 async function seedOf(settings: string, file: string, content: string | Buffer): Promise<string[]> {
   const loaded = load(`topics:\n  orders: { ${settings} }`, { [file]: content });
   const topic = present(loaded.topics[0], 'the topic');
-  const records = await openSeed(loaded, topic, { key: null, value: topic.schema && { ...topic.schema, id: 9 } });
+  const records = await openSeedRecords(loaded, topic, {
+    key: null,
+    value: topic.schema && { ...topic.schema, id: 9 },
+  });
   const texts: string[] = [];
   for await (const { key, value } of records()) {
     texts.push(`${Buffer.from(key ?? []).toString()} ${Buffer.from(value ?? []).toString('hex')}`);

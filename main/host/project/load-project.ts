@@ -31,7 +31,7 @@ export type ProjectSource = {
   readonly read: (path: string) => Uint8Array;
 };
 
-type Loading = Pick<ProjectSource, 'read'> & {
+type LoadContext = Pick<ProjectSource, 'read'> & {
   readonly problem: (path: YamlPath, message: string) => void;
   readonly warning: (path: YamlPath, message: string) => void;
 };
@@ -46,36 +46,36 @@ export function loadProject({ where, text, read }: ProjectSource): Project {
   const warnings: string[] = [];
   const locate: Project['locate'] = (path, message) =>
     Object.hasOwn(file, path[0] ?? '') ? `${where}, ${at(path)}: ${message}` : `${where}: ${message}`;
-  const loading: Loading = {
+  const context: LoadContext = {
     read,
     problem: (path, message) => void problems.push(`${at(path)}: ${path.join('.')}: ${message}`),
     warning: (path, message) => void warnings.push(locate(path, message)),
   };
-  const cluster = loadCluster(file, loading);
+  const cluster = loadCluster(file, context);
   const topics = Object.entries(file.topics ?? {}).map(([name, topic]) => {
-    checkReplicas(name, topic ?? {}, cluster, loading);
-    return loadTopic(name, topic ?? {}, loading);
+    checkReplicas(name, topic ?? {}, cluster, context);
+    return loadTopic(name, topic ?? {}, context);
   });
-  const acls = (file.acls ?? []).flatMap((acl, index) => loadAcl(acl, ['acls', index], loading));
+  const acls = (file.acls ?? []).flatMap((acl, index) => loadAcl(acl, ['acls', index], context));
   if (problems.length > 0) throw new ProjectFileError(where, problems);
   return { name: file.name ?? null, cluster, topics, users: file.users ?? {}, acls, warnings, locate };
 }
 
 /** Returns the paths of the schema and seed files that a project file names. */
-export function referencedFiles({ topics }: ProjectFile): readonly string[] {
+export function listReferencedFiles({ topics }: ProjectFile): readonly string[] {
   const references = Object.values(topics ?? {}).flatMap((topic) => [topic?.schema, topic?.keySchema, topic?.seed]);
   return [...new Set(references.flatMap((each) => (typeof each === 'string' ? each : (each?.file ?? []))))];
 }
 
 /** Returns why Kafka would reject a topic setting, or null if it is valid. */
-export function topicConfigProblem(name: string, value: string): string | null {
+export function findTopicConfigProblem(name: string, value: string): string | null {
   const definition = topicConfigs.get(name);
   if (definition !== undefined) return findConfigValueError(definition, value);
   const near = findClosestName(name, [...topicConfigs.keys()]);
   return `Kafka has no such topic setting${near === null ? '' : `; did you mean ${near}?`}`;
 }
 
-function loadCluster(file: ProjectFile, { problem, warning }: Loading): Project['cluster'] {
+function loadCluster(file: ProjectFile, { problem, warning }: LoadContext): Project['cluster'] {
   const cluster = file.cluster ?? {};
   const { brokerIds, brokers = brokerIds?.length } = cluster;
   if (brokerIds !== undefined && brokerIds.length !== brokers) {
@@ -104,7 +104,12 @@ function loadCluster(file: ProjectFile, { problem, warning }: Loading): Project[
 }
 
 /** If the file gives no broker count, the command line or the data directory decides it, and the controller checks. */
-function checkReplicas(name: string, topic: ProjectFileTopic, cluster: Project['cluster'], { problem }: Loading): void {
+function checkReplicas(
+  name: string,
+  topic: ProjectFileTopic,
+  cluster: Project['cluster'],
+  { problem }: LoadContext,
+): void {
   const { partitions, replicationFactor, replicaAssignment: assignment = [] } = topic;
   const { brokers = Infinity, brokerIds } = cluster;
   if (replicationFactor !== undefined && replicationFactor > brokers) {
@@ -125,14 +130,14 @@ function checkReplicas(name: string, topic: ProjectFileTopic, cluster: Project['
   }
 }
 
-function loadTopic(name: string, topic: ProjectFileTopic, loading: Loading): ProjectTopic {
+function loadTopic(name: string, topic: ProjectFileTopic, context: LoadContext): ProjectTopic {
   const { partitions, replicationFactor, replicaAssignment } = topic;
   const path = ['topics', name];
-  if (isInternalOrSchemasTopic(name)) loading.problem(path, 'this topic is internal, and the cluster manages it');
+  if (isInternalOrSchemasTopic(name)) context.problem(path, 'this topic is internal, and the cluster manages it');
   const configs = stringifyConfigValues(topic.configs ?? {});
   for (const [setting, value] of Object.entries(configs)) {
-    const message = topicConfigProblem(setting, value);
-    if (message !== null) loading.problem([...path, 'configs', setting], message);
+    const message = findTopicConfigProblem(setting, value);
+    if (message !== null) context.problem([...path, 'configs', setting], message);
   }
   return {
     name,
@@ -140,9 +145,9 @@ function loadTopic(name: string, topic: ProjectFileTopic, loading: Loading): Pro
     ...(replicationFactor === undefined ? {} : { replicationFactor }),
     ...(replicaAssignment === undefined ? {} : { replicaAssignment }),
     configs,
-    schema: loadSchema(`${name}-value`, topic.schema, [...path, 'schema'], loading),
-    keySchema: loadSchema(`${name}-key`, topic.keySchema, [...path, 'keySchema'], loading),
-    seed: loadSeed(topic, path, loading),
+    schema: loadSchema(`${name}-value`, topic.schema, [...path, 'schema'], context),
+    keySchema: loadSchema(`${name}-key`, topic.keySchema, [...path, 'keySchema'], context),
+    seed: loadSeed(topic, path, context),
   };
 }
 
@@ -150,14 +155,14 @@ export function loadSchema(
   subject: string,
   reference: ProjectFileTopic['schema'],
   path: YamlPath,
-  loading: Loading,
+  context: LoadContext,
 ): ProjectSchema | null {
   if (reference === undefined) return null;
   const { file, message = null } = typeof reference === 'string' ? { file: reference } : reference;
-  const bytes = readFile(file, path, loading);
+  const bytes = readFile(file, path, context);
   if (bytes === null) return null;
   if (bytes.length > schemaFileBytesMax) {
-    loading.problem(path, `${file} is too large: ${schemaFileLimitMessage}`);
+    context.problem(path, `${file} is too large: ${schemaFileLimitMessage}`);
     return null;
   }
   const text = decodeTextFile(bytes);
@@ -166,26 +171,26 @@ export function loadSchema(
     createMessageWriter({ kind, text }).writing(message);
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
-    loading.problem(path, `${file} is not a valid schema: ${error.message}`);
+    context.problem(path, `${file} is not a valid schema: ${error.message}`);
   }
   return { subject, kind, text, message };
 }
 
 /** The records of a seed file are checked only before they are written, because a later schema need not fit them. */
-function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, loading: Loading): ProjectTopic['seed'] {
+function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context: LoadContext): ProjectTopic['seed'] {
   if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };
-  if (generate !== undefined) loading.problem([...path, 'generate'], 'a topic has either seed or generate, not both');
+  if (generate !== undefined) context.problem([...path, 'generate'], 'a topic has either seed or generate, not both');
   const { file, key, header, dates } = typeof seed === 'string' ? { file: seed } : seed;
-  readFile(file, [...path, 'seed'], loading);
+  readFile(file, [...path, 'seed'], context);
   const choices = {
     ...(key === undefined ? {} : { mapping: { key } }),
     ...(header === undefined ? {} : { head: header }),
     ...(dates === undefined ? {} : { dateOrder: dates }),
   };
-  return { kind: 'file', path: file, choices, read: () => loading.read(file) };
+  return { kind: 'file', path: file, choices, read: () => context.read(file) };
 }
 
-function readFile(file: string, path: YamlPath, { read, problem }: Loading): Uint8Array | null {
+function readFile(file: string, path: YamlPath, { read, problem }: LoadContext): Uint8Array | null {
   try {
     return read(file);
   } catch (error) {
@@ -194,7 +199,7 @@ function readFile(file: string, path: YamlPath, { read, problem }: Loading): Uin
   }
 }
 
-function loadAcl(acl: ProjectFileAcl, path: YamlPath, { problem }: Loading): AclView[] {
+function loadAcl(acl: ProjectFileAcl, path: YamlPath, { problem }: LoadContext): AclView[] {
   const { principal, operations, host = '*', patternType = 'literal', permission = 'allow' } = acl;
   const named = [
     ['topic', acl.topic],

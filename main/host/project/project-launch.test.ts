@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import { loadProject, standardAuthorizer } from './load-project.ts';
-import { withProject } from './project-launch.ts';
+import { mergeProjectOptions } from './project-launch.ts';
 
 /** Returns the report for a start on a stored cluster of one broker in rack a. */
 function laterStart(text: string, configs: Record<string, string>) {
@@ -22,7 +22,7 @@ function laterStart(text: string, configs: Record<string, string>) {
     configs,
   });
   const project = loadProject({ where: 'highwater.yaml', text, read: () => new Uint8Array() });
-  return withProject(disk, { dataDir }, project).project.launch;
+  return mergeProjectOptions(disk, { dataDir }, project).project.launch;
 }
 
 test('a later start lists every cluster setting that it changes, and no other', () => {

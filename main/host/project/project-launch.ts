@@ -15,7 +15,7 @@ import type { Project } from './project.ts';
 type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | 'onChange'>;
 
 /** A project to apply once the brokers run. */
-export type ProjectStart = {
+export type ProjectStartOptions = {
   readonly project: Project;
   /** The changes and warnings that concern the launch of the brokers. */
   readonly launch?: ProjectReport;
@@ -24,11 +24,11 @@ export type ProjectStart = {
 };
 
 /** Returns the options with the project's settings added. Throws ClusterError if the directory can't be used. */
-export function withProject<Options extends ClusterOptions>(
+export function mergeProjectOptions<Options extends ClusterOptions>(
   disk: Disk,
   given: Options,
   project: Project,
-): Options & { readonly project: ProjectStart } {
+): Options & { readonly project: ProjectStartOptions } {
   const directory = new ClusterDirectory(given.dataDir, disk);
   const stored = directory.readTopology();
   if (stored === null && disk.exists(directory.file('workspace.json'))) {

@@ -11,15 +11,15 @@ import { plural } from '../../rehearsal/timeline/format.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
-import type { ProjectStart } from './project-launch.ts';
-import { seedTopic, type BackgroundSeeding } from './project-seeding.ts';
+import type { ProjectStartOptions } from './project-launch.ts';
+import { seedTopic, type BackgroundSeedTask } from './project-seeding.ts';
 import { applyTopics } from './project-topics.ts';
 import type { ProjectReport } from './project-report.ts';
 import type { ProjectSchema, ProjectTopic, ReportDraft } from './project.ts';
 import { openSeedProgress } from './seed-progress.ts';
 import type { RegisteredSchema, SeedSchemas } from './seed-records.ts';
 
-export type ProjectRunOptions = ProjectStart & {
+export type ProjectRunOptions = ProjectStartOptions & {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly directory: ClusterDirectory;
@@ -59,7 +59,7 @@ export class ProjectRun {
     };
     await this.#applyAcls();
     const created = await applyTopics(context);
-    const background: BackgroundSeeding[] = [];
+    const background: BackgroundSeedTask[] = [];
     for (const topic of project.topics) {
       const schemas = await this.#registerSchemas(topic);
       const later = await seedTopic(context, topic, { schemas, isNew: created.has(topic.name) });

@@ -8,10 +8,10 @@ import { pause } from '../../runtime/pause.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
 import type { Project, ProjectTopic, ReportDraft } from './project.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
-import { openSeed, seedError, type SeedSchemas } from './seed-records.ts';
-import { seedRetentionWarning } from './seed-retention.ts';
+import { openSeedRecords, createSeedError, type SeedSchemas } from './seed-records.ts';
+import { findSeedRetentionWarning } from './seed-retention.ts';
 import { openSeedTarget, type SeedConnection } from './seed-target.ts';
-import { writeSeed, type SeedOutcome, type SeedWrite } from './write-seed.ts';
+import { writeSeed, type SeedOutcome, type WriteSeedOptions } from './write-seed.ts';
 
 export type SeedingContext = SeedConnection & {
   readonly handlers: Pick<EndpointHandlers, 'topic.configs'>;
@@ -24,7 +24,7 @@ export type SeedingContext = SeedConnection & {
 };
 
 /** Writes records at a rate, and resolves with whether all were written. It never rejects. */
-export type BackgroundSeeding = () => Promise<boolean>;
+export type BackgroundSeedTask = () => Promise<boolean>;
 
 const batchRecordsMax = 2000;
 const pacedBatchesPerSecond = 2;
@@ -37,7 +37,7 @@ export async function seedTopic(
   context: SeedingContext,
   topic: ProjectTopic,
   { schemas, isNew }: { readonly schemas: SeedSchemas | null; readonly isNew: boolean },
-): Promise<BackgroundSeeding | null> {
+): Promise<BackgroundSeedTask | null> {
   const { project, store, report, clock } = context;
   const { name, seed } = topic;
   if (seed === null) return null;
@@ -50,18 +50,20 @@ export async function seedTopic(
   const target = await openSeedTarget(context, name);
   const progress = store.get(target.topicId);
   const source = seed.kind === 'file' ? String(crc32c(seed.read())) : JSON.stringify({ ...seed, rate: undefined });
-  const again = 'delete the topic to seed it again';
+  const reseedAdvice = 'delete the topic to seed it again';
   if (progress?.state === 'complete') {
-    return progress.source === source ? null : skip(`the seed of ${name} has changed and is not written; ${again}`);
+    return progress.source === source
+      ? null
+      : skip(`the seed of ${name} has changed and is not written; ${reseedAdvice}`);
   }
   if (progress === null && !isNew && (await target.endOffsets()).some((offset) => offset > 0)) {
     return skip(`${name} is not seeded, because it already has records; delete the topic to seed it`);
   }
   if (schemas === null) return skip(`${name} is not seeded, because its schema was not registered`);
-  const records = await openSeed(project, topic, schemas);
+  const records = await openSeedRecords(project, topic, schemas);
   const write = { target, store, records, source, schemaIds: `${schemas.key?.id ?? ''},${schemas.value?.id ?? ''}` };
   const incomplete = (reason: string) =>
-    `the seed of ${name} is incomplete: it was interrupted, and ${reason}; ${again}`;
+    `the seed of ${name} is incomplete: it was interrupted, and ${reason}; ${reseedAdvice}`;
   const rate = seed.kind === 'generate' ? seed.rate : undefined;
   if (rate === undefined) {
     const outcome = await writeSeed({
@@ -69,13 +71,13 @@ export async function seedTopic(
       batchRecordsMax,
       beforeBatch: () => Promise.resolve(!context.isStopped()),
     });
-    if (outcome.kind === 'rejected') throw seedError(project, topic, outcome.reason);
-    if (outcome.kind === 'stopped') throw seedError(project, topic, 'the cluster was stopped');
+    if (outcome.kind === 'rejected') throw createSeedError(project, topic, outcome.reason);
+    if (outcome.kind === 'stopped') throw createSeedError(project, topic, 'the cluster was stopped');
     if (outcome.kind === 'abandoned') return skip(incomplete(outcome.reason));
     const verb = outcome.wasResumed ? 'finished seeding' : 'seeded';
     report.changes.push(`${verb} ${name} with ${plural(outcome.total, 'record')}`);
     const warning =
-      seed.kind === 'file' ? await seedRetentionWarning(context.handlers, name, records, clock.wallMs()) : null;
+      seed.kind === 'file' ? await findSeedRetentionWarning(context.handlers, name, records, clock.wallMs()) : null;
     if (warning !== null) report.warnings.push(locate(warning));
     return null;
   }
@@ -97,7 +99,7 @@ function pacing(
   perSecond: number,
   { clock, isStopped }: SeedingContext,
   startMs: number,
-): Pick<SeedWrite, 'batchRecordsMax' | 'beforeBatch'> {
+): Pick<WriteSeedOptions, 'batchRecordsMax' | 'beforeBatch'> {
   let nextMs = startMs;
   return {
     batchRecordsMax: Math.min(batchRecordsMax, Math.ceil(perSecond / pacedBatchesPerSecond)),

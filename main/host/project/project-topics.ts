@@ -9,7 +9,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Project, ProjectTopic, ReportDraft } from './project.ts';
 
-export type TopicsContext = {
+export type ApplyTopicsContext = {
   readonly runtime: Runtime;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly client: ClusterClient;
@@ -21,7 +21,7 @@ export type TopicsContext = {
 const metadataTimeoutMs = 10_000;
 
 /** Resolves with the names of the new topics, once every partition has a leader. Throws ClusterError. */
-export async function applyTopics(context: TopicsContext): Promise<ReadonlySet<string>> {
+export async function applyTopics(context: ApplyTopicsContext): Promise<ReadonlySet<string>> {
   const { runtime, bootstrap, client, project, report } = context;
   const { topics } = project;
   const created = new Set(
@@ -48,7 +48,7 @@ export async function applyTopics(context: TopicsContext): Promise<ReadonlySet<s
 }
 
 async function applyLayout(
-  context: TopicsContext,
+  context: ApplyTopicsContext,
   { name, replicaAssignment, replicationFactor, partitions = replicaAssignment?.length }: ProjectTopic,
   current: readonly (readonly number[])[],
 ): Promise<void> {
@@ -85,7 +85,7 @@ async function applyLayout(
   });
 }
 
-async function applyConfigs(context: TopicsContext, { name, configs }: ProjectTopic): Promise<void> {
+async function applyConfigs(context: ApplyTopicsContext, { name, configs }: ProjectTopic): Promise<void> {
   const { handlers, project, report } = context;
   const described = await handlers['topic.configs']({ topic: name });
   const own = new Map(
@@ -111,7 +111,7 @@ async function applyConfigs(context: TopicsContext, { name, configs }: ProjectTo
 
 /** Reports a change, or adds the line to the controller's error if it rejects the change. */
 async function attemptChange(
-  { project, report }: TopicsContext,
+  { project, report }: ApplyTopicsContext,
   [name, key]: readonly [topic: string, key: string],
   change: string,
   apply: () => Promise<void>,

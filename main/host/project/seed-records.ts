@@ -31,13 +31,17 @@ export type SeedRecord = PackedRecord & {
 export type SeedRecords = () => AsyncIterable<SeedRecord> | Iterable<SeedRecord>;
 
 /** Returns the error for a seed that can't be written, with the line of the project file. */
-export function seedError({ locate }: Project, { name, seed }: ProjectTopic, message: string): ClusterError {
+export function createSeedError({ locate }: Project, { name, seed }: ProjectTopic, message: string): ClusterError {
   const path = ['topics', name, seed?.kind === 'generate' ? 'generate' : 'seed'];
   return new ClusterError('BAD_SEED', locate(path, `topic ${name} can't be seeded: ${message}`));
 }
 
 /** Checks every record of a seed file first, so that a mistake leaves no partial seed. Throws ClusterError. */
-export async function openSeed(project: Project, topic: ProjectTopic, schemas: SeedSchemas): Promise<SeedRecords> {
+export async function openSeedRecords(
+  project: Project,
+  topic: ProjectTopic,
+  schemas: SeedSchemas,
+): Promise<SeedRecords> {
   const { seed } = topic;
   if (seed === null) return () => [];
   try {
@@ -54,7 +58,7 @@ export async function openSeed(project: Project, topic: ProjectTopic, schemas: S
     return records;
   } catch (error) {
     const isExpected = [UnreadableFile, InvalidSchema, ValueProblem].some((type) => error instanceof type);
-    throw isExpected && error instanceof Error ? seedError(project, topic, error.message) : error;
+    throw isExpected && error instanceof Error ? createSeedError(project, topic, error.message) : error;
   }
 }
 
@@ -170,13 +174,13 @@ function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>):
   } catch (error) {
     const [column] = error instanceof ValueProblem ? error.path : [];
     if (!isObject(row) || typeof column !== 'string' || retried.has(column)) throw error;
-    const other = otherReading(row.get(column));
+    const other = reinterpretCell(row.get(column));
     if (other === undefined) throw error;
     return writeRow(writer, new Map([...row, [column, other]]), new Set([...retried, column]));
   }
 }
 
-function otherReading(cell: Json | undefined): Json | undefined {
+function reinterpretCell(cell: Json | undefined): Json | undefined {
   if (cell instanceof JsonNumber) return cell.text;
   if (cell === null) return '';
   if (typeof cell !== 'string') return undefined;

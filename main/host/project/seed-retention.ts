@@ -7,7 +7,7 @@ import { formatPeriod } from '../../rehearsal/timeline/format.ts';
 import type { SeedRecords } from './seed-records.ts';
 
 /** Returns null if the topic keeps the oldest record. */
-export async function seedRetentionWarning(
+export async function findSeedRetentionWarning(
   handlers: Pick<EndpointHandlers, 'topic.configs'>,
   topic: string,
   records: SeedRecords,

@@ -11,7 +11,7 @@ import type { SeedProgressStore } from './seed-progress.ts';
 import type { SeedRecord, SeedRecords } from './seed-records.ts';
 import type { SeedTarget, StoredRecord } from './seed-target.ts';
 
-export type SeedWrite = {
+export type WriteSeedOptions = {
   readonly target: SeedTarget;
   readonly store: SeedProgressStore;
   readonly records: SeedRecords;
@@ -33,7 +33,7 @@ export type SeedOutcome =
 const batchBytesMax = 512 * 1024;
 const changedSeed = { kind: 'abandoned', reason: 'its records or its schema have changed since' } as const;
 
-export async function writeSeed(write: SeedWrite): Promise<SeedOutcome> {
+export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
   const { target, store, schemaIds } = write;
   const saved = store.get(target.topicId);
   const endOffsets = await target.endOffsets();

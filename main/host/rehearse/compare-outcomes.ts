@@ -71,7 +71,7 @@ function findDifferences(
   observed: OutageOutcome,
   unknown: RehearsalPlan['prediction']['unknown'],
 ): RehearsalDifference[] {
-  const ofList = (field: OutcomeList, undecided: readonly string[]): RehearsalDifference[] => {
+  const compareList = (field: OutcomeList, undecided: readonly string[]): RehearsalDifference[] => {
     const only = (side: RehearsalDifference['only'], names: readonly string[], others: ReadonlySet<string>) =>
       names.filter((name) => !others.has(name)).map((subject) => ({ field, subject, only: side }));
     return [
@@ -82,9 +82,9 @@ function findDifferences(
   const isQuorumDifferent = predicted.quorumLost !== null && predicted.quorumLost !== observed.quorumLost;
   const side = predicted.quorumLost === true ? 'predicted' : 'observed';
   return [
-    ...ofList('offline', unknown.partitions),
-    ...ofList('writesRefused', unknown.partitions),
-    ...ofList('groupsStopped', unknown.groups),
+    ...compareList('offline', unknown.partitions),
+    ...compareList('writesRefused', unknown.partitions),
+    ...compareList('groupsStopped', unknown.groups),
     ...(isQuorumDifferent ? [{ field: 'quorumLost', subject: 'quorum', only: side } as const] : []),
   ];
 }

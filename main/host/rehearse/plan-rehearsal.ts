@@ -12,7 +12,7 @@ import { whyNotRehearsable, type RehearsalSubject } from '../../contract/rehears
 import { groupBy } from '../../core/group-by.ts';
 import { planClone } from '../clone/plan-clone.ts';
 import { applyFixActions, isFixApplicable } from './apply-fix.ts';
-import { reproduceState } from './reproduce-state.ts';
+import { planSourceStateReproduction } from './reproduce-state.ts';
 
 export type RehearsalPlan = {
   readonly without: readonly string[];
@@ -54,7 +54,7 @@ export function planRehearsal(report: CheckReport, subject: RehearsalSubject, ap
   }
   const actions = appliesFix ? fixes.flatMap(({ fix }) => fix.actions) : [];
   const source = applyFixActions(report.shape, actions);
-  const state = reproduceState(source);
+  const state = planSourceStateReproduction(source);
   const brokerIds = targets.flatMap((target) => (target.kind === 'broker' ? [target.id] : []));
   const clone = planFittingClone(state.shape, [...brokerIds, ...state.downIds], affectedTopics);
   const racks = targets.flatMap((target) => (target.kind === 'rack' ? [target.name] : []));

@@ -10,11 +10,11 @@ import { toErrorResponse, type EndpointHandlers } from '../../contract/host.ts';
 import type { RehearsalProgress, RehearsalView } from '../../contract/rehearsal-views.ts';
 import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { StartClone } from './run-rehearsal.ts';
+import type { CloneStarter } from './run-rehearsal.ts';
 
 /** What a rehearsal needs from the installation. */
 export type RehearsalServices = {
-  readonly startClone: StartClone;
+  readonly startClone: CloneStarter;
   /** The directory of the built-in drills, which also holds the script that replays a run in a report. */
   readonly catalogDirectory: string;
 };

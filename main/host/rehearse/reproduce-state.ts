@@ -7,14 +7,14 @@
 import type { CloneNote } from '../../contract/clone-views.ts';
 import type { ClusterShape, ShapeBroker, ShapePartition } from '../../contract/cluster-shape.ts';
 
-export type ReproducedState = {
+export type SourceStateReproduction = {
   readonly shape: ClusterShape;
   /** The nodes to stop before the outage begins. */
   readonly downIds: readonly number[];
   readonly notes: readonly CloneNote[];
 };
 
-export function reproduceState(source: ClusterShape): ReproducedState {
+export function planSourceStateReproduction(source: ClusterShape): SourceStateReproduction {
   const voters = source.quorum?.voters ?? [];
   const fenced = source.brokers.filter(({ isFenced }) => isFenced).map(({ id }) => id);
   const isBroker = (id: number): boolean => source.brokers.some((broker) => broker.id === id);
@@ -22,7 +22,7 @@ export function reproduceState(source: ClusterShape): ReproducedState {
   const controllerId = Math.max(0, ...[...source.brokers, ...voters].map(({ id }) => id)) + 1;
   const placeholders = new Set<number>();
   const laggingTopics = new Set<string>();
-  const place = (topic: string, partition: ShapePartition): ShapePartition => {
+  const placeReplicas = (topic: string, partition: ShapePartition): ShapePartition => {
     const { leader, inSyncReplicas } = partition;
     let nextId = controllerId + 1;
     // The first replica leads in the clone. Without a quorum no leader changes, so the present leader matters.
@@ -37,7 +37,7 @@ export function reproduceState(source: ClusterShape): ReproducedState {
   };
   const topics = source.topics.map((topic) => ({
     ...topic,
-    partitions: topic.partitions.map((partition) => place(topic.name, partition)),
+    partitions: topic.partitions.map((partition) => placeReplicas(topic.name, partition)),
   }));
   const brokers = [
     ...source.brokers.map((broker) => ({ ...broker, isFenced: false })),

@@ -19,11 +19,11 @@ import type { RehearsalPlan } from './plan-rehearsal.ts';
 import { planRehearsalDrill, planRehearsalLoad } from './rehearsal-drill.ts';
 
 /** Starts an ephemeral cluster. Throws ClusterError if it cannot start. */
-export type StartClone = (launch: ReturnType<typeof cloneLaunchOptions>) => Promise<TemporaryCluster>;
+export type CloneStarter = (launch: ReturnType<typeof cloneLaunchOptions>) => Promise<TemporaryCluster>;
 
 export type RehearsalOptions = {
   readonly runtime: Runtime;
-  readonly startClone: StartClone;
+  readonly startClone: CloneStarter;
   /** Aborting it cancels the rehearsal. */
   readonly signal: AbortSignal;
   /** Receives a sentence for each phase before the drill. */
@@ -49,24 +49,24 @@ const timeouts = {
  */
 export async function runRehearsal(plan: RehearsalPlan, options: RehearsalOptions): Promise<DrillRunRecord> {
   const { runtime, signal, onActivity } = options;
-  const requireWanted = (): void => {
+  const throwIfCancelled = (): void => {
     if (signal.aborted) throw new ClusterError('CANCELLED', 'the rehearsal was cancelled');
   };
-  requireWanted();
+  throwIfCancelled();
   onActivity(`Starting a clone with ${plural(plan.clone.brokers.length, 'broker')}.`);
   const launch = cloneLaunchOptions(plan.clone);
   const { world, close } = await options.startClone({ ...launch, configs: { ...launch.configs, ...timeouts } });
   const client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-rehearsal' });
   try {
-    requireWanted();
+    throwIfCancelled();
     onActivity(`Creating ${plural(plan.clone.topics.length, 'topic')}.`);
     await createCloneTopics(
-      { runtime, bootstrap: world.bootstrap, client, onProgress: requireWanted },
+      { runtime, bootstrap: world.bootstrap, client, onProgress: throwIfCancelled },
       plan.clone.topics,
     );
-    requireWanted();
+    throwIfCancelled();
     const record = await runOutage(plan, world, options);
-    requireWanted();
+    throwIfCancelled();
     return record;
   } finally {
     client.close();

@@ -7,7 +7,7 @@ import { findHangingTransactionsIn } from '../../cluster/admin/hanging-transacti
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { describeProducers } from '../../cluster/client/open-producers.ts';
 import type { TopicPartition } from '../../cluster/client/partition-leaders.ts';
-import { UnreadRecords } from '../../cluster/lag/unread-records.ts';
+import { OldestUnreadRecordCache } from '../../cluster/lag/unread-records.ts';
 import { offsetSpec, readOffsets } from '../../cluster/shape/read-offsets.ts';
 import { readCluster, resampleCluster } from '../../cluster/shape/read-shape.ts';
 import { refusalText, ShapeGaps } from '../../cluster/shape/shape-gaps.ts';
@@ -64,7 +64,7 @@ export async function readEvidence(client: ClusterClient, options: EvidenceOptio
     return retention?.deletes === true && retention.retentionMs >= 0 ? retention.retentionMs * retentionShareMax : null;
   });
   const waitingBelow = await readOffsetsByAge(reading, lagging, () => waitingMsMax);
-  const nextRecords = await readNextRecords(new UnreadRecords(client, clock), lagging);
+  const nextRecords = await readNextRecords(new OldestUnreadRecordCache(client, clock), lagging);
   const hangingTransactions = await readHangingTransactions(reading);
   const sampled = chooseProducerSample(reading, maxTimestamps);
   const firstCounts = await countProducers(reading, sampled);
@@ -145,7 +145,10 @@ async function readOffsetsByAge(
 }
 
 /** A failed lookup is not a gap, because the offsets alone then decide. See `hasUnreadBelow`. */
-async function readNextRecords(unread: UnreadRecords, lagging: readonly Position[]): Promise<Evidence['nextRecords']> {
+async function readNextRecords(
+  unread: OldestUnreadRecordCache,
+  lagging: readonly Position[],
+): Promise<Evidence['nextRecords']> {
   const small = lagging.filter(({ next, highWatermark }) => highWatermark - next <= markerLagMax);
   const views = [...new Map(small.map((position) => [positionKey(position), position]))]
     .slice(0, recordLookupsMax)

@@ -12,7 +12,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { BuildOptions, RecordsRequest } from '../clone/build-clone.ts';
 import { canResume } from '../clone/unfinished-clone.ts';
 import { findFreePortRange } from './port-ranges.ts';
-import { rememberedPorts, type WorkspaceStore } from './workspace-store.ts';
+import { listWorkspacePorts, type WorkspaceStore } from './workspace-store.ts';
 
 export type CloneJobsOptions = {
   readonly runtime: Runtime;
@@ -139,7 +139,7 @@ export class CloneJobs {
     const { runtime, store, brokerScript } = this.#options;
     const directory = this.#directoryOf(id);
     const portsOfOthers = () =>
-      new Set(store.list().workspaces.flatMap((each) => (each.id === id ? [] : rememberedPorts(each.settings))));
+      new Set(store.list().workspaces.flatMap((each) => (each.id === id ? [] : listWorkspacePorts(each.settings))));
     try {
       const { buildClone } = await loadBuilder();
       const report = await buildClone({

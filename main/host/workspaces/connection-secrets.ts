@@ -58,19 +58,20 @@ export function resolveConnectionSecrets(
   { kept, registry }: { readonly kept: SavedConnection | null; readonly registry: SavedRegistry | null },
   isWithoutTlsAgreed: boolean,
 ): ConnectionSecrets {
-  const ofRegistry = registrySecrets(now, given, registry);
-  if (kept === null) return { ...none, ...defined(given), ...ofRegistry };
+  const registryValues = registrySecrets(now, given, registry);
+  if (kept === null) return { ...none, ...defined(given), ...registryValues };
   const { settings: before, secrets } = kept;
   if (disablesTls(before, now) && !isWithoutTlsAgreed) {
     const message = `${now.protocol} does not encrypt, and this connection did`;
     throw new ClusterError('ENDS_ENCRYPTION', message, `choose ${before.protocol}, or agree to go on without TLS`);
   }
-  if (canReuseSavedSecrets(before, now)) return { ...secrets, ...defined(given), ...ofRegistry };
+  if (canReuseSavedSecrets(before, now)) return { ...secrets, ...defined(given), ...registryValues };
   const isMissing = (name: keyof ConnectionSecrets) => given[name] === undefined && secrets[name] !== null;
   const isEnteredHere = (now.loginFrom?.from ?? 'form') === 'form';
-  if (usesSasl(now.protocol) && isEnteredHere && isMissing('password')) throw savedForOthers('password', before);
-  if (usesTls(now.protocol) && isMissing('privateKey')) throw savedForOthers('private key', before);
-  return { ...none, ...defined(given), ...ofRegistry };
+  if (usesSasl(now.protocol) && isEnteredHere && isMissing('password'))
+    throw secretBoundElsewhereError('password', before);
+  if (usesTls(now.protocol) && isMissing('privateKey')) throw secretBoundElsewhereError('private key', before);
+  return { ...none, ...defined(given), ...registryValues };
 }
 
 /**
@@ -88,7 +89,7 @@ function registrySecrets(
     if (!isUsed) return null;
     if (given[name] !== undefined) return given[name];
     if (saved === null || isSame) return saved;
-    throw savedForOthers(what, { bootstrap: kept?.settings.url ?? '' });
+    throw secretBoundElsewhereError(what, { bootstrap: kept?.settings.url ?? '' });
   };
   return {
     registryPassword: use('registryPassword', 'registry password', (registry?.login ?? 'none') !== 'none'),
@@ -96,7 +97,7 @@ function registrySecrets(
   };
 }
 
-function savedForOthers(what: string, { bootstrap }: Pick<ExternalSettings, 'bootstrap'>): ClusterError {
+function secretBoundElsewhereError(what: string, { bootstrap }: Pick<ExternalSettings, 'bootstrap'>): ClusterError {
   return new ClusterError(
     'SAVED_FOR_OTHERS',
     `the saved ${what} is for ${bootstrap}`,

@@ -2,7 +2,7 @@
 
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 
-const pieceBytes = 4 * 1024 * 1024;
+const chunkBytes = 4 * 1024 * 1024;
 
 /** Copies a directory tree. `throwIfCancelled` runs after each chunk, and can abort the copy. */
 export async function copyDirectoryTree(
@@ -32,11 +32,11 @@ async function copyFile(
   const target = disk.open(to, 'create');
   try {
     const size = source.size();
-    const piece = new Uint8Array(Math.max(1, Math.min(pieceBytes, size)));
+    const chunk = new Uint8Array(Math.max(1, Math.min(chunkBytes, size)));
     for (let position = 0; position < size;) {
-      const count = source.read(piece, 0, piece.length, position);
+      const count = source.read(chunk, 0, chunk.length, position);
       if (count === 0) break;
-      target.write(piece.subarray(0, count), position);
+      target.write(chunk.subarray(0, count), position);
       position += count;
       await new Promise<void>((resolve) => clock.soon(resolve));
       throwIfCancelled();

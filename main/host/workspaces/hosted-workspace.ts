@@ -65,7 +65,7 @@ export class HostedWorkspace {
    * opened.
    */
   async start(open: () => Promise<HostedCluster>): Promise<void> {
-    this.#become('starting');
+    this.#setState('starting');
     const opening = Symbol('opening');
     this.#opening = opening;
     let cluster: HostedCluster;
@@ -73,8 +73,8 @@ export class HostedWorkspace {
       cluster = await open();
     } catch (error) {
       if (this.#opening !== opening) return;
-      this.#become('failed', problemText(error));
-      throw forScreens(error);
+      this.#setState('failed', problemText(error));
+      throw withUiAdvice(error);
     }
     if (this.#isClosed || this.#opening !== opening) return cluster.stop();
     this.#opening = null;
@@ -96,23 +96,23 @@ export class HostedWorkspace {
     });
     this.#disconnect();
     for (const subscribe of this.#subscriptions.keys()) this.#subscriptions.set(subscribe, subscribe(cluster.api()));
-    this.#become(state);
+    this.#setState(state);
   }
 
   /** Starts a cluster that is already attached to this workspace. */
   async run(cluster: HostedCluster): Promise<{ readyMs: number }> {
-    this.#become('starting');
+    this.#setState('starting');
     // The workspace may have been stopped or restarted in the meantime.
     const isStarting = () => this.#cluster === cluster && this.#state === 'starting';
     try {
       const starting = cluster.start();
       this.#lastStart = starting;
       const ready = await starting;
-      if (isStarting()) this.#become('running');
+      if (isStarting()) this.#setState('running');
       return ready;
     } catch (error) {
       // Keep the failed cluster attached, so that its logs and running brokers can be inspected until it is stopped.
-      if (isStarting()) this.#become('failed', problemText(error));
+      if (isStarting()) this.#setState('failed', problemText(error));
       throw error;
     }
   }
@@ -121,17 +121,17 @@ export class HostedWorkspace {
     if (this.#cluster === null || this.#state === 'stopping') {
       // Clearing `#opening` makes a cluster that is still being opened stop as soon as it has opened.
       this.#opening = null;
-      if (this.#state === 'failed' || this.#state === 'starting') this.#become('stopped');
+      if (this.#state === 'failed' || this.#state === 'starting') this.#setState('stopped');
       return;
     }
-    this.#become('stopping');
+    this.#setState('stopping');
     try {
       await this.#cluster.stop();
     } finally {
       this.#cluster = null;
       this.#isDrilling = false;
       this.#disconnect();
-      this.#become('stopped');
+      this.#setState('stopped');
     }
   }
 
@@ -148,7 +148,7 @@ export class HostedWorkspace {
     }
   }
 
-  #become(state: WorkspaceState, problem: string | null = null): void {
+  #setState(state: WorkspaceState, problem: string | null = null): void {
     this.#state = state;
     this.#problem = problem;
     this.#options.onChange();
@@ -156,7 +156,7 @@ export class HostedWorkspace {
 }
 
 /** Replaces advice about command-line options with advice that applies on the page. */
-function forScreens(error: unknown): unknown {
+function withUiAdvice(error: unknown): unknown {
   if (!(error instanceof ClusterError)) return error;
   const advice: Readonly<Record<string, string>> = {
     PORT_TAKEN: 'stop what listens there, or give the workspace another first port',
@@ -166,7 +166,7 @@ function forScreens(error: unknown): unknown {
 }
 
 function problemText(error: unknown): string {
-  const shown = forScreens(error);
+  const shown = withUiAdvice(error);
   if (!(shown instanceof ClusterError)) return errorMessage(shown);
   return shown.advice === null ? shown.message : `${shown.message}. ${shown.advice}`;
 }

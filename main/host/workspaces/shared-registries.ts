@@ -22,12 +22,12 @@ export class SharedRegistries {
    * connection if it is joining that connection's shared registry. `id` is null for a new connection. Throws
    * ClusterError if the registry name is already used with different settings.
    */
-  keptFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
-    const own = id === null ? null : this.#keptBy(id);
+  savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
+    const own = id === null ? null : this.#savedRegistryOf(id);
     if (registry?.name === undefined || own?.settings.name === registry.name) return own;
     const [other] = this.#sharers(registry.name, id);
     if (other === undefined) return own;
-    if (isSame(other.settings.registry, registry)) return this.#keptBy(other.id);
+    if (isSame(other.settings.registry, registry)) return this.#savedRegistryOf(other.id);
     throw new ClusterError(
       'REGISTRY_NAME_TAKEN',
       `${other.name} has another registry called ${registry.name}`,
@@ -42,9 +42,9 @@ export class SharedRegistries {
   async follow(id: string): Promise<void> {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry?.name === undefined) return;
-    const ofRegistry = pickRegistrySecrets(this.#store.secretsOf(id));
+    const registrySecrets = pickRegistrySecrets(this.#store.secretsOf(id));
     for (const sharer of this.#sharers(settings.registry.name, id)) {
-      const secrets: ConnectionSecrets = { ...this.#store.secretsOf(sharer.id), ...ofRegistry };
+      const secrets: ConnectionSecrets = { ...this.#store.secretsOf(sharer.id), ...registrySecrets };
       const changed = { ...sharer.settings, kind: 'external', registry: settings.registry } as const;
       await this.#store.update(sharer.id, { name: sharer.name, settings: changed, secrets });
     }
@@ -60,7 +60,7 @@ export class SharedRegistries {
     if (registry?.name === undefined) return file;
     const [other] = this.#sharers(registry.name, null);
     if (other === undefined) return file;
-    const kept = this.#keptBy(other.id);
+    const kept = this.#savedRegistryOf(other.id);
     const given = pickRegistrySecrets(file.secrets ?? {});
     const joins = isSame(kept?.settings, registry) && isSame(pickRegistrySecrets(kept?.secrets ?? {}), given);
     return joins ? file : { ...file, settings: { ...file.settings, registry: { ...registry, name: undefined } } };
@@ -76,7 +76,7 @@ export class SharedRegistries {
       );
   }
 
-  #keptBy(id: string): SavedRegistry | null {
+  #savedRegistryOf(id: string): SavedRegistry | null {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry === undefined) return null;
     return { settings: settings.registry, secrets: this.#store.secretsOf(id) };

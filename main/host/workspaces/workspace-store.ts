@@ -83,8 +83,8 @@ export class WorkspaceStore {
     this.#processes = options.processes;
     const { home, homeName = null } = options;
     this.#unnamedHome = home === null || homeName === null ? null : { path: home, name: homeName };
-    const isBelow = home === null || comparable(home).replace(/\/[^/]*$/, '') === comparable(options.root);
-    this.#adopted = isBelow
+    const isInRoot = home === null || comparable(home).replace(/\/[^/]*$/, '') === comparable(options.root);
+    this.#adopted = isInRoot
       ? null
       : { id: deriveUniqueWorkspaceId(baseName(home), new Set(this.#names())), path: home };
   }
@@ -127,7 +127,7 @@ export class WorkspaceStore {
   }
 
   create(file: WorkspaceFile): Promise<string> {
-    return this.#inTurn(() => this.#create(file));
+    return this.#runSerially(() => this.#create(file));
   }
 
   async #create(file: WorkspaceFile): Promise<string> {
@@ -150,7 +150,7 @@ export class WorkspaceStore {
   }
 
   update(id: string, file: WorkspaceFile): Promise<void> {
-    return this.#inTurn(() => this.#update(id, file));
+    return this.#runSerially(() => this.#update(id, file));
   }
 
   async #update(id: string, file: WorkspaceFile): Promise<void> {
@@ -204,7 +204,8 @@ export class WorkspaceStore {
     ids.push(copy);
     const origin = this.#directory(id).readTopology();
     const made = this.#directory(copy).readTopology();
-    if (origin !== null && made !== null) this.#directory(copy).writeTopology(likeOrigin(made, origin, withData));
+    if (origin !== null && made !== null)
+      this.#directory(copy).writeTopology(inheritFromOriginal(made, origin, withData));
     if (withData) await this.#copyData(path, copy, made?.clusterId ?? '');
     return copy;
   }
@@ -241,11 +242,11 @@ export class WorkspaceStore {
    * Moves a cluster that has never run to a free port range, because another program may have taken its ports in the
    * meantime. Does nothing and returns false if the user chose the ports or clients may already know them.
    */
-  moveUnused(id: string): Promise<boolean> {
-    return this.#inTurn(() => this.#moveUnused(id));
+  reassignUnusedPorts(id: string): Promise<boolean> {
+    return this.#runSerially(() => this.#reassignUnusedPorts(id));
   }
 
-  async #moveUnused(id: string): Promise<boolean> {
+  async #reassignUnusedPorts(id: string): Promise<boolean> {
     const directory = this.#directory(id);
     const [known, path] = [directory.readTopology(), directory.file(fileName)];
     if (known === null || !this.#runtime.disk.exists(path) || this.#hasData(id)) return false;
@@ -263,7 +264,7 @@ export class WorkspaceStore {
    * Runs changes one at a time, because each change picks names and ports that must differ from those of the existing
    * workspaces.
    */
-  #inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
+  #runSerially<Result>(change: () => Promise<Result>): Promise<Result> {
     const changed = this.#lastChange.then(change);
     this.#lastChange = changed.catch(() => undefined);
     return changed;
@@ -308,7 +309,7 @@ export class WorkspaceStore {
     const file = disk.exists(path) ? parseWorkspaceFile(Buffer.from(disk.readFile(path)).toString('utf8'), path) : null;
     const topology = directory.readTopology();
     const settings = topology === null ? file?.settings : settingsOf(topology);
-    const pid = directory.readRunner(this.#processes)?.supervisorPid ?? null;
+    const pid = directory.readLiveSupervisor(this.#processes)?.supervisorPid ?? null;
     return {
       id,
       path: directory.path,
@@ -341,11 +342,11 @@ export class WorkspaceStore {
 
   async #topology(settings: LocalSettings, id: string, known: Topology | null): Promise<Topology> {
     const others = this.list().workspaces.filter((each) => each.id !== id);
-    const taken = new Set(others.flatMap(({ settings: each }) => rememberedPorts(each)));
+    const taken = new Set(others.flatMap(({ settings: each }) => listWorkspacePorts(each)));
     const { port, brokers, racks, profile, configs, schemaRegistry, advertise } = settings;
     const clash = port === null ? undefined : portsInClusterRange(port, brokers).find((each) => taken.has(each));
     if (clash !== undefined) {
-      const holder = others.find(({ settings: each }) => rememberedPorts(each).includes(clash));
+      const holder = others.find(({ settings: each }) => listWorkspacePorts(each).includes(clash));
       throw new ClusterError(
         'PORT_TAKEN',
         `port ${clash} belongs to the workspace ${holder?.name ?? ''}`,
@@ -404,8 +405,9 @@ export class WorkspaceStore {
 
   #ids(): string[] {
     const { disk } = this.#runtime;
-    const holds = (path: string) => [fileName, 'cluster.json'].some((name) => disk.exists(`${path}/highwater/${name}`));
-    const below = this.#names().filter((name) => holds(`${this.root}/${name}`));
+    const isWorkspace = (path: string) =>
+      [fileName, 'cluster.json'].some((name) => disk.exists(`${path}/highwater/${name}`));
+    const below = this.#names().filter((name) => isWorkspace(`${this.root}/${name}`));
     return this.#adopted === null ? below : [this.#adopted.id, ...below];
   }
 
@@ -420,8 +422,8 @@ export class WorkspaceStore {
  * Gives a duplicated workspace the original's security settings. If the data is copied too, the duplicate also keeps
  * the broker ids, which are stored in that data.
  */
-function likeOrigin(copy: Topology, { logDirs, secured, brokers }: Topology, withData: boolean): Topology {
-  const places = copy.brokers.map((place, index) => {
+function inheritFromOriginal(copy: Topology, { logDirs, secured, brokers }: Topology, withData: boolean): Topology {
+  const copiedBrokers = copy.brokers.map((place, index) => {
     const { id, isObserver } = brokers[index] ?? place;
     return { ...place, id, ...(isObserver === undefined ? {} : { isObserver }) };
   });
@@ -429,12 +431,12 @@ function likeOrigin(copy: Topology, { logDirs, secured, brokers }: Topology, wit
     ...copy,
     ...(logDirs === undefined ? {} : { logDirs }),
     ...(secured === undefined ? {} : { secured }),
-    brokers: withData ? places : copy.brokers,
+    brokers: withData ? copiedBrokers : copy.brokers,
   };
 }
 
 /** Returns the ports that a workspace uses when it runs. */
-export function rememberedPorts(settings: WorkspaceSettings): number[] {
+export function listWorkspacePorts(settings: WorkspaceSettings): number[] {
   return settings.kind === 'external' || settings.port === null
     ? []
     : portsInClusterRange(settings.port, settings.brokers);

@@ -16,7 +16,7 @@ import { resolveConnectionSettings } from '../../cluster/external/connection-set
 import { ConnectionTestRunner } from '../../cluster/external/connection-tests.ts';
 import { parseRegistryUrls } from '../../registry/client/registry-endpoint.ts';
 import { testRegistryConnection } from '../../registry/client/test-registry.ts';
-import { openStoreFile } from '../../cluster/external/key-store-file.ts';
+import { convertKeyStoreToPem } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { CloneJobs } from './clone-jobs.ts';
@@ -56,7 +56,7 @@ type ConfigProblem = { readonly name: string; readonly message: string; readonly
 /** Loads the code for project files on demand. */
 const loadProjects = () => import('../project/dropped-project.ts');
 
-const figuresIntervalMs = 1000;
+const metricsIntervalMs = 1000;
 /** Changes to the workspace list that occur within this time are published together. */
 const coalesceMs = 50;
 /** The app preference that marks a workspace as running. Quitting leaves it set, so that the next start resumes it. */
@@ -78,7 +78,7 @@ export class Workspaces implements AppApi {
   readonly #pushes = new PushDispatcher();
   #uiUrl: string | null = null;
   #timer: Timer | null = null;
-  #soon: Timer | null = null;
+  #coalesceTimer: Timer | null = null;
   #isClosed = false;
 
   constructor(options: WorkspacesOptions) {
@@ -132,7 +132,7 @@ export class Workspaces implements AppApi {
 
   /** Returns the stored text of an app-wide preference, or null if it is not set or the file is damaged. */
   appPreference(name: string): string | null {
-    const stored = unlessRefused(() => this.#preferences.read(this.#preferenceLocation('app')));
+    const stored = ignorePreferenceErrors(() => this.#preferences.read(this.#preferenceLocation('app')));
     return stored?.entries.find(([each]) => each === name)?.[1] ?? null;
   }
 
@@ -140,7 +140,7 @@ export class Workspaces implements AppApi {
     // The home cluster is started by the command that opens the app.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
-    unlessRefused(() => this.#preferences.write(location, runningEntry(id), isRunning ? 'true' : null));
+    ignorePreferenceErrors(() => this.#preferences.write(location, runningEntry(id), isRunning ? 'true' : null));
   }
 
   setUiUrl(url: string): void {
@@ -152,7 +152,7 @@ export class Workspaces implements AppApi {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#timer?.cancel();
-    this.#soon?.cancel();
+    this.#coalesceTimer?.cancel();
     const hosted = [...this.#hosted.values()];
     const parts = [this.#clones, this.#store, ...hosted];
     const ended = await Promise.allSettled(parts.map((part) => part.close()));
@@ -188,7 +188,7 @@ export class Workspaces implements AppApi {
 
   #handlers(): AppHandlers {
     const store = this.#store;
-    const told = <T>(value: T): T => {
+    const notifyChanged = <T>(value: T): T => {
       this.#changed();
       return value;
     };
@@ -196,27 +196,27 @@ export class Workspaces implements AppApi {
       ...this.#clones.handlers(),
       'workspaces.list': () => this.list(),
       'workspaces.create': async (file) => {
-        const settings = withValues(file.settings, null);
+        const settings = restoreSecretValues(file.settings, null);
         this.#requireValid(settings);
         const secrets =
           settings.kind === 'external' ? this.#secretsFor(null, settings, file.secrets ?? {}, true) : undefined;
         const id = await store.create({ ...file, settings, secrets });
         await this.#registries.follow(id);
-        return told({ id });
+        return notifyChanged({ id });
       },
       'workspaces.update': async ({ id, name, secrets: given = {}, withoutTls = false, ...changed }) => {
         this.#requireIdle(id, 'is changed');
         this.#requireFinishedClone(id);
-        const settings = withValues(changed.settings, store.get(id).settings);
+        const settings = restoreSecretValues(changed.settings, store.get(id).settings);
         this.#requireValid(settings);
         const secrets = settings.kind === 'external' ? this.#secretsFor(id, settings, given, withoutTls) : undefined;
         await store.update(id, { name, settings, secrets });
         await this.#registries.follow(id);
-        return told(null);
+        return notifyChanged(null);
       },
       'workspaces.setConnect': (input) => {
         this.#connect.save(input);
-        return told(null);
+        return notifyChanged(null);
       },
       'workspaces.testConnect': (input) => this.#connect.test(input),
       'workspaces.start': async ({ id }) => {
@@ -239,7 +239,7 @@ export class Workspaces implements AppApi {
         const connect = store.get(id).settings.kind === 'external' ? this.#connect.export(id, true) : undefined;
         const copy = await store.duplicate(id, name, withData);
         if (connect !== undefined) this.#connect.write(copy, connect);
-        return told({ id: copy });
+        return notifyChanged({ id: copy });
       },
       'workspaces.reset': ({ id }) => {
         if (store.get(id).settings.kind === 'external') {
@@ -247,7 +247,7 @@ export class Workspaces implements AppApi {
         }
         this.#requireIdle(id, 'is reset');
         this.#requireFinishedClone(id);
-        return told({ freedBytes: store.reset(id) });
+        return notifyChanged({ freedBytes: store.reset(id) });
       },
       'workspaces.delete': ({ id }) => {
         this.#requireIdle(id, 'is deleted');
@@ -257,7 +257,7 @@ export class Workspaces implements AppApi {
         this.#rememberRunning(id, false);
         this.#hosted.delete(id);
         this.#clones.forget(id);
-        return told(null);
+        return notifyChanged(null);
       },
       'workspaces.export': ({ id, withSecrets = false }) => {
         const { name, settings: kept } = store.get(id);
@@ -272,14 +272,14 @@ export class Workspaces implements AppApi {
         if (file.connect !== undefined) parseRegistryUrls(file.connect.settings.url, connectServiceName);
         const id = await this.#import(file, name);
         if (file.connect !== undefined) this.#connect.write(id, file.connect);
-        return told({ id });
+        return notifyChanged({ id });
       },
       'workspaces.checkProject': async ({ fileName, text }) => (await loadProjects()).summarizeProject(fileName, text),
       'workspaces.createFromProject': async ({ name, upload }) => {
         const { createProjectWorkspace } = await loadProjects();
         const create = (settings: WorkspaceSettings) => store.create({ name, settings });
         const directoryOf = (id: string) => new ClusterDirectory(store.pathOf(id), this.#options.runtime.disk);
-        return told(await createProjectWorkspace(upload, { create, directoryOf }));
+        return notifyChanged(await createProjectWorkspace(upload, { create, directoryOf }));
       },
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
@@ -293,7 +293,7 @@ export class Workspaces implements AppApi {
       },
       'workspaces.openKeyStore': ({ store, key, ...passwords }) => {
         const bytes = (text: string): Uint8Array => Buffer.from(text, 'base64');
-        return openStoreFile(bytes(store), key === null ? null : bytes(key), passwords);
+        return convertKeyStoreToPem(bytes(store), key === null ? null : bytes(key), passwords);
       },
       'workspaces.testProgress': ({ testId, seen }) => this.#tests.progress(testId, seen),
       'workspaces.checkConfigs': ({ configs }) => ({ problems: this.#options.checkConfigs(configs) }),
@@ -343,7 +343,7 @@ export class Workspaces implements AppApi {
     const before = id === null ? null : this.#store.get(id).settings;
     const kept =
       id !== null && before?.kind === 'external' ? { settings: before, secrets: this.#store.secretsOf(id) } : null;
-    const registry = this.#registries.keptFor(id, settings);
+    const registry = this.#registries.savedRegistryFor(id, settings);
     return resolveConnectionSecrets(settings, given, { kept, registry }, isWithoutTlsAgreed);
   }
 
@@ -355,8 +355,8 @@ export class Workspaces implements AppApi {
     if (hosted.state === 'stopping') {
       throw new ClusterError('WORKSPACE_BUSY', `${workspace.name} is stopping`, 'wait until it has stopped');
     }
-    if (workspace.runBy !== null) throw runElsewhere(workspace, workspace.runBy);
-    this.#requireWhole(workspace);
+    if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
+    this.#requireNotBeingCopied(workspace);
     this.#requireFinishedClone(id);
     await hosted.start(() => (id === this.homeId ? this.#options.home.reopen() : this.#open(workspace)));
   }
@@ -367,7 +367,7 @@ export class Workspaces implements AppApi {
       return await open();
     } catch (error) {
       const isTaken = error instanceof ClusterError && error.code === 'PORT_TAKEN';
-      if (isTaken && (await this.#store.moveUnused(workspace.id))) return open();
+      if (isTaken && (await this.#store.reassignUnusedPorts(workspace.id))) return open();
       throw error;
     }
   }
@@ -406,13 +406,13 @@ export class Workspaces implements AppApi {
     };
   }
 
-  #requireIdle(id: string, what: string): void {
-    this.#requireStopped(id, what);
-    this.#requireWhole(this.#store.get(id));
+  #requireIdle(id: string, action: string): void {
+    this.#requireStopped(id, action);
+    this.#requireNotBeingCopied(this.#store.get(id));
   }
 
   /** Throws if the workspace's data is being copied, because a change would make the copy inconsistent. */
-  #requireWhole({ id, name }: StoredWorkspace): void {
+  #requireNotBeingCopied({ id, name }: StoredWorkspace): void {
     if (!this.#store.isBeingCopied(id) && this.#clones.stateOf(id) !== 'building') return;
     throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is complete');
   }
@@ -423,12 +423,12 @@ export class Workspaces implements AppApi {
     throw new ClusterError('CLONE_INCOMPLETE', `${name} is an incomplete clone`, 'finish the clone, or delete it');
   }
 
-  #requireStopped(id: string, what: string): void {
+  #requireStopped(id: string, action: string): void {
     const workspace = this.#store.get(id);
-    if (workspace.runBy !== null) throw runElsewhere(workspace, workspace.runBy);
+    if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
     const hosted = this.#hosted.get(id);
     if (!hosted?.cluster && hosted?.state !== 'starting') return;
-    throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} runs`, `stop it before it ${what}`);
+    throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} runs`, `stop it before it ${action}`);
   }
 
   #requireValid(settings: WorkspaceSettings): void {
@@ -443,17 +443,17 @@ export class Workspaces implements AppApi {
   /** Publishes the list once per second while a cluster is running and there are subscribers. */
   #tick(): void {
     const { clock } = this.#options.runtime;
-    this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), figuresIntervalMs), () => {
+    this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), metricsIntervalMs), () => {
       if ([...this.#hosted.values()].some(({ cluster }) => cluster !== null)) this.#publishList();
       this.#tick();
     });
   }
 
   #changed(): void {
-    if (this.#soon !== null || this.#isClosed) return;
+    if (this.#coalesceTimer !== null || this.#isClosed) return;
     const { clock } = this.#options.runtime;
-    this.#soon = clock.at(clock.monotonicMs() + coalesceMs, () => {
-      this.#soon = null;
+    this.#coalesceTimer = clock.at(clock.monotonicMs() + coalesceMs, () => {
+      this.#coalesceTimer = null;
       this.#publishList();
     });
   }
@@ -467,7 +467,7 @@ export class Workspaces implements AppApi {
  * Replaces `[hidden]` placeholders in the configs with the saved values. The page never receives secret values, so it
  * sends the placeholders back.
  */
-function withValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {
+function restoreSecretValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {
   if (settings.kind === 'external') return settings;
   const known = before?.kind === 'local' ? before.configs : {};
   const configs = restoreHiddenSecrets(settings.configs, known, (name) => {
@@ -485,7 +485,7 @@ function isUnreachable(result: PromiseSettledResult<unknown> | undefined): boole
  * Returns null if the preferences are damaged, full or inaccessible. The page reports that problem itself, and it must
  * not keep a cluster from starting or stopping.
  */
-function unlessRefused<Result>(access: () => Result): Result | null {
+function ignorePreferenceErrors<Result>(access: () => Result): Result | null {
   try {
     return access();
   } catch (error) {
@@ -494,6 +494,6 @@ function unlessRefused<Result>(access: () => Result): Result | null {
   }
 }
 
-function runElsewhere({ name }: StoredWorkspace, pid: number): ClusterError {
+function runningElsewhereError({ name }: StoredWorkspace, pid: number): ClusterError {
   return new ClusterError('DIRECTORY_IN_USE', `${name} is run by highwater with pid ${pid}`, 'stop that one first');
 }

@@ -3,7 +3,7 @@
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { waitForTopicPropagation } from '../../cluster/client/topic-propagation.ts';
-import { firstMessages } from '../../cluster/messages/first-messages.ts';
+import { readFirstMessages } from '../../cluster/messages/first-messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -56,7 +56,7 @@ async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean
   await client.refresh([topic]);
   if (client.topic(topic) === null) return true;
   // If the topic cannot be read, assume that it belongs to the user.
-  const messages = await firstMessages(client, clock, topic).catch(() => []);
+  const messages = await readFirstMessages(client, clock, topic).catch(() => []);
   return messages.length > 0 && messages.every(({ value }) => isDemoValue(value));
 }
 

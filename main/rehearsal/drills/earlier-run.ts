@@ -3,7 +3,7 @@
 
 import type { ClusterClient, TopicMetadata } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { firstMessages } from '../../cluster/messages/first-messages.ts';
+import { readFirstMessages } from '../../cluster/messages/first-messages.ts';
 import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -25,7 +25,7 @@ export type EarlierRuns = {
 export async function removeEarlierTopic(client: ClusterClient, clock: Clock, name: string): Promise<void> {
   await client.refresh([name]);
   if (client.topic(name) === null) return;
-  const messages = await firstMessages(client, clock, name);
+  const messages = await readFirstMessages(client, clock, name);
   if (!messages.every(isDrillRecord)) {
     throw new ClusterError(
       'TOPIC_HAS_RECORDS',
@@ -85,7 +85,7 @@ export async function removeEarlierRunResources(
  * belong to the user.
  */
 async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: string): Promise<boolean> {
-  const messages = await firstMessages(client, clock, name).catch(() => []);
+  const messages = await readFirstMessages(client, clock, name).catch(() => []);
   return messages.length > 0 && messages.every(isDrillRecord);
 }
 

@@ -1,6 +1,6 @@
 // Describes how a probe or a drill runs a user's program.
 
-import { compileValue } from '../../cluster/messages/filter-expression.ts';
+import { compileValueExpression } from '../../cluster/messages/filter-expression.ts';
 import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { errorMessage } from '../../core/error-message.ts';
 
@@ -140,7 +140,7 @@ export function findPlanProblems(
   if (message !== null && schema === null)
     add('NO_SCHEMA', 'message', `${nameOf('message')} needs ${nameOf('schema')}`);
   try {
-    if (match !== null) compileValue(match);
+    if (match !== null) compileValueExpression(match);
   } catch (error) {
     add('BAD_FILTER', 'match', `${nameOf('match')}: ${errorMessage(error)}`);
   }

@@ -3,7 +3,7 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets } from '../../cluster/client/partition-leaders.ts';
-import { compileValue, type FilterScope } from '../../cluster/messages/filter-expression.ts';
+import { compileValueExpression, type FilterScope } from '../../cluster/messages/filter-expression.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { RecordDecoder } from '../../cluster/messages/record-decoder.ts';
 import { SearchableRecord } from '../../cluster/messages/record-scope.ts';
@@ -87,7 +87,7 @@ export class ProgramResults {
     this.#topics = new Set(plan.outputs);
     this.#reader = new MessageReader(client, clock);
     this.#schemas = new SchemaCache(registry, clock);
-    this.#idOf = compileValue(plan.match ?? 'key');
+    this.#idOf = compileValueExpression(plan.match ?? 'key');
   }
 
   /** The number of results that match no input record. Results of earlier runs are not counted. */

@@ -4,7 +4,13 @@
 import { ClusterError } from '../../cluster-error.ts';
 import type { AwsCredentials } from './sigv4.ts';
 
-const elsewhere = ['role_arn', 'sso_session', 'sso_start_url', 'credential_process', 'credential_source'];
+const externalCredentialSettings = [
+  'role_arn',
+  'sso_session',
+  'sso_start_url',
+  'credential_process',
+  'credential_source',
+];
 
 /**
  * Reads the credentials of one profile. Accepts both `[NAME]` (credentials file) and `[profile NAME]` (config file)
@@ -31,10 +37,10 @@ export function readAwsProfile(text: string, name: string, path: string): AwsCre
   }
   const [accessKeyId, secretAccessKey] = [values.get('aws_access_key_id'), values.get('aws_secret_access_key')];
   if (accessKeyId === undefined || secretAccessKey === undefined) {
-    const way = elsewhere.find((each) => values.has(each));
+    const externalSetting = externalCredentialSettings.find((each) => values.has(each));
     throw new ClusterError(
       'NO_LOGIN',
-      `profile ${name} holds no keys${way === undefined ? '' : `: it gets them by ${way}`}`,
+      `profile ${name} holds no keys${externalSetting === undefined ? '' : `: it gets them by ${externalSetting}`}`,
       `export its keys and choose that file: aws configure export-credentials --profile ${name} --format env > FILE`,
     );
   }

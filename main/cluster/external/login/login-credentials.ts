@@ -36,44 +36,45 @@ export function resolveSaslCredentials(
    * platform's trust store.
    */
   { host, trusted }: { readonly host: string; readonly trusted: string | null },
-  places: CredentialSources,
+  sources: CredentialSources,
 ): SaslCredentials | null {
   const { protocol, mechanism } = settings;
   if (!usesSasl(protocol)) return null;
-  if (mechanism === 'AWS_MSK_IAM') return awsLogin(settings, secrets, host, places);
-  const { user, password } = loginOf(settings, secrets, places);
+  if (mechanism === 'AWS_MSK_IAM') return awsLogin(settings, secrets, host, sources);
+  const { user, password } = loginOf(settings, secrets, sources);
   if (mechanism !== 'OAUTHBEARER') return { mechanism, user, password };
   const { url = '', scope = '', extensions = {} } = settings.token ?? {};
   if (url === '') {
     // Read the token again for every login, because another program may have renewed the file that holds it.
-    const read = (): string => loginOf(settings, secrets, places).password;
+    const read = (): string => loginOf(settings, secrets, sources).password;
     return { mechanism, user, token: () => Promise.resolve({ value: read(), extensions }) };
   }
-  const { clock } = places;
+  const { clock } = sources;
   const tokens = new OAuthTokenProvider({ clock, url, clientId: user, clientSecret: password, scope, trusted });
   return { mechanism, user, token: async () => ({ ...(await tokens.token()), extensions }) };
 }
 
-function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, places: CredentialSources): Login {
+function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, sources: CredentialSources): Login {
   const { protocol, mechanism, loginFrom, token } = settings;
-  const { user, password } = givenLogin(settings, secrets, places);
+  const { user, password } = givenLogin(settings, secrets, sources);
   const isFixedToken = mechanism === 'OAUTHBEARER' && (token?.url ?? '') === '';
   if (password !== '' && (user !== '' || isFixedToken)) return { user, password };
-  const [what, way] = isFixedToken
+  const [what, remedy] = isFixedToken
     ? ['a token, or the endpoint that gives one', 'fill in either']
     : ['a user and a password', 'fill in both, or choose PLAINTEXT or SSL'];
-  const where = loginFrom === undefined || loginFrom.from === 'form' ? '' : `; ${placeText(loginFrom)} has none`;
-  throw new ClusterError('NO_LOGIN', `${protocol} needs ${what}${where}`, way);
+  const where =
+    loginFrom === undefined || loginFrom.from === 'form' ? '' : `; ${describeLoginSource(loginFrom)} has none`;
+  throw new ClusterError('NO_LOGIN', `${protocol} needs ${what}${where}`, remedy);
 }
 
 function givenLogin(
   { user, loginFrom }: ExternalSettings,
   secrets: ConnectionSecrets,
-  places: CredentialSources,
+  sources: CredentialSources,
 ): Login {
-  if (loginFrom?.from === 'environment') return { user, password: places.variable(loginFrom.variable) ?? '' };
+  if (loginFrom?.from === 'environment') return { user, password: sources.variable(loginFrom.variable) ?? '' };
   if (loginFrom?.from !== 'file') return { user, password: secrets.password ?? '' };
-  const text = textFrom(loginFrom.path, places);
+  const text = textFrom(loginFrom.path, sources);
   const config = readLoginFile(text, loginFrom.path, loginFrom.profile);
   // The file contains either just the secret, as with container secrets, or a whole client configuration.
   if (config === null) return { user, password: text.trim() };
@@ -97,7 +98,7 @@ function awsLogin(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
   host: string,
-  places: CredentialSources,
+  sources: CredentialSources,
 ): SaslCredentials {
   const region = settings.awsRegion?.trim() || awsRegionOfHost(host);
   if (region === null) {
@@ -105,11 +106,11 @@ function awsLogin(
   }
   // Read the AWS credentials again for every login, because temporary credentials may have been renewed in the
   // meantime.
-  const now = (): AwsCredentials => awsCredentials(settings, secrets, places);
-  const value = (): string => createMskIamToken(region, now(), places.clock.wallMs());
+  const readCredentials = (): AwsCredentials => awsCredentials(settings, secrets, sources);
+  const value = (): string => createMskIamToken(region, readCredentials(), sources.clock.wallMs());
   return {
     mechanism: 'OAUTHBEARER',
-    user: now().accessKeyId,
+    user: readCredentials().accessKeyId,
     token: () => Promise.resolve({ value: value(), extensions: {} }),
   };
 }
@@ -117,33 +118,33 @@ function awsLogin(
 function awsCredentials(
   { user, loginFrom }: ExternalSettings,
   { password, sessionToken = null }: ConnectionSecrets,
-  places: CredentialSources,
+  sources: CredentialSources,
 ): AwsCredentials {
   const found =
     loginFrom?.from === 'environment'
       ? {
-          accessKeyId: places.variable('AWS_ACCESS_KEY_ID') ?? '',
-          secretAccessKey: places.variable('AWS_SECRET_ACCESS_KEY') ?? '',
-          sessionToken: places.variable('AWS_SESSION_TOKEN') ?? null,
+          accessKeyId: sources.variable('AWS_ACCESS_KEY_ID') ?? '',
+          secretAccessKey: sources.variable('AWS_SECRET_ACCESS_KEY') ?? '',
+          sessionToken: sources.variable('AWS_SESSION_TOKEN') ?? null,
         }
       : loginFrom?.from === 'file'
-        ? readAwsProfile(textFrom(loginFrom.path, places), loginFrom.profile || 'default', loginFrom.path)
+        ? readAwsProfile(textFrom(loginFrom.path, sources), loginFrom.profile || 'default', loginFrom.path)
         : { accessKeyId: user, secretAccessKey: password ?? '', sessionToken: sessionToken || null };
   if (found.accessKeyId !== '' && found.secretAccessKey !== '') return found;
   const where = loginFrom?.from === 'environment' ? 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY' : 'both';
   throw new ClusterError('NO_LOGIN', 'AWS needs an access key id and its secret', `set ${where}`);
 }
 
-function textFrom(path: string, places: CredentialSources): string {
+function textFrom(path: string, sources: CredentialSources): string {
   try {
-    return decodeTextFile(places.readFile(path));
+    return decodeTextFile(sources.readFile(path));
   } catch (error) {
     const message = `${path} can't be read: ${errorMessage(error)}`;
     throw new ClusterError('NO_LOGIN', message, 'name another file, or enter the login', error);
   }
 }
 
-function placeText(from: NonNullable<ExternalSettings['loginFrom']>): string {
+function describeLoginSource(from: NonNullable<ExternalSettings['loginFrom']>): string {
   if (from.from === 'file') return from.path;
   return from.from === 'environment' ? `$${from.variable}` : 'the form';
 }

@@ -33,7 +33,7 @@ type CachedToken = {
 
 const timeoutMs = 10_000;
 const responseBytesMax = 1024 * 1024;
-const usedShare = 0.8;
+const renewAfterLifetimeFraction = 0.8;
 /** Lifetime assumed for a token without `expires_in`. */
 const defaultLifetimeSeconds = 300;
 /** How long a transient failure is remembered, unless the endpoint sends `Retry-After`. */
@@ -56,25 +56,27 @@ export class OAuthTokenProvider {
   /** Returns the cached token, or fetches a new one when renewal is due. Throws LoginError. */
   async token(): Promise<OAuthToken> {
     const cached = this.#cached;
-    if (cached !== null && this.#usedShareOf(cached) < usedShare) return this.#lend(cached, true);
+    if (cached !== null && this.#elapsedLifetimeFraction(cached) < renewAfterLifetimeFraction)
+      return this.#toDiscardableToken(cached, true);
     try {
       // Concurrent callers share one token request, because the connections to all brokers open at the same time.
       this.#renewal ??= this.#renew().finally(() => (this.#renewal = null));
-      return this.#lend(await this.#renewal, false);
+      return this.#toDiscardableToken(await this.#renewal, false);
     } catch (error) {
       const isOutage = error instanceof LoginError && error.code === 'transient';
-      if (isOutage && cached !== null && this.#usedShareOf(cached) < 1) return this.#lend(cached, true);
+      if (isOutage && cached !== null && this.#elapsedLifetimeFraction(cached) < 1)
+        return this.#toDiscardableToken(cached, true);
       throw error;
     }
   }
 
   /** Uses both clocks: the monotonic clock stops while the machine sleeps, and the wall clock can be set back. */
-  #usedShareOf({ issuedWallMs, issuedMonotonicMs, lifetimeMs }: CachedToken): number {
+  #elapsedLifetimeFraction({ issuedWallMs, issuedMonotonicMs, lifetimeMs }: CachedToken): number {
     const { clock } = this.#endpoint;
     return Math.max(clock.wallMs() - issuedWallMs, clock.monotonicMs() - issuedMonotonicMs) / lifetimeMs;
   }
 
-  #lend(token: CachedToken, isFromCache: boolean): OAuthToken {
+  #toDiscardableToken(token: CachedToken, isFromCache: boolean): OAuthToken {
     return {
       value: token.value,
       discard: () => {

@@ -86,14 +86,14 @@ export class BrokerFleet {
       // in the cluster view.
       'broker.add': async ({ rack = null, takesShare = true, waitsForMoves = false }) => {
         const brokerId = await this.#join(rack);
-        if (takesShare && waitsForMoves) await this.#takeShare(brokerId);
-        else if (takesShare) this.#takeShare(brokerId).catch(() => undefined);
+        if (takesShare && waitsForMoves) await this.#rebalanceOnto(brokerId);
+        else if (takesShare) this.#rebalanceOnto(brokerId).catch(() => undefined);
         return { brokerId };
       },
       'broker.remove': async ({ brokerId, waitsForMoves = false }) => {
         if (waitsForMoves) return this.#remove(brokerId).then(() => null);
         this.#requireRemovable(brokerId);
-        await this.#requireNoVote(brokerId);
+        await this.#requireNonVoter(brokerId);
         this.#remove(brokerId).catch(() => undefined);
         return null;
       },
@@ -131,14 +131,14 @@ export class BrokerFleet {
   }
 
   async #unregister(brokerId: number): Promise<void> {
-    const answer = await this.#client.sendToAny(unregisterBrokerApi, { brokerId }, timeoutMs);
-    if (answer.errorCode !== ErrorCode.BROKER_ID_NOT_REGISTERED) requireOk(answer.errorCode, answer.errorMessage);
+    const response = await this.#client.sendToAny(unregisterBrokerApi, { brokerId }, timeoutMs);
+    if (response.errorCode !== ErrorCode.BROKER_ID_NOT_REGISTERED) requireOk(response.errorCode, response.errorMessage);
   }
 
-  async #takeShare(brokerId: number): Promise<void> {
-    await this.#moving({ brokerId, isLeaving: false, isCancelled: false }, async (move) => {
-      const [joining, others] = this.#apart(brokerId);
-      await this.#handover.fill(joining, others, this.#followed(move));
+  async #rebalanceOnto(brokerId: number): Promise<void> {
+    await this.#runExclusively({ brokerId, isLeaving: false, isCancelled: false }, async (move) => {
+      const [joining, others] = this.#splitBrokers(brokerId);
+      await this.#handover.fill(joining, others, this.#handoverCallbacks(move));
     });
   }
 
@@ -148,8 +148,8 @@ export class BrokerFleet {
    */
   async #remove(brokerId: number): Promise<void> {
     this.#requireRemovable(brokerId);
-    await this.#moving({ brokerId, isLeaving: true, isCancelled: false }, async (move) => {
-      await this.#requireNoVote(brokerId);
+    await this.#runExclusively({ brokerId, isLeaving: true, isCancelled: false }, async (move) => {
+      await this.#requireNonVoter(brokerId);
       try {
         // Cordon the broker so that new topics are not placed on it.
         if (this.#isRunning(brokerId)) await this.#cordon.set(brokerId);
@@ -165,14 +165,14 @@ export class BrokerFleet {
       this.#cordon.forget(brokerId);
       // Move replicas off the broker once more, because a new topic may have been explicitly assigned to the broker
       // after it stopped. Such replicas hold no records.
-      await this.#answersWithout(brokerId, { includeFencedBrokers: true });
-      await this.#empty(brokerId, move);
+      await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: true });
+      await this.#drain(brokerId, move);
     });
   }
 
   async #leave(brokerId: number, move: Move): Promise<void> {
     for (let round = 0; round < replicaHandoverRoundsMax; round++) {
-      await this.#empty(brokerId, move);
+      await this.#drain(brokerId, move);
       if (await this.#retire(brokerId)) return;
     }
     throw brokerNotEmptyError(brokerId);
@@ -190,7 +190,7 @@ export class BrokerFleet {
     if (wasAlive) await this.#supervisor.stop(brokerId);
     let isGone = false;
     try {
-      await this.#answersWithout(brokerId, { includeFencedBrokers: false });
+      await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: false });
       if (await this.#handover.hasReplicas(brokerId)) return false;
       await this.#unregister(brokerId);
       isGone = true;
@@ -219,7 +219,7 @@ export class BrokerFleet {
    * Waits until DescribeCluster no longer lists the given broker, which means that it is fenced or unregistered. At
    * that point, the responding broker's metadata includes every replica that was assigned to the given broker.
    */
-  #answersWithout(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
+  #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {
       const { brokers } = await this.#client.sendToAny(describeClusterApi, { endpointType: 1, ...which });
       return !brokers.some((each) => each.brokerId === brokerId);
@@ -236,7 +236,7 @@ export class BrokerFleet {
    * Throws if the broker is a quorum voter, because removing the broker would leave a permanently dead voter in the
    * quorum. An added broker can have been promoted to a voter (KIP-853).
    */
-  async #requireNoVote(brokerId: number): Promise<void> {
+  async #requireNonVoter(brokerId: number): Promise<void> {
     const { replicas } = await describeQuorum(this.#client);
     if (!replicas.some(({ id, isVoter }) => id === brokerId && isVoter)) return;
     throw new ClusterError(
@@ -251,16 +251,16 @@ export class BrokerFleet {
     if (this.#move !== null) this.#move.isCancelled = true;
   }
 
-  #empty(brokerId: number, move: Move): Promise<void> {
-    const [, others] = this.#apart(brokerId);
-    return this.#handover.empty(brokerId, others, this.#followed(move));
+  #drain(brokerId: number, move: Move): Promise<void> {
+    const [, others] = this.#splitBrokers(brokerId);
+    return this.#handover.empty(brokerId, others, this.#handoverCallbacks(move));
   }
 
-  #followed(move: Move): HandoverCallbacks {
-    return { isCancelled: () => move.isCancelled, onProgress: (progress) => this.#tell(move, progress) };
+  #handoverCallbacks(move: Move): HandoverCallbacks {
+    return { isCancelled: () => move.isCancelled, onProgress: (progress) => this.#reportProgress(move, progress) };
   }
 
-  #apart(brokerId: number): readonly [BrokerWithRack, readonly BrokerWithRack[]] {
+  #splitBrokers(brokerId: number): readonly [BrokerWithRack, readonly BrokerWithRack[]] {
     const brokers = this.#supervisor.topology.brokers.map(({ id, rack }) => ({ id, rack }));
     const one = brokers.find(({ id }) => id === brokerId) ?? { id: brokerId, rack: null };
     return [one, brokers.filter((each) => each !== one)];
@@ -275,30 +275,34 @@ export class BrokerFleet {
     throw new ClusterError('REPLICAS_MOVING', `replicas are still moving because of broker ${brokerId}`, advice);
   }
 
-  async #moving(move: Move, action: (move: Move) => Promise<void>): Promise<void> {
+  async #runExclusively(move: Move, action: (move: Move) => Promise<void>): Promise<void> {
     this.#requireIdle();
     this.#move = move;
-    const work = this.#carryThrough(move, action);
+    const work = this.#runWithProgress(move, action);
     this.#settled = work.catch(() => undefined);
     return work;
   }
 
-  async #carryThrough(move: Move, action: (move: Move) => Promise<void>): Promise<void> {
-    this.#tell(move, { done: 0, of: 0 });
+  async #runWithProgress(move: Move, action: (move: Move) => Promise<void>): Promise<void> {
+    this.#reportProgress(move, { done: 0, of: 0 });
     try {
       await action(move);
       this.#options.onChange(null);
     } catch (error) {
       // A cancellation is not reported as a problem.
       if (move.isCancelled) this.#options.onChange(null);
-      else this.#tell(move, { done: 0, of: 0 }, error);
+      else this.#reportProgress(move, { done: 0, of: 0 }, error);
       throw error;
     } finally {
       this.#move = null;
     }
   }
 
-  #tell({ brokerId, isLeaving }: Move, progress: Pick<BrokerChangeProgress, 'done' | 'of'>, error?: unknown): void {
+  #reportProgress(
+    { brokerId, isLeaving }: Move,
+    progress: Pick<BrokerChangeProgress, 'done' | 'of'>,
+    error?: unknown,
+  ): void {
     const problem = error === undefined ? null : errorMessage(error);
     this.#options.onChange({ brokerId, isLeaving, ...progress, problem });
   }

@@ -26,25 +26,25 @@ const deleteOperation = 1;
 export class LeavingBrokerCordon {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #memory: CordonStore;
+  readonly #store: CordonStore;
 
-  constructor(client: ClusterClient, clock: Clock, memory: CordonStore) {
+  constructor(client: ClusterClient, clock: Clock, store: CordonStore) {
     this.#client = client;
     this.#clock = clock;
-    this.#memory = memory;
+    this.#store = store;
   }
 
   /** Brokers whose cordon has not been lifted, for example because they were down or the app was killed. */
   get brokerIds(): readonly number[] {
-    return Object.keys(this.#memory.read()).map(Number);
+    return Object.keys(this.#store.read()).map(Number);
   }
 
   /** Saves the broker's current setting and cordons all of its log directories. Throws ClusterError. */
   async set(brokerId: number): Promise<void> {
-    const record = this.#memory.read();
+    const record = this.#store.read();
     if (record[brokerId] === undefined) {
       const before = (await this.#ownSettings(brokerId)).get(setting) ?? null;
-      this.#memory.write({ ...record, [brokerId]: before });
+      this.#store.write({ ...record, [brokerId]: before });
     }
     await alterBrokerConfig(this.#client, brokerId, { name: setting, value: all });
     await pollUntil(this.#clock, async () => (await this.#ownSettings(brokerId)).get(setting) === all);
@@ -55,7 +55,7 @@ export class LeavingBrokerCordon {
    * set. Throws ClusterError.
    */
   async lift(brokerId: number): Promise<void> {
-    const before = this.#memory.read()[brokerId];
+    const before = this.#store.read()[brokerId];
     if (before === undefined) return;
     const isOurs = (await this.#ownSettings(brokerId)).get(setting) === all;
     if (isOurs && before !== all) await alterBrokerConfig(this.#client, brokerId, { name: setting, value: before });
@@ -64,8 +64,8 @@ export class LeavingBrokerCordon {
 
   /** Discards the saved setting of a broker. */
   forget(brokerId: number): void {
-    const { [brokerId]: _, ...others } = this.#memory.read();
-    this.#memory.write(others);
+    const { [brokerId]: _, ...others } = this.#store.read();
+    this.#store.write(others);
   }
 
   /**
@@ -76,8 +76,8 @@ export class LeavingBrokerCordon {
     if (names.length === 0) return;
     const configs = names.map((name) => ({ name, value: null, configOperation: deleteOperation }));
     const resources = [{ resourceType: configResourceType.broker, resourceName: String(brokerId), configs }];
-    const answer = await this.#client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
-    for (const { errorCode, errorMessage } of answer.responses) requireOk(errorCode, errorMessage);
+    const response = await this.#client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
+    for (const { errorCode, errorMessage } of response.responses) requireOk(errorCode, errorMessage);
   }
 
   /** Returns the dynamic configs set specifically for this broker. */
@@ -86,8 +86,8 @@ export class LeavingBrokerCordon {
     const resources = [
       { resourceType: configResourceType.broker, resourceName: String(brokerId), configurationKeys: null },
     ];
-    const answer = await this.#client.send(brokerId, describeConfigsApi, { resources, includeSynonyms: true });
-    const result = answer.results[0];
+    const response = await this.#client.send(brokerId, describeConfigsApi, { resources, includeSynonyms: true });
+    const result = response.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     const own = (result?.configs ?? []).map(toConfigView).filter(({ source }) => source === 'broker');
     return new Map(own.map(({ name, value }) => [name, value]));

@@ -20,7 +20,7 @@ import { alterReassignments, listReassignments, type ReassignmentTarget } from '
 const timeoutMs = 10_000;
 const pollIntervalMs = 200;
 /** The maximum number of concurrent reassignments. Additional ones would only compete for bandwidth. */
-const movesAtOnceMax = 200;
+const concurrentMovesMax = 200;
 /**
  * The maximum number of attempts to move all replicas off a broker. One attempt may not be enough, because new topics
  * can be placed on the broker meanwhile.
@@ -31,7 +31,7 @@ export const replicaHandoverRoundsMax = 10;
  * Errors that indicate a stale reassignment plan: the partition was deleted, has already moved, or has different
  * replicas now.
  */
-const outdated: readonly number[] = [
+const stalePlanErrors: readonly number[] = [
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
   ErrorCode.INVALID_REPLICATION_FACTOR,
@@ -57,12 +57,12 @@ export class ReplicaHandover {
   /**
    * Moves a share of the replicas to a new broker, skipping partitions that are being reassigned. Throws ClusterError.
    */
-  async fill(joining: BrokerWithRack, others: readonly BrokerWithRack[], watch: HandoverCallbacks): Promise<void> {
+  async fill(joining: BrokerWithRack, others: readonly BrokerWithRack[], callbacks: HandoverCallbacks): Promise<void> {
     const moving = await this.#moving();
     const plan = planBrokerAddition(await this.#targets(moving), joining, others);
-    await this.#carryOut(
+    await this.#executeMoves(
       plan.filter((each) => !moving.has(nameOf(each))),
-      watch,
+      callbacks,
     );
   }
 
@@ -70,7 +70,7 @@ export class ReplicaHandover {
    * Moves every replica off a broker. It waits for existing reassignments that remove a replica from the broker, and
    * redirects those that add one. Throws ClusterError.
    */
-  async empty(brokerId: number, others: readonly BrokerWithRack[], watch: HandoverCallbacks): Promise<void> {
+  async empty(brokerId: number, others: readonly BrokerWithRack[], callbacks: HandoverCallbacks): Promise<void> {
     for (let round = 0; round < replicaHandoverRoundsMax; round++) {
       const moving = await this.#moving();
       const { moves, stuck } = planBrokerRemoval(await this.#targets(moving), brokerId, others);
@@ -86,12 +86,12 @@ export class ReplicaHandover {
       const leaving = [...moving.values()].filter(({ removing }) => removing.includes(brokerId));
       if (moves.length === 0 && leaving.length === 0) return;
       const redirected = await this.#redirect(moves.filter((each) => moving.has(nameOf(each))));
-      await this.#carryOut(
+      await this.#executeMoves(
         moves.filter((each) => !moving.has(nameOf(each))),
-        watch,
+        callbacks,
       );
       const awaited = [...leaving, ...redirected];
-      if (awaited.length > 0) await this.#untilArrived(awaited, watch, (done) => ({ done, of: awaited.length }));
+      if (awaited.length > 0) await this.#waitForMoves(awaited, callbacks, (done) => ({ done, of: awaited.length }));
     }
     throw brokerNotEmptyError(brokerId);
   }
@@ -100,14 +100,14 @@ export class ReplicaHandover {
     return (await this.#partitions()).some(({ replicas }) => replicas.includes(brokerId));
   }
 
-  async #carryOut(moves: readonly PartitionPlacement[], watch: HandoverCallbacks): Promise<void> {
-    for (let start = 0; start < moves.length; start += movesAtOnceMax) {
-      const some = moves.slice(start, start + movesAtOnceMax);
-      const begun = await this.#reassign(some);
+  async #executeMoves(moves: readonly PartitionPlacement[], callbacks: HandoverCallbacks): Promise<void> {
+    for (let start = 0; start < moves.length; start += concurrentMovesMax) {
+      const chunk = moves.slice(start, start + concurrentMovesMax);
+      const started = await this.#reassign(chunk);
       try {
-        await this.#untilArrived(begun, watch, (done) => ({ done: start + done, of: moves.length }));
+        await this.#waitForMoves(started, callbacks, (done) => ({ done: start + done, of: moves.length }));
       } finally {
-        if (watch.isCancelled()) await this.#reassign(begun.map(cancelling));
+        if (callbacks.isCancelled()) await this.#reassign(started.map(toCancellation));
       }
     }
   }
@@ -118,44 +118,45 @@ export class ReplicaHandover {
    * because the user's reassignment may have been changing it.
    */
   async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
-    await this.#reassign(moves.map(cancelling));
+    await this.#reassign(moves.map(toCancellation));
     return this.#reassign(moves, { allowReplicationFactorChange: true });
   }
 
   /** Submits reassignments and returns those that the controller accepted. */
   async #reassign<Wanted extends ReassignmentTarget>(
     wanted: readonly Wanted[],
-    terms = { allowReplicationFactorChange: false },
+    options = { allowReplicationFactorChange: false },
   ): Promise<readonly Wanted[]> {
     if (wanted.length === 0) return [];
-    const answers = await alterReassignments(this.#client, wanted, terms);
-    const refused = answers.filter(({ errorCode }) => errorCode !== ErrorCode.NONE);
+    const responses = await alterReassignments(this.#client, wanted, options);
+    const refused = responses.filter(({ errorCode }) => errorCode !== ErrorCode.NONE);
     for (const { errorCode, errorMessage } of refused) {
-      if (!outdated.includes(errorCode)) requireOk(errorCode, errorMessage);
+      if (!stalePlanErrors.includes(errorCode)) requireOk(errorCode, errorMessage);
     }
     const names = new Set(refused.map(nameOf));
     return wanted.filter((each) => !names.has(nameOf(each)));
   }
 
-  async #untilArrived(
+  async #waitForMoves(
     moves: readonly PartitionPlacement[],
-    watch: HandoverCallbacks,
+    callbacks: HandoverCallbacks,
     progressOf: (done: number) => Pick<BrokerChangeProgress, 'done' | 'of'>,
   ): Promise<void> {
     for (;;) {
       const moving = await this.#moving();
       const done = moves.filter((each) => !moving.has(nameOf(each))).length;
-      watch.onProgress(progressOf(done));
-      if (watch.isCancelled()) throw new ClusterError('CANCELLED', 'cancelled: the remaining replicas were not moved');
+      callbacks.onProgress(progressOf(done));
+      if (callbacks.isCancelled())
+        throw new ClusterError('CANCELLED', 'cancelled: the remaining replicas were not moved');
       if (done === moves.length) break;
       await pause(this.#clock, pollIntervalMs);
     }
     // Brokers learn later than the controller that a reassignment has completed. Until they do, their metadata lists
     // both the old and the new replicas.
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
-    const isAsWanted = (each: PartitionPlacement): boolean =>
+    const hasTargetReplicas = (each: PartitionPlacement): boolean =>
       !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();
-    await pollUntil(this.#clock, async () => (await this.#partitions()).every(isAsWanted));
+    await pollUntil(this.#clock, async () => (await this.#partitions()).every(hasTargetReplicas));
   }
 
   /** Returns the reassignments in progress, keyed by `topic-partition`. */
@@ -186,7 +187,7 @@ export class ReplicaHandover {
 const nameOf = ({ topic, partition }: Pick<PartitionPlacement, 'topic' | 'partition'>): string =>
   partitionName(topic, partition);
 
-const cancelling = (move: PartitionPlacement): ReassignmentTarget => ({ ...move, replicas: null });
+const toCancellation = (move: PartitionPlacement): ReassignmentTarget => ({ ...move, replicas: null });
 
 export function brokerNotEmptyError(brokerId: number): ClusterError {
   return new ClusterError('BROKER_NOT_EMPTY', `broker ${brokerId} keeps receiving new replicas`, 'try again');

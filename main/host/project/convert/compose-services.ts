@@ -2,12 +2,19 @@
 // their defaults only. The process environment and `.env` are not read, so no secret of this machine reaches the result.
 
 import type { YamlDocument, YamlPath } from '../../../serde/yaml/yaml-documents.ts';
-import { fieldsOf, integerOf, listOf, textOf, type Fields, type Skip } from './conversion.ts';
+import {
+  asMapping,
+  parseNonNegativeInteger,
+  asList,
+  scalarToText,
+  type YamlMapping,
+  type SkipReporter,
+} from './conversion.ts';
 
-export type Variable = {
+export type ComposeVariable = {
   /** Null if the value comes from the environment in which compose runs. */
   readonly value: string | null;
-  readonly skip: Skip;
+  readonly skip: SkipReporter;
 };
 
 export type ComposeService = {
@@ -15,14 +22,14 @@ export type ComposeService = {
   readonly role: 'broker' | 'controller' | 'zookeeper' | 'registry' | 'other';
   readonly image: string;
   readonly replicas: number;
-  readonly environment: ReadonlyMap<string, Variable>;
+  readonly environment: ReadonlyMap<string, ComposeVariable>;
   /** Host ports by container port. */
   readonly ports: ReadonlyMap<number, number>;
   /** The text of the entrypoint, the command and the hooks. */
   readonly script: string;
-  readonly fields: Fields;
+  readonly fields: YamlMapping;
   /** Returns a function that reports an item under one of the service's keys. */
-  readonly skipAt: (...path: YamlPath) => Skip;
+  readonly skipAt: (...path: YamlPath) => SkipReporter;
 };
 
 const brokerImage =
@@ -31,21 +38,25 @@ const brokerVariable =
   /^KAFKA_(?:CFG_)?(?:ADVERTISED_(?:LISTENERS|HOST_NAME)|LISTENERS|PROCESS_ROLES|BROKER_ID|NODE_ID)$/;
 const brokerCommand = /\/etc\/(?:confluent|kafka)\/docker\/run|\/run\.sh|^\s*(?:kafka|start)\b(?!-)/;
 
-export function readServices(document: YamlDocument, skipAtLine: (line: number) => Skip): ComposeService[] {
-  const root = fieldsOf(document.value);
+export function readComposeServices(
+  document: YamlDocument,
+  skipAtLine: (line: number) => SkipReporter,
+): ComposeService[] {
+  const root = asMapping(document.value);
   // The first version of the format has its services at the top level.
   const prefix = 'services' in root ? ['services'] : [];
-  const services = 'services' in root ? fieldsOf(root['services']) : root;
+  const services = 'services' in root ? asMapping(root['services']) : root;
   return Object.keys(services).map((name) => {
     const fields = withExtended(services, name, new Set());
     const skipAt = (...path: YamlPath) => skipAtLine(document.lineOf([...prefix, name, ...path]));
-    const image = substitute(textOf(fields['image']) ?? '')
+    const image = substitute(scalarToText(fields['image']) ?? '')
       .replaceAll(/\$\{[^}]*\}/g, '')
       .replace(/[:@][^/]*$/, '');
     const environment = readEnvironment(fields['environment'], skipAt);
-    const hooks = listOf(fields['post_start']).map((hook) => commandText(fieldsOf(hook)['command']));
+    const hooks = asList(fields['post_start']).map((hook) => commandText(asMapping(hook)['command']));
     const command = [fields['entrypoint'], fields['command']].map(commandText).join(' ').trim();
-    const replicas = integerOf(textOf(fieldsOf(fields['deploy'])['replicas'] ?? fields['scale'])) ?? 1;
+    const replicas =
+      parseNonNegativeInteger(scalarToText(asMapping(fields['deploy'])['replicas'] ?? fields['scale'])) ?? 1;
     const role = roleOf(image, environment, command);
     const script = [command, ...hooks].join('\n');
     return { name, role, image, replicas, environment, ports: readPorts(fields['ports']), script, fields, skipAt };
@@ -54,21 +65,25 @@ export function readServices(document: YamlDocument, skipAtLine: (line: number) 
 
 /** Whether the document has services with an image or a build. */
 export function isComposeFile(value: unknown): boolean {
-  const root = fieldsOf(value);
-  return 'services' in root || Object.values(root).some((service) => 'image' in fieldsOf(service));
+  const root = asMapping(value);
+  return 'services' in root || Object.values(root).some((service) => 'image' in asMapping(service));
 }
 
 /** Resolves `extends` within the file. */
-function withExtended(services: Fields, name: string, seen: ReadonlySet<string>): Fields {
-  const { extends: extended, ...own } = fieldsOf(services[name]);
-  const base = textOf(extended) ?? textOf(fieldsOf(extended)['service']);
-  if (base === undefined || seen.has(base) || 'file' in fieldsOf(extended)) return fieldsOf(services[name]);
+function withExtended(services: YamlMapping, name: string, seen: ReadonlySet<string>): YamlMapping {
+  const { extends: extended, ...own } = asMapping(services[name]);
+  const base = scalarToText(extended) ?? scalarToText(asMapping(extended)['service']);
+  if (base === undefined || seen.has(base) || 'file' in asMapping(extended)) return asMapping(services[name]);
   const inherited = withExtended(services, base, new Set([...seen, name]));
   const entries = [inherited, own].flatMap(({ environment }) => environmentEntries(environment));
   return { ...inherited, ...own, environment: Object.fromEntries(entries.map(({ name: key, raw }) => [key, raw])) };
 }
 
-function roleOf(image: string, environment: ReadonlyMap<string, Variable>, command: string): ComposeService['role'] {
+function roleOf(
+  image: string,
+  environment: ReadonlyMap<string, ComposeVariable>,
+  command: string,
+): ComposeService['role'] {
   const valueOf = (name: string) => (environment.get(`KAFKA_${name}`) ?? environment.get(`KAFKA_CFG_${name}`))?.value;
   if (/zookeeper$/.test(image) || (/zookeeper-server-start/.test(command) && !/kafka-server-start/.test(command)))
     return 'zookeeper';
@@ -80,7 +95,7 @@ function roleOf(image: string, environment: ReadonlyMap<string, Variable>, comma
   const roles = valueOf('PROCESS_ROLES') ?? environment.get('NODE_ROLE')?.value;
   if (roles === 'controller') return 'controller';
   // Tool containers set these variables to a placeholder such as "ignored", because Confluent's images require them.
-  const isBrokerVariable = ([name, { value }]: [string, Variable]) =>
+  const isBrokerVariable = ([name, { value }]: [string, ComposeVariable]) =>
     brokerVariable.test(name) && !/^(?:ignored?|unused|none)$/i.test(value ?? '');
   if ([...environment].some(isBrokerVariable)) return 'broker';
   if (/\bredpanda\s+start\b|kafka-server-start/.test(command)) return 'broker';
@@ -90,15 +105,19 @@ function roleOf(image: string, environment: ReadonlyMap<string, Variable>, comma
 
 function environmentEntries(environment: unknown): { name: string; raw: string | undefined; key: string | number }[] {
   if (!Array.isArray(environment)) {
-    return Object.entries(fieldsOf(environment)).map(([name, value]) => ({ name, raw: textOf(value), key: name }));
+    return Object.entries(asMapping(environment)).map(([name, value]) => ({
+      name,
+      raw: scalarToText(value),
+      key: name,
+    }));
   }
   return environment.map((entry, key) => {
-    const [, name = '', raw] = /^([^=]*)(?:=(.*))?$/s.exec(textOf(entry) ?? '') ?? [];
+    const [, name = '', raw] = /^([^=]*)(?:=(.*))?$/s.exec(scalarToText(entry) ?? '') ?? [];
     return { name: name.trim(), raw, key };
   });
 }
 
-function readEnvironment(environment: unknown, skipAt: ComposeService['skipAt']): Map<string, Variable> {
+function readEnvironment(environment: unknown, skipAt: ComposeService['skipAt']): Map<string, ComposeVariable> {
   return new Map(
     environmentEntries(environment).map(({ name, raw, key }) => {
       const isLiteral = raw !== undefined && !/\$[{\w]/.test(substitute(raw.replaceAll('$$', '')));
@@ -121,9 +140,9 @@ function substitute(text: string): string {
 
 function readPorts(ports: unknown): Map<number, number> {
   return new Map(
-    listOf(ports).flatMap((entry): [number, number][] => {
-      const { target, published } = fieldsOf(entry);
-      const text = substitute(textOf(entry) ?? `${textOf(published)}:${textOf(target)}`);
+    asList(ports).flatMap((entry): [number, number][] => {
+      const { target, published } = asMapping(entry);
+      const text = substitute(scalarToText(entry) ?? `${scalarToText(published)}:${scalarToText(target)}`);
       const [, host, container, last = container] =
         /(?:^|:)(\d+)(?:-\d+)?:(\d+)(?:-(\d+))?(?:\/tcp)?$/.exec(text) ?? [];
       if (host === undefined) return [];
@@ -134,5 +153,5 @@ function readPorts(ports: unknown): Map<number, number> {
 }
 
 function commandText(command: unknown): string {
-  return substitute(textOf(command) ?? listOf(command).map(textOf).join(' '));
+  return substitute(scalarToText(command) ?? asList(command).map(scalarToText).join(' '));
 }

@@ -5,11 +5,11 @@ import { findBrokerConfig } from '../../../broker/metadata/configs/config-schema
 import { isSecretSetting } from '../../../core/secret-settings.ts';
 import { checkBrokerConfigs } from '../../check-broker-configs.ts';
 import { standardAuthorizer } from '../load-project.ts';
-import type { ComposeService, Variable } from './compose-services.ts';
-import { optionValues, settingsOf } from './compose-topics.ts';
-import { integerOf } from './conversion.ts';
+import type { ComposeService, ComposeVariable } from './compose-services.ts';
+import { findOptionValues, parseSettingPairs } from './compose-topics.ts';
+import { parseNonNegativeInteger } from './conversion.ts';
 
-export type BrokerSetting = Variable & { readonly variable: string };
+export type BrokerSetting = ComposeVariable & { readonly variable: string };
 
 /** Settings that become other keys of the project file, or that only connect the containers to each other. */
 const replacedSetting =
@@ -38,7 +38,7 @@ export function brokerSettingsOf({ environment, script, skipAt }: ComposeService
     const setting = name.toLowerCase().replaceAll(/_{1,3}/g, (run) => ['.', '_', '-'][run.length - 1] ?? run);
     settings.set(setting, { ...entry, variable });
   }
-  const overrides = settingsOf(optionValues(script.replaceAll(/["']/g, '').split(/\s+/), '--override'));
+  const overrides = parseSettingPairs(findOptionValues(script.replaceAll(/["']/g, '').split(/\s+/), '--override'));
   for (const [name, value] of Object.entries(overrides)) {
     settings.set(name, { value: value.includes('$') ? null : value, variable: name, skip: skipAt('command') });
   }
@@ -80,7 +80,7 @@ function convertSetting(name: string, value: string | null, brokers: number): { 
   if (problem?.severity === 'error') return { reason: problem.message };
   if (problem !== undefined && findBrokerConfig(name) === undefined) return { reason: 'Kafka 4 has no such setting' };
   const isReplicaCount = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/.test(name);
-  if (isReplicaCount && (integerOf(value) ?? 0) > brokers)
+  if (isReplicaCount && (parseNonNegativeInteger(value) ?? 0) > brokers)
     return { reason: `${value} is more than the number of brokers` };
   return { value };
 }

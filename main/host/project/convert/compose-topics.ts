@@ -2,9 +2,9 @@
 // topic create` commands. Scripts are only searched as text, never run.
 
 import type { ComposeService } from './compose-services.ts';
-import type { Skip, SourceTopic } from './conversion.ts';
+import type { SkipReporter, SourceTopic } from './conversion.ts';
 
-export function findTopics(service: ComposeService): SourceTopic[] {
+export function findComposeTopics(service: ComposeService): SourceTopic[] {
   return [...topicsOfVariable(service), ...topicsOfScript(service)];
 }
 
@@ -42,41 +42,41 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): SourceTopic
   });
 }
 
-function kafkaTopic(words: readonly string[], skip: Skip): SourceTopic {
-  const [name = ''] = optionValues(words, '--topic');
-  if (optionValues(words, '--replica-assignment').length > 0) skip(`--replica-assignment of topic ${name}`);
+function kafkaTopic(words: readonly string[], skip: SkipReporter): SourceTopic {
+  const [name = ''] = findOptionValues(words, '--topic');
+  if (findOptionValues(words, '--replica-assignment').length > 0) skip(`--replica-assignment of topic ${name}`);
   return {
     name,
-    partitions: optionValues(words, '--partitions')[0],
-    replicationFactor: optionValues(words, '--replication-factor')[0],
-    configs: settingsOf(optionValues(words, '--config')),
+    partitions: findOptionValues(words, '--partitions')[0],
+    replicationFactor: findOptionValues(words, '--replication-factor')[0],
+    configs: parseSettingPairs(findOptionValues(words, '--config')),
     skip,
   };
 }
 
-function rpkTopics(written: readonly string[], skip: Skip): SourceTopic[] {
+function rpkTopics(written: readonly string[], skip: SkipReporter): SourceTopic[] {
   // A short option can be joined with its value, as in -p6.
   const words = written.flatMap((word) => /^(-[prc])=?(.+)$/.exec(word)?.slice(1) ?? word);
   const takesValue = (word = '') => /^-[^=]+$/.test(word) && !['--if-not-exists', '-v', '--verbose'].includes(word);
   const names = words.filter((word, index) => !word.startsWith('-') && !takesValue(words[index - 1]));
   return names.map((name) => ({
     name,
-    partitions: optionValues(words, '-p', '--partitions')[0],
-    replicationFactor: optionValues(words, '-r', '--replicas')[0],
-    configs: settingsOf(optionValues(words, '-c', '--topic-config')),
+    partitions: findOptionValues(words, '-p', '--partitions')[0],
+    replicationFactor: findOptionValues(words, '-r', '--replicas')[0],
+    configs: parseSettingPairs(findOptionValues(words, '-c', '--topic-config')),
     skip,
   }));
 }
 
 /** Returns the values of an option, written as `--name value` or `--name=value`. */
-export function optionValues(words: readonly string[], ...names: readonly string[]): string[] {
+export function findOptionValues(words: readonly string[], ...names: readonly string[]): string[] {
   return words.flatMap((word, index) => {
     if (names.includes(word)) return words[index + 1] ?? [];
     return names.some((name) => word.startsWith(`${name}=`)) ? word.slice(word.indexOf('=') + 1) : [];
   });
 }
 
-export function settingsOf(pairs: readonly string[]): Record<string, string> {
+export function parseSettingPairs(pairs: readonly string[]): Record<string, string> {
   return Object.fromEntries(
     pairs.map((pair) => {
       const [name = '', ...value] = pair.split('=');

@@ -4,10 +4,16 @@ import { brokersMax, metricsPortOffset } from '../../../cluster/supervisor/topol
 import { rackCharactersMax } from '../../../contract/workspace-views.ts';
 import type { YamlDocument } from '../../../serde/yaml/yaml-documents.ts';
 import type { ProjectFileCluster } from '../project-file.ts';
-import { readServices, type ComposeService } from './compose-services.ts';
+import { readComposeServices, type ComposeService } from './compose-services.ts';
 import { brokerSettingsOf, convertBrokerSettings, type BrokerSetting } from './compose-settings.ts';
-import { findTopics, optionValues } from './compose-topics.ts';
-import { fieldsOf, integerOf, typedConfigs, type Skip, type SourceTopic } from './conversion.ts';
+import { findComposeTopics, findOptionValues } from './compose-topics.ts';
+import {
+  asMapping,
+  parseNonNegativeInteger,
+  parseConfigValues,
+  type SkipReporter,
+  type SourceTopic,
+} from './conversion.ts';
 
 export type ComposeConversion = {
   /** Null if no service runs a broker. */
@@ -22,12 +28,12 @@ type Listener = { readonly name: string; readonly host: string; readonly port: n
 const localHost = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\]|host\.docker\.internal)$/;
 const highestFirstPort = 65_535 - 2 * metricsPortOffset;
 
-export function convertCompose(document: YamlDocument, skipAtLine: (line: number) => Skip): ComposeConversion {
-  const services = readServices(document, skipAtLine);
-  if ('include' in fieldsOf(document.value))
+export function convertCompose(document: YamlDocument, skipAtLine: (line: number) => SkipReporter): ComposeConversion {
+  const services = readComposeServices(document, skipAtLine);
+  if ('include' in asMapping(document.value))
     skipAtLine(document.lineOf(['include']))('include: other files are not read');
   const topics = services.flatMap((service) => {
-    const found = findTopics(service);
+    const found = findComposeTopics(service);
     reportUnread(service, found.length > 0);
     return found;
   });
@@ -62,7 +68,9 @@ function reportUnread({ name, role, fields, script, skipAt }: ComposeService, cr
 
 function convertCluster(brokers: readonly Broker[], services: readonly ComposeService[]): ProjectFileCluster {
   const valueOf = ({ settings }: Broker, name: string) => settings.get(name)?.value ?? undefined;
-  const ids = brokers.flatMap((broker) => integerOf(valueOf(broker, 'node.id') ?? valueOf(broker, 'broker.id')) ?? []);
+  const ids = brokers.flatMap(
+    (broker) => parseNonNegativeInteger(valueOf(broker, 'node.id') ?? valueOf(broker, 'broker.id')) ?? [],
+  );
   const hasOwnIds = new Set(ids).size === brokers.length && ids.some((id, index) => id !== index + 1);
   const racks = brokers.map((broker) => valueOf(broker, 'broker.rack')?.slice(0, rackCharactersMax) || null);
   const quorums = new Set(
@@ -85,7 +93,7 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
       services,
       (registryPort) => port !== undefined && registryPort >= port && registryPort < port + brokers.length,
     ),
-    configs: configs.size === 0 ? undefined : typedConfigs(configs),
+    configs: configs.size === 0 ? undefined : parseConfigValues(configs),
   };
 }
 
@@ -108,8 +116,8 @@ function convertPorts(brokers: readonly Broker[]): number | undefined {
 function clientPortOf({ service, settings }: Broker): number | undefined {
   const words = service.script.replaceAll(/["']/g, '').split(/\s+/);
   const advertised = settings.get('advertised.listeners');
-  const [ofRedpanda] = optionValues(words, '--advertise-kafka-addr');
-  const listeners = parseListeners(advertised?.value ?? ofRedpanda ?? settings.get('listeners')?.value ?? '');
+  const [redpandaAddress] = findOptionValues(words, '--advertise-kafka-addr');
+  const listeners = parseListeners(advertised?.value ?? redpandaAddress ?? settings.get('listeners')?.value ?? '');
   const protocols = new Map(
     (settings.get('listener.security.protocol.map')?.value ?? '').split(',').map((pair) => {
       const [name = '', protocol = ''] = pair.trim().toUpperCase().split(':');

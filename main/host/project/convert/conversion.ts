@@ -2,11 +2,11 @@
 
 import { isInternalOrSchemasTopic } from '../../../core/internal-topics.ts';
 import { plural } from '../../../rehearsal/timeline/format.ts';
-import { topicConfigProblem } from '../load-project.ts';
+import { findTopicConfigProblem } from '../load-project.ts';
 import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
 
 /** Records that an item is left out, and why. It is bound to the item's file and line. */
-export type Skip = (message: string) => void;
+export type SkipReporter = (message: string) => void;
 
 /** A topic as its source gives it. Every value is text and still unchecked. */
 export type SourceTopic = {
@@ -14,32 +14,34 @@ export type SourceTopic = {
   readonly partitions: string | undefined;
   readonly replicationFactor: string | undefined;
   readonly configs: Readonly<Record<string, string>>;
-  readonly skip: Skip;
+  readonly skip: SkipReporter;
 };
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type YamlMapping = Readonly<Record<string, unknown>>;
 
-export function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+export function asMapping(value: unknown): YamlMapping {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as YamlMapping) : {};
 }
 
-export function listOf(value: unknown): readonly unknown[] {
+export function asList(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
 /** Returns the text of a scalar, or undefined for any other value. */
-export function textOf(value: unknown): string | undefined {
+export function scalarToText(value: unknown): string | undefined {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
     ? String(value)
     : undefined;
 }
 
-export function integerOf(text: string | undefined): number | undefined {
+export function parseNonNegativeInteger(text: string | undefined): number | undefined {
   return text !== undefined && /^\d{1,9}$/.test(text) ? Number(text) : undefined;
 }
 
 /** Returns settings with numbers and booleans as such, so that they are written without quotes. */
-export function typedConfigs(configs: Iterable<readonly [string, string]>): Record<string, string | number | boolean> {
+export function parseConfigValues(
+  configs: Iterable<readonly [string, string]>,
+): Record<string, string | number | boolean> {
   const typed = (value: string) => {
     if (value === 'true' || value === 'false') return value === 'true';
     return String(Number(value)) === value && Number.isFinite(Number(value)) ? Number(value) : value;
@@ -62,7 +64,7 @@ export function convertTopics(topics: readonly SourceTopic[], brokers: number): 
 
 function convertTopic({ name, skip, ...topic }: SourceTopic, brokers: number): ProjectFileTopic {
   const countOf = (label: string, text: string | undefined, max: number): number | undefined => {
-    const count = integerOf(text);
+    const count = parseNonNegativeInteger(text);
     if (text === undefined || (count !== undefined && count >= 1 && count <= max)) return count;
     const reason =
       count === undefined || count < 1
@@ -74,9 +76,9 @@ function convertTopic({ name, skip, ...topic }: SourceTopic, brokers: number): P
   const partitions = countOf('partition count', topic.partitions, Infinity);
   const replicationFactor = countOf('replication factor', topic.replicationFactor, brokers);
   const configs = Object.entries(topic.configs).filter(([setting, value]) => {
-    const problem = topicConfigProblem(setting, value);
+    const problem = findTopicConfigProblem(setting, value);
     if (problem !== null) skip(`${setting} of topic ${name}: ${problem}`);
     return problem === null;
   });
-  return { partitions, replicationFactor, configs: configs.length === 0 ? undefined : typedConfigs(configs) };
+  return { partitions, replicationFactor, configs: configs.length === 0 ? undefined : parseConfigValues(configs) };
 }

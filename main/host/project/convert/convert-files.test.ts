@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadProject } from '../load-project.ts';
 import { convertFiles } from './convert-files.ts';
-import { convertedProjectText, starterProjectText } from './project-text.ts';
+import { renderConvertedProject, renderStarterProject } from './project-text.ts';
 
 const header = { name: 'shop', fileName: 'highwater.yaml', schemaPath: null };
 const load = (text: string) => loadProject({ where: 'highwater.yaml', text, read: () => new Uint8Array() });
@@ -9,11 +9,11 @@ const load = (text: string) => loadProject({ where: 'highwater.yaml', text, read
 /** Converts the text and reads the result back, so that every test also checks that the result is valid. */
 function convert(text: string) {
   const conversion = convertFiles([{ where: 'in.yml', text }]);
-  return { ...load(convertedProjectText(header, conversion)), skipped: conversion.skipped.join('\n') };
+  return { ...load(renderConvertedProject(header, conversion)), skipped: conversion.skipped.join('\n') };
 }
 
 test('the starter file is valid, also with its commented examples enabled', () => {
-  const text = starterProjectText({ ...header, name: '2024' });
+  const text = renderStarterProject({ ...header, name: '2024' });
   expect(load(text)).toMatchObject({ name: '2024', topics: [{ name: 'orders' }] });
   const enabled = text.replaceAll(/^( *)# (?=racks|configs|users|acls| )/gm, '$1');
   expect(load(enabled)).toMatchObject({ cluster: { racks: ['a', 'b', 'c'] }, acls: { length: 2 }, warnings: [] });

@@ -8,8 +8,16 @@ import { InvalidFileError } from '../../../serde/yaml/yaml-file.ts';
 import type { ProjectFileCluster } from '../project-file.ts';
 import { isComposeFile } from './compose-services.ts';
 import { convertCompose } from './compose.ts';
-import { convertTopics, fieldsOf, integerOf, listOf, textOf, type Skip, type SourceTopic } from './conversion.ts';
-import type { Conversion } from './project-text.ts';
+import {
+  convertTopics,
+  asMapping,
+  parseNonNegativeInteger,
+  asList,
+  scalarToText,
+  type SkipReporter,
+  type SourceTopic,
+} from './conversion.ts';
+import type { ProjectConversionResult } from './project-text.ts';
 
 export type SourceFile = { readonly where: string; readonly text: string };
 
@@ -21,7 +29,7 @@ class SourceFileError extends InvalidFileError {
 }
 
 /** Throws ClusterError if a file is invalid, or if the files define neither a broker nor a topic. */
-export function convertFiles(sources: readonly SourceFile[]): Conversion {
+export function convertFiles(sources: readonly SourceFile[]): ProjectConversionResult {
   const skipped: { readonly file: number; readonly line: number; readonly text: string }[] = [];
   const topics: SourceTopic[] = [];
   const services: string[] = [];
@@ -30,14 +38,14 @@ export function convertFiles(sources: readonly SourceFile[]): Conversion {
     const toError = (problems: readonly string[]) => new SourceFileError(`${where} can't be converted`, problems);
     if (text.length > projectCharactersMax) throw toError([`it has more than ${projectCharactersMax} characters`]);
     const skipAtLine =
-      (line: number): Skip =>
+      (line: number): SkipReporter =>
       (message) =>
         void skipped.push({ file, line, text: `${where}, line ${line}: ${message}`.replaceAll(/[\s\p{C}]+/gu, ' ') });
     for (const document of parseYamlDocuments(text, toError)) {
-      const root = fieldsOf(document.value);
+      const root = asMapping(document.value);
       if ('kind' in root || !isComposeFile(root)) {
         // `kubectl get -o yaml` wraps resources in a list.
-        const resources = 'items' in root ? listOf(root['items']) : [root];
+        const resources = 'items' in root ? asList(root['items']) : [root];
         const skipAt = (index: number) => skipAtLine(document.lineOf('items' in root ? ['items', index] : []));
         topics.push(...resources.flatMap((resource, index) => strimziTopic(resource, skipAt(index)) ?? []));
         continue;
@@ -57,7 +65,7 @@ export function convertFiles(sources: readonly SourceFile[]): Conversion {
     const advice = '"highwater init" without --from writes a starter file';
     throw new ClusterError('NOTHING_TO_CONVERT', `found no Kafka broker and no topic in ${files}: ${found}`, advice);
   }
-  const replicas = topics.map(({ replicationFactor }) => integerOf(replicationFactor) ?? 1);
+  const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);
   const brokers = cluster?.brokers ?? Math.min(brokersMax, Math.max(defaultBrokers, ...replicas));
   const converted = convertTopics(topics, brokers);
   const sorted = skipped.toSorted((a, b) => a.file - b.file || a.line - b.line);
@@ -67,22 +75,22 @@ export function convertFiles(sources: readonly SourceFile[]): Conversion {
   };
 }
 
-function strimziTopic(resource: unknown, skip: Skip): SourceTopic | null {
-  const { kind, metadata, spec } = fieldsOf(resource);
-  const resourceName = textOf(fieldsOf(metadata)['name']) ?? '';
+function strimziTopic(resource: unknown, skip: SkipReporter): SourceTopic | null {
+  const { kind, metadata, spec } = asMapping(resource);
+  const resourceName = scalarToText(asMapping(metadata)['name']) ?? '';
   if (kind !== 'KafkaTopic') {
-    skip(`${`${textOf(kind) ?? 'this document'} ${resourceName}`.trim()}: it is not a KafkaTopic`);
+    skip(`${`${scalarToText(kind) ?? 'this document'} ${resourceName}`.trim()}: it is not a KafkaTopic`);
     return null;
   }
-  const { topicName, partitions, replicas, config } = fieldsOf(spec);
-  const configs = Object.entries(fieldsOf(config)).map(([name, value]) => [
+  const { topicName, partitions, replicas, config } = asMapping(spec);
+  const configs = Object.entries(asMapping(config)).map(([name, value]) => [
     name,
-    textOf(value) ?? listOf(value).join(),
+    scalarToText(value) ?? asList(value).join(),
   ]);
   return {
-    name: textOf(topicName) ?? resourceName,
-    partitions: textOf(partitions),
-    replicationFactor: textOf(replicas),
+    name: scalarToText(topicName) ?? resourceName,
+    partitions: scalarToText(partitions),
+    replicationFactor: scalarToText(replicas),
     configs: Object.fromEntries(configs) as Record<string, string>,
     skip,
   };

@@ -3,7 +3,7 @@
 import { Document, isScalar, visit } from 'yaml';
 import type { ProjectFile } from '../project-file.ts';
 
-export type Conversion = {
+export type ProjectConversionResult = {
   readonly file: ProjectFile;
   /** The items of the source that the file does not have, each with its line and the reason. */
   readonly skipped: readonly string[];
@@ -19,7 +19,7 @@ function headerLines({ fileName, schemaPath }: ProjectHeader): string[] {
   ];
 }
 
-export function starterProjectText(header: ProjectHeader): string {
+export function renderStarterProject(header: ProjectHeader): string {
   return `${headerLines(header).join('\n')}
 ${String(new Document({ name: header.name }))}
 cluster:
@@ -42,7 +42,7 @@ topics:
 `;
 }
 
-export function convertedProjectText(header: ProjectHeader, { file, skipped }: Conversion): string {
+export function renderConvertedProject(header: ProjectHeader, { file, skipped }: ProjectConversionResult): string {
   const document = new Document({ name: header.name, ...file }, { aliasDuplicateObjects: false });
   visit(document, {
     Seq(_, node) {
