@@ -126,7 +126,7 @@ const forTopics: readonly ControllerApi[] = [
     results: request.topics.map(({ name }) => ({ name, ...error })),
   })),
   decisionApi(electLeadersApi, true, electLeaders, (request, error, apiVersion) => ({
-    // Version 0 of this API's response has no top-level error code.
+    // ElectLeaders version 0 has no top-level error code.
     ...(apiVersion >= 1 ? { errorCode: error.errorCode } : {}),
     replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
       topic,

@@ -50,8 +50,8 @@ export function readTopicElectionConfig(view: ControllerView, topic: TopicImage)
 }
 
 /**
- * Returns the `PartitionChangeOptions` that are common to every change of a partition. The caller adds the desired
- * replicas, ISR or election type.
+ * Returns the `PartitionChangeOptions` that are common to every change of a partition. The caller adds the options that
+ * describe its particular change.
  */
 export function basePartitionChangeOptions(
   view: ControllerView,

@@ -105,8 +105,8 @@ export class PeriodicTasks {
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
     // Write the no-op record just before the clock reaches the next multiple of the idle interval. The Raft followers'
-    // long polls expire at that same time (see `nextAlignedTickMs`), so replicating the record needs no additional
-    // fetch.
+    // long polls expire at that multiple anyway (see `nextAlignedTickMs`), so the no-op record is sent in their
+    // responses.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

@@ -47,7 +47,7 @@ export class RaftResponseValidator {
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // This node has never fetched from the leader that it follows, so that leader's id may have come from a corrupted
+    // If this node has never fetched from the leader that it follows, that leader's id may have come from a corrupted
     // response. In that case, switch to the leader that this response names, provided that one of the two leaders sent
     // the response.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;

@@ -55,7 +55,7 @@ export const controllerGuards: readonly GuardEntry[] = [
   defineGuard(electLeadersApi, (access, context, request, serve) => {
     if (access.cluster(context, ALTER)) return serve(request);
     return {
-      // Version 0 of this API's response has no top-level error code.
+      // ElectLeaders version 0 has no top-level error code.
       ...(context.apiVersion >= 1 ? { errorCode: authorizationErrors.cluster.errorCode } : {}),
       replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
         topic,

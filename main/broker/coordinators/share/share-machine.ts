@@ -201,8 +201,8 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // Write nothing if no share partition has changed since its last periodic (cold) snapshot. Further snapshots would
-    // not allow more of the log to be pruned.
+    // Write nothing if the latest snapshot of every share partition is already a periodic (cold) snapshot. Further
+    // snapshots would not allow more of the log to be pruned.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)

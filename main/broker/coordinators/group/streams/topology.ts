@@ -210,7 +210,7 @@ function copartitioned({ copartitionGroups, sourceTopics, repartitionSourceTopic
   });
 }
 
-/** Checks that co-partitioned topics, such as the inputs of a join, have the same partition count. */
+/** Enforces that co-partitioned topics, such as the inputs of a join, have the same partition count. */
 function enforceCopartitioning(
   group: ReadonlySet<string>,
   fixed: ReadonlySet<string>,
