@@ -38,7 +38,7 @@ const upOptions = {
   'secure-internal': flagOption('uses the same security between brokers and controllers'),
   plaintext: valueOption(
     'open|closed',
-    'closed: only Highwater can use the plaintext port. Open (the default): every account of this machine has full ' +
+    'closed: only Highwater can use the plaintext port. Open (the default): every user account on this machine has full ' +
       'access there.',
   ),
   advertise: valueOption(
@@ -261,7 +261,7 @@ export const commands = {
       ],
       [
         'incident [NAME|FILE]',
-        "Breaks something without saying what. Find the cause with Kafka's own tools, fix it, and read how you did.",
+        "Injects a hidden fault. Find the cause with Kafka's own tools, fix it, and get a report on your response.",
       ],
     ],
     takesArguments: true,

@@ -45,7 +45,7 @@ it('reads users files in Windows encodings, and rejects one without users', () =
     expect(accessOf('--users-file', file)).toEqual({ users });
   }
   writeFileSync(file, '# nobody yet\n');
-  expect(() => accessOf('--users-file', file)).toThrow(`${file} names no user`);
+  expect(() => accessOf('--users-file', file)).toThrow(`${file} contains no users`);
 });
 
 it('ignores empty directory variables and rejects an empty --data', () => {

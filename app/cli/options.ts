@@ -53,7 +53,7 @@ export function partitionsOption(parsed: ParsedArguments): number[] | null {
 /** Throws UsageError if more than one of the options was given. */
 export function rejectCombinedOptions(parsed: ParsedArguments, ...names: readonly string[]): void {
   const given = names.filter((name) => name in parsed.values);
-  if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
+  if (given.length > 1) throw new UsageError(`--${given.join(' and --')} cannot be used together`);
 }
 
 /** Returns the absolute data directory from --data, $HIGHWATER_DATA or the default. */
@@ -111,7 +111,9 @@ export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | u
     for (const [index, line] of lines.entries()) if (isUserLine(line)) add(line, `line ${index + 1} of ${file}`);
     for (const warning of checkUsersFile(lines, file)) console.error(`highwater: ${warning}`);
     if (Object.keys(users).length === 0) {
-      throw new UsageError(`${file} names no user. Each line is name:password; lines that begin with # are comments.`);
+      throw new UsageError(
+        `${file} contains no users. Each line is name:password; lines that begin with # are comments.`,
+      );
     }
   }
   for (const pair of repeatedOptionValues(parsed, 'user')) add(pair, '--user');

@@ -96,7 +96,9 @@ export function describeLoginPrerequisites(login: ClientLogin, library: 'java' |
   if (library === 'java') {
     return 'Since Kafka 4.0 the JVM needs -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=URL of the token endpoint.';
   }
-  return (token?.url ?? '') === '' ? 'Needs oauth_cb, which gives the token; kcat can’t log in this way.' : null;
+  return (token?.url ?? '') === ''
+    ? 'Needs an oauth_cb callback that returns the token; kcat can’t log in this way.'
+    : null;
 }
 
 /** Returns kafkajs code: the lines that precede the client's construction, and the value of its `sasl` option. */
@@ -122,17 +124,17 @@ export function kafkajsSaslOptions({ mechanism, user, token, awsRegion }: Client
   const form = `grant_type: 'client_credentials'${scope === '' ? '' : `, scope: ${toJavaScriptStringLiteral(scope)}`}`;
   return {
     before: [
-      'async function askForToken() {',
+      'async function fetchToken() {',
       `  const login = Buffer.from(${toJavaScriptStringLiteral(`${user}:${passwordPlaceholder}`)}).toString('base64');`,
-      `  const answer = await fetch(${toJavaScriptStringLiteral(url)}, {`,
+      `  const response = await fetch(${toJavaScriptStringLiteral(url)}, {`,
       "    method: 'POST',",
       '    headers: { authorization: `Basic ${login}` },',
       `    body: new URLSearchParams({ ${form} }),`,
       '  });',
-      '  return (await answer.json()).access_token;',
+      '  return (await response.json()).access_token;',
       '}',
     ],
-    sasl: provider('await askForToken()'),
+    sasl: provider('await fetchToken()'),
   };
 }
 
@@ -145,7 +147,7 @@ export function franzGoSaslCode({ mechanism, user, token }: ClientLogin): string
     case 'OAUTHBEARER':
       return (token?.url ?? '') === ''
         ? 'kgo.SASL(oauth.Auth{Token: "TOKEN"}.AsMechanism())'
-        : 'kgo.SASL(oauth.Oauth(askForToken)) // func(context.Context) (oauth.Auth, error), with golang.org/x/oauth2/clientcredentials';
+        : 'kgo.SASL(oauth.Oauth(fetchToken)) // func(context.Context) (oauth.Auth, error), with golang.org/x/oauth2/clientcredentials';
     case 'PLAIN':
       return `kgo.SASL(plain.Auth{User: ${name}, Pass: ${secret}}.AsMechanism())`;
     default:

@@ -193,7 +193,7 @@ export type ConnectionProgress = {
 export function explainNoBrokersFound(steps: readonly Pick<ConnectionStep, 'stage' | 'outcome'>[]): string {
   const hasFailed = (stage: ConnectionStage): boolean =>
     steps.some((step) => step.stage === stage && step.outcome === 'failed');
-  if (hasFailed('sasl')) return 'A Kafka broker answered, and the login failed.';
-  if (hasFailed('metadata')) return 'A Kafka broker answered, and did not describe its cluster.';
-  return 'No Kafka broker answered at the bootstrap addresses.';
+  if (hasFailed('sasl')) return 'A Kafka broker responded, but the login failed.';
+  if (hasFailed('metadata')) return 'A Kafka broker responded, but did not describe its cluster.';
+  return 'No Kafka broker responded at the bootstrap addresses.';
 }

@@ -87,7 +87,7 @@ const requestsInFlightMax = 256;
 const tooManyRequests: ErrorResponse = {
   code: 'TOO_MANY_REQUESTS',
   message: `more than ${requestsInFlightMax} requests at once`,
-  advice: 'wait for answers before asking more',
+  advice: 'wait for responses before sending more requests',
 };
 
 /** Maximum number of subscriptions per session. A page needs few, because it follows one cluster. */

@@ -73,7 +73,7 @@ export const incidentRemedies: Readonly<Record<IncidentCauseKind, string>> = {
   'slow-disk': 'Ask for a new disk for that broker.',
   'full-disk': 'Ask for a larger disk for that broker, then start it.',
   'wrong-clock': 'Ask for that broker’s clock to be corrected.',
-  'topic-setting': 'Set it back, on the topic’s Configs tab or with kafka-configs.sh.',
+  'topic-setting': 'Restore the setting on the topic’s Configs tab or with kafka-configs.sh.',
   quota: 'Remove the quota on the Access screen (Quotas) or with kafka-configs.sh.',
   'hot-key': 'Roll the producer back to the release that spread its keys.',
   'more-load': 'Roll the producer back to its last release.',
@@ -181,7 +181,7 @@ export function areClientsHealthy({ brokeAtMs, feltAtMs, wellAtMs }: IncidentRep
 export function describeIncidentOutcome(report: IncidentReport): string {
   const { onCall } = report;
   const isFixed = areClientsHealthy(report);
-  if (onCall === null) return isFixed ? 'Fixed by its own steps' : 'Not fixed';
+  if (onCall === null) return isFixed ? 'Fixed by the drill’s scripted steps' : 'Not fixed';
   if (onCall.diagnosedAtMs !== null) return isFixed ? 'Found and fixed' : 'Found, not fixed';
   return isFixed ? 'Fixed, cause not found' : 'Neither found nor fixed';
 }

@@ -100,7 +100,7 @@ export function listLagWarnings(group: Pick<GroupView, 'partitions' | 'uncommitt
   );
   warn(
     (each) => isLagMissing(each) && groupReadOffset(each) !== null && each.isBeyondEnd !== true,
-    (names) => `The lag is incomplete: the cluster did not report a current figure for ${names}.`,
+    (names) => `The lag is incomplete: the cluster did not report current offsets for ${names}.`,
   );
   if (uncommittedPartitions > 0) {
     warnings.push(

@@ -53,7 +53,7 @@ test('a production cluster can be tested and connected, and the connection guard
 
   // With the wrong protocol, the connection test names the problem. With the right one, every stage passes.
   await form.getByRole('button', { name: 'Test', exact: true }).click();
-  await expect(form.getByRole('status')).toContainText('No Kafka broker answered');
+  await expect(form.getByRole('status')).toContainText('No Kafka broker responded');
   await expect(form).toContainText('requires TLS');
   await form.getByRole('button', { name: 'SASL_SSL' }).click();
   await form.getByLabel('User').fill('alice');

@@ -63,7 +63,7 @@ test('create validates first and warns about unknown keys', async () => {
 
 test('restart includes the failed tasks, and reports when there are none', async () => {
   expect((await connector('restart db')).stdout).toContain('Restarting the failed parts of db');
-  expect((await connector('restart db')).stdout).toContain('Nothing of db has failed');
+  expect((await connector('restart db')).stdout).toContain('No part of db has failed');
 });
 
 test('delete needs confirmation', async () => {

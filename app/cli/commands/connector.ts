@@ -95,13 +95,13 @@ async function setState(context: Context, name: string, action: 'pause' | 'resum
 async function restart({ io, parsed, target }: Context, name: string): Promise<void> {
   const task = integerOption(parsed, 'task');
   const isAll = parsed.values['all'] === true;
-  if (isAll && task !== undefined) throw new UsageError('--all and --task exclude each other');
+  if (isAll && task !== undefined) throw new UsageError('--all and --task cannot be used together');
   const { restarting } = await target.handlers['connect.restart']({ name, scope: task ?? (isAll ? 'all' : 'failed') });
   const restartScope =
     task === undefined ? (isAll ? `${name} and its tasks` : `the failed parts of ${name}`) : `task ${task} of ${name}`;
   const text =
     restarting === 0 && !isAll
-      ? `Nothing of ${name} has failed. --all restarts everything.`
+      ? `No part of ${name} has failed. --all restarts everything.`
       : `Restarting ${restartScope}.`;
   printResult(io, parsed, { connector: name, action: 'restart', restarting }, text);
 }

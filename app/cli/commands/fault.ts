@@ -95,7 +95,7 @@ async function heal(
 /** Discards the protocol message that a hold fault has intercepted. */
 async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
-  if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give the id of one');
+  if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give exactly one fault id');
   await requestRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;

@@ -32,22 +32,22 @@ test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => 
 test('reports an unknown log end offset rather than missing commits', () => {
   const unseen = { ...partition(0, 10, 0), logEndOffset: null, lag: null };
   expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain(
-    'did not report a current figure for orders-0',
+    'did not report current offsets for orders-0',
   );
 });
 
 test('explains a steady pace, an offset reset, manual assignment and a group that appears in only one sample', () => {
   const before = group([partition(0, 100, 200)]);
   expect(why(before, group([partition(0, 200, 300)]))).toContain('keeps pace');
-  expect(why(before, group([partition(0, 10, 200)]))).toContain('set back');
+  expect(why(before, group([partition(0, 10, 200)]))).toContain('moved backwards');
   expect(why(before, group([partition(0, 190, 210, null)], { members: [] }))).toContain('manually');
   const unseen = explainLag(null, group([partition(0, 190, 210)]), 2000).why;
-  expect(unseen).toEqual(['Not known: the group was seen in one of the two polls only.']);
+  expect(unseen).toEqual(['Unknown: the group appeared in only one of the two polls.']);
 });
 
 test('names the partition with most of the lag and any unassigned partition', () => {
   const before = group([partition(0, 0, 900), partition(1, 10, 20, null)]);
   const now = group([partition(0, 10, 900), partition(1, 10, 20, null)]);
   expect(why(before, now)).toContain('No member reads orders-1.');
-  expect(why(before, now)).toContain('orders-0 has 890 of 900 records');
+  expect(why(before, now)).toContain('orders-0 accounts for 890 of the total lag of 900');
 });

@@ -58,7 +58,7 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
       ? ['The group has no members, but its offsets advance: a consumer assigns its partitions manually.']
       : ['The group has no members, so nothing is consuming.'];
   }
-  if (state !== 'Stable') return [`The group is in state ${state}: its members wait for their partitions.`];
+  if (state !== 'Stable') return [`The group is in state ${state}: its members are waiting for their assignments.`];
   const causes: string[] = [];
   const behind = partitions.filter(({ lag }) => (lag ?? 0) > 0);
   const unowned = behind.filter(({ member }) => member === null).map(({ partition }) => partition);
@@ -67,11 +67,12 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
   if (stuck.length > 0) {
     const names = stuck.map(({ partition }) => partition).join(', ');
     causes.push(
-      `${names}: has a member, and nothing was committed between the two polls. It hangs, or commits rarely.`,
+      `${names}: nothing was committed between the two polls. The assigned member is hung or commits rarely.`,
     );
   }
   const setBack = behind.filter(({ committedPerSecond }) => (committedPerSecond ?? 0) < 0);
-  for (const { partition } of setBack) causes.push(`${partition}: its offset was set back between the two polls.`);
+  for (const { partition } of setBack)
+    causes.push(`${partition}: its committed offset moved backwards between the two polls.`);
   const slower = behind.filter((each) => (each.committedPerSecond ?? 0) > 0 && isFallingBehind(each));
   for (const { partition, committedPerSecond, writtenPerSecond } of slower) {
     causes.push(
@@ -81,7 +82,7 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
   const hottest = partitions.find(({ lag }) => (lag ?? 0) >= totalLag * hotShare);
   if (hottest !== undefined && partitions.length > 1) {
     causes.push(
-      `${hottest.partition} has ${hottest.lag ?? 0} of ${totalLag} records of the lag: look at its keys and its member.`,
+      `${hottest.partition} accounts for ${hottest.lag ?? 0} of the total lag of ${totalLag}: check its keys and its member.`,
     );
   }
   return causes.length === 0 ? [paceOf(behind)] : causes;
@@ -90,7 +91,7 @@ function causesOf(group: GroupView, partitions: LagReport['partitions']): readon
 /** Describes whether a group that shows no problem is keeping pace or catching up. */
 function paceOf(behind: LagReport['partitions']): string {
   if (behind.some((each) => each.committedPerSecond === null || each.writtenPerSecond === null)) {
-    return 'Not known: the group was seen in one of the two polls only.';
+    return 'Unknown: the group appeared in only one of the two polls.';
   }
   return behind.some(({ committedPerSecond, writtenPerSecond }) => committedPerSecond === writtenPerSecond)
     ? 'The group keeps pace: it commits as fast as records are written.'

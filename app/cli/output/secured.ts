@@ -10,7 +10,7 @@ export function formatPlaintextWarningLines(secured: SecuredListenerView | null)
   return secured?.isOnlyWay === true
     ? ['  plaintext  closed: only Highwater itself reaches that port']
     : [
-        '  note       every account of this machine has full access to this cluster over the plaintext port;',
+        '  note       every user account on this machine has full access to this cluster over the plaintext port;',
         '             "--sasl --user NAME:PASSWORD --plaintext closed" requires a login',
       ];
 }

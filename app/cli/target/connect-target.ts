@@ -33,7 +33,7 @@ export function selectConnectTarget(parsed: ParsedArguments): ConnectTarget {
   const address = stringOption(parsed, 'connect');
   if (address !== undefined) {
     const other = ['cluster', 'data'].find((name) => name in parsed.values);
-    if (other !== undefined) throw new UsageError(`--connect and --${other} exclude each other`);
+    if (other !== undefined) throw new UsageError(`--connect and --${other} cannot be used together`);
     const access = accessFromOptions(parsed, address);
     const handlers = createConnectHandlers(() => access, { clock, clusterTls: null });
     return { name: access.settings.url, isReadOnly: false, isProduction: false, handlers };
@@ -61,7 +61,7 @@ function accessFromOptions(parsed: ParsedArguments, address: string): ConnectAcc
   const { settings, secrets } = parseLoginOptions(parsed, '', 'key');
   const user = settings.user || inUrl.user;
   const tokenFile = stringOption(parsed, 'token-file');
-  if (tokenFile !== undefined && user !== '') throw new UsageError('--token-file and a user exclude each other');
+  if (tokenFile !== undefined && user !== '') throw new UsageError('--token-file and a user cannot be used together');
   if (user === '' && 'password-file' in parsed.values) throw new UsageError('--password-file needs --user');
   return {
     settings: {

@@ -74,8 +74,8 @@ test.runIf(process.platform === 'linux')('finds the desktop app’s connections,
 test.each([
   ['--user ann', '--user needs --bootstrap HOST:PORT'],
   ['--cluster a --user ann', '--user needs --bootstrap HOST:PORT'],
-  ['--cluster a --bootstrap b:1', '--cluster and --bootstrap exclude each other'],
-  ['--config-file a --user ann', '--user and --config-file exclude each other'],
+  ['--cluster a --bootstrap b:1', '--cluster and --bootstrap cannot be used together'],
+  ['--config-file a --user ann', '--user and --config-file cannot be used together'],
   ['--cluster=', 'there is no saved cluster ""'],
 ])('rejects "%s" instead of using another cluster', (args, message) => {
   expect(() => select(...args.split(' '))).toThrow(message);

@@ -57,7 +57,7 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarge
   const given = selectors.filter((name) => name in parsed.values);
   // --bootstrap overrides the address in --config-file, and takes precedence over --data.
   if (given.length > 1 && (cluster !== undefined || (data !== undefined && file !== undefined))) {
-    throw new UsageError(`--${given.join(' and --')} exclude each other`);
+    throw new UsageError(`--${given.join(' and --')} cannot be used together`);
   }
   // A login option is meant for the cluster at --bootstrap. Ignoring it could address another cluster by mistake.
   const login = Object.keys(loginOptions)
@@ -66,7 +66,7 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarge
   const profile = stringOption(parsed, 'profile');
   if (file === undefined && profile !== undefined) throw new UsageError('--profile needs --config-file FILE');
   if (file !== undefined) {
-    if (login !== undefined) throw new UsageError(`--${login} and --config-file exclude each other`);
+    if (login !== undefined) throw new UsageError(`--${login} and --config-file cannot be used together`);
     const { warnings, unusedSettings, ...connection } = readConfigFile(file, bootstrap, profile);
     for (const warning of warnings) console.error(`highwater: ${warning}`);
     const selector = `--config-file ${file}${profile === undefined ? '' : ` --profile ${profile}`}${bootstrap === undefined ? '' : ` --bootstrap ${bootstrap}`}`;

@@ -7,7 +7,7 @@ import { portSchema, recordIdKinds } from '../program-settings.ts';
 const words = v.pipe(v.string(), v.minLength(1), v.maxLength(4096));
 const topic = v.pipe(
   v.string(),
-  v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic has letters, digits, ".", "_" and "-"'),
+  v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic name may contain only letters, digits, ".", "_" and "-"'),
 );
 const topics = v.union([topic, v.pipe(v.array(topic), v.maxLength(20))]);
 const helperCommand = v.optional(v.pipe(v.array(v.string()), v.minLength(1)));

@@ -8,7 +8,7 @@ import { registryAuthMethods } from '../registry-settings.ts';
 import { isHostName } from '../../core/host-name.ts';
 import { rackCharactersMax, workspaceBrokersMax, type WorkspaceList } from '../workspace-views.ts';
 
-const id = v.pipe(v.string(), v.regex(/^[\w.-]{1,64}$/, 'is no workspace id'));
+const id = v.pipe(v.string(), v.regex(/^[\w.-]{1,64}$/, 'is not a valid workspace id'));
 const name = v.pipe(v.string(), v.trim(), v.minLength(1, 'a workspace needs a name'), v.maxLength(60));
 export { id as workspaceIdSchema, name as workspaceNameSchema };
 const integerBetween = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
@@ -31,7 +31,7 @@ const localSchema = v.object({
 /** PEM text. The limit is ample, since a certificate or key takes only a few kilobytes. */
 const pem = v.pipe(v.string(), v.trim(), v.maxLength(64 * 1024));
 
-const headerValue = v.pipe(v.string(), v.trim(), v.regex(/^[\w.,-]{0,256}$/, 'is not an id of Confluent Cloud'));
+const headerValue = v.pipe(v.string(), v.trim(), v.regex(/^[\w.,-]{0,256}$/, 'is not a valid Confluent Cloud id'));
 
 const storeFile = v.pipe(v.string(), v.base64(), v.maxLength(2 * 1024 * 1024));
 

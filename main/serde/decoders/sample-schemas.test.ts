@@ -67,7 +67,7 @@ test('requires a branch name if a value fits two records of a union', () => {
   const id = { name: 'id', type: 'string' };
   const record = (name: string, ...fields: object[]) => ({ type: 'record', name, namespace: 'shop', fields });
   const events = { kind: 'AVRO', text: JSON.stringify([record('Placed', id), record('Cancelled', id)]) } as const;
-  expect(() => written(events, '{"id":"1"}')).toThrow('fits shop.Placed and shop.Cancelled. Which one is it?');
+  expect(() => written(events, '{"id":"1"}')).toThrow('fits shop.Placed and shop.Cancelled. Name the intended type');
   expect(written(events, '{"shop.Cancelled":{"id":"1"}}')).toBe('020231');
   const text = JSON.stringify([record('Long', id, { name: 'note', type: 'string', default: '' }), record('Short', id)]);
   expect(written({ kind: 'AVRO', text }, '{"id":"1"}')).toBe('020231');

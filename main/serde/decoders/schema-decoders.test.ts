@@ -119,7 +119,7 @@ test('Avro: detects Confluent’s framing and reports the schema id', () => {
 test('Avro: reports where the bytes do not match the schema', () => {
   expect(read('schema:order', one.slice(0, 40)).problem).toMatch(/at byte \d+ in items\[0\]\.\w+: .* needs/);
   expect(read('schema:order', `${one}00ff`).problem).toContain('1 bytes are left over');
-  expect(read('schema:order', `${one}0e`).problem).toContain('in parent: the union has 2 branches, no number 7');
+  expect(read('schema:order', `${one}0e`).problem).toContain('in parent: the union has 2 branches, but the index is 7');
   expect(checkSchema('avro', '{"type":"record","name":"A","fields":[{"name":"b","type":"B"}]}').problem).toBe(
     'A.b: there is no type "B" in this schema or its references',
   );
@@ -148,7 +148,7 @@ test('Protobuf: selects the message by the framing’s indexes and keeps unknown
 test('Protobuf: reports the location of errors, and decodes by field number without a schema', () => {
   expect(read('schema:order-proto', '1a04').problem).toBe('at byte 2 in customer: a field needs 4 bytes, 0 are left');
   expect(read('schema:order-proto', '0a00').problem).toBe(
-    'at byte 1 in id: int64 is written as varint, here is length and bytes',
+    'at byte 1 in id: int64 must be encoded as varint, not as length and bytes',
   );
   expect(checkSchema('protobuf', 'message A { B b = 1; }').problem).toContain('type B is not in this file');
   expect(checkSchema('protobuf', 'message A {').problem).toContain('line 1');
@@ -205,7 +205,7 @@ test('extracts the schema from a pasted registry response', () => {
   }
   const other = JSON.stringify({ ...answer, schemaType: 'PROTOBUF', schema: 'message M { int32 a = 1; }' });
   expect(textOf('protobuf', other, '0807')).toBe('{"a":7}');
-  expect(checkSchema('avro', other).problem).toBe('this is a schema of Protobuf: choose that language');
+  expect(checkSchema('avro', other).problem).toBe('this schema is written in Protobuf: choose that language');
 });
 
 test('Avro: accepts a schema and its references in either order, and names missing references', () => {

@@ -43,9 +43,13 @@ test('takes the key from the chosen field of the value', () => {
 
 test('rejects an unknown key field and lists the available fields', () => {
   const slip = { kind: 'field', field: 'customerid' } as const;
-  expect(() => createMessageGenerator({ ...plan, key: slip }, seededRandom)).toThrow('there are customerId, amount');
+  expect(() => createMessageGenerator({ ...plan, key: slip }, seededRandom)).toThrow(
+    'their fields are customerId, amount',
+  );
   const value = { kind: 'template', template: '{"customerId":"{{uuid}}"}' } as const;
-  expect(() => createMessageGenerator({ ...plan, value, key: slip }, seededRandom)).toThrow('there are customerId');
+  expect(() => createMessageGenerator({ ...plan, value, key: slip }, seededRandom)).toThrow(
+    'their fields are customerId',
+  );
   expect(textOf(createMessageGenerator({ ...plan, value }, seededRandom)(0).key)).toHaveLength(36);
 });
 

@@ -97,7 +97,7 @@ function withFields(generated: ReturnType<MakePart>): ReturnType<MakePart> {
 function requireField(field: string, values: readonly Json[]): void {
   if (values.some((value) => memberOf(value, field) !== undefined)) return;
   const names = new Set(values.flatMap((value) => (isObject(value) ? [...value.keys()] : [])));
-  const availableFields = names.size === 0 ? 'they have no fields' : `there are ${[...names].join(', ')}`;
+  const availableFields = names.size === 0 ? 'they have no fields' : `their fields are ${[...names].join(', ')}`;
   throw new InvalidSchema(`the values have no field "${field}" for the key; ${availableFields}`);
 }
 

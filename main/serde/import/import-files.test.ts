@@ -225,7 +225,7 @@ test('quoted cells can contain separators, quotes and newlines, and "" is an emp
     { key: '2', value: '' },
     { key: '3', value: null },
   ]);
-  expect(await invalidRowMessages(source)).toEqual(['6: it has 3 cells where there are 2 columns']);
+  expect(await invalidRowMessages(source)).toEqual(['6: it has 3 cells, but the table has 2 columns']);
 });
 
 test.each([
@@ -235,7 +235,7 @@ test.each([
   [
     'a pasted block',
     '```csv\nkey,value\na,1\nb,2\n```\n',
-    ['1: this line is above the table', expect.stringMatching(/^5: it has 1 cell /)],
+    ['1: this line is above the table', expect.stringMatching(/^5: it has 1 cell,/)],
   ],
   ['line ends of old Macs, and others in quotes', 'key,value,note\ra,1,"x\ny"\rb,2,\r', []],
 ])('imports a table with %s', async (_, text, problems) => {

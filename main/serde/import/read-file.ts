@@ -40,7 +40,7 @@ export async function inspectFile(
     view = { ...analyzeSample(piece.text, piece.isLast, innerName, choices, known), encoding, packaging };
     if (piece.isLast || view.hasRows) break;
   }
-  if (view === null) throw new Error('a file has a beginning');
+  if (view === null) throw new Error('no sample of the file was read');
   return view;
 }
 

@@ -174,7 +174,7 @@ export class TableRowReader implements RowReader {
       line,
       text,
       cells: new Map(named),
-      problem: isOther ? `it has ${words} where there are ${columns.length} columns` : null,
+      problem: isOther ? `it has ${words}, but the table has ${columns.length} columns` : null,
     };
   }
 }

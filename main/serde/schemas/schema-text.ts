@@ -21,7 +21,7 @@ export function extractSchemas(text: string, language: 'Avro' | 'Protobuf' | 'JS
   return documents.map((document) => {
     const { schema, references, language: declaredLanguage } = unwrapped(document);
     if (declaredLanguage !== null && declaredLanguage !== language)
-      throw new InvalidSchema(`this is a schema of ${declaredLanguage}: choose that language`);
+      throw new InvalidSchema(`this schema is written in ${declaredLanguage}: choose that language`);
     return { text: schema, references };
   });
 }

@@ -57,7 +57,7 @@ function syntaxText({ code, message }: Document['errors'][number], lines: readon
   // The library reports excessive nesting as a stack overflow.
   if (message.includes('call stack')) return 'nested too deep';
   if (code === 'BLOCK_AS_IMPLICIT_KEY')
-    return 'a string that contains ": " must be in quotes, or YAML takes it for a setting';
+    return 'a string that contains ": " must be in quotes, or YAML reads it as a key and a value';
   if (lines.some((line) => /^ *\t/.test(line))) return tabProblem;
   if (lines.some((line) => line.includes('\u00a0')))
     return 'there is a no-break space: replace it with a regular space';

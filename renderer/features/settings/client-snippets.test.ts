@@ -166,7 +166,7 @@ it("uses the connection's OAuth token endpoint and SASL extensions", () => {
     'clientId="app" clientSecret="PASSWORD" scope="kafka" extension_logicalCluster="lkc-1"',
   );
   expect(code['kcat']).toContain('-X sasl.oauthbearer.extensions=logicalCluster=lkc-1');
-  expect(code['node']).toContain('oauthBearerProvider: async () => ({ value: await askForToken() })');
+  expect(code['node']).toContain('oauthBearerProvider: async () => ({ value: await fetchToken() })');
 });
 
 it('names the library that each client needs for AWS IAM authentication', () => {

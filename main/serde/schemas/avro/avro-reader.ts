@@ -144,7 +144,7 @@ function readVariableDecimal(reader: ByteReader): unknown {
 function enumReader({ name, symbols }: EnumType): Read {
   return (reader) => {
     const index = Number(reader.long('an enum'));
-    return symbols[index] ?? reader.fail(`${name.name} has ${symbols.length} symbols, no number ${index}`);
+    return symbols[index] ?? reader.fail(`${name.name} has ${symbols.length} symbols, but the index is ${index}`);
   };
 }
 
@@ -180,7 +180,7 @@ function unionReader(reads: readonly Read[]): Read {
   return (reader) => {
     const index = Number(reader.long('a union'));
     const read = reads[index];
-    return read ? read(reader) : reader.fail(`the union has ${reads.length} branches, no number ${index}`);
+    return read ? read(reader) : reader.fail(`the union has ${reads.length} branches, but the index is ${index}`);
   };
 }
 
@@ -216,7 +216,8 @@ function forEachInBlocks(reader: ByteReader, take: () => void): void {
       reader.zigzag('the size of a block');
     }
     total += count;
-    if (total > blocksItemsMax) reader.fail(`more than ${blocksItemsMax} items: the bytes are of another schema`);
+    if (total > blocksItemsMax)
+      reader.fail(`more than ${blocksItemsMax} items: the bytes were written with another schema`);
     for (let index = 0; index < count; index++) take();
   }
 }

@@ -42,7 +42,7 @@ export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<Ar
 class AmbiguousBranch extends ValueProblem {
   constructor(path: ValuePath, names: readonly string[]) {
     const listed = names.length > 3 ? `${names.length} types` : names.join(' and ');
-    super(path, `the value fits ${listed}. Which one is it? Name it: {"${names[0]}": {…}}`);
+    super(path, `the value fits ${listed}. Name the intended type: {"${names[0]}": {…}}`);
   }
 }
 
@@ -248,7 +248,7 @@ class AvroWriter {
     if (time === null) return null;
     const { nanoseconds, hasTime, zone } = time;
     if (logical.kind === 'date')
-      return hasTime ? this.#tracker.fail(`a date alone is needed, not ${text}`) : nanoseconds;
+      return hasTime ? this.#tracker.fail(`a date without a time is needed, not ${text}`) : nanoseconds;
     const isLocal = logical.kind === 'timestamp' && logical.isLocal;
     if (isLocal && zone !== null) this.#tracker.fail(`this time has no zone: leave ${zone} out`);
     if (!isLocal && zone === null) this.#tracker.fail(`${text} needs a time and its zone, like 2026-01-31T12:00:00Z`);

@@ -42,7 +42,7 @@ export function readUnknownField(reader: ByteReader, [number, wire]: Tag, depth 
     case 2:
       return guess(readLengthDelimited(reader), depth);
     default:
-      return reader.fail(`wire type ${wire} is not used: these bytes are not Protobuf`);
+      return reader.fail(`wire type ${wire} is invalid: these bytes are not Protobuf`);
   }
 }
 
@@ -70,6 +70,6 @@ export function readTag(reader: ByteReader): Tag {
   const tag = reader.varint('a tag');
   const number = Number(tag >> 3n);
   if (number < 1 || number > 536_870_911)
-    reader.fail(`there is no field ${number}: these bytes are not a message of this type`);
+    reader.fail(`field number ${number} is invalid: these bytes are not a message of this type`);
   return [number, Number(tag & 7n)];
 }

@@ -237,5 +237,5 @@ function expectWire(reader: ByteReader, type: ValueType, found: number): void {
   const wanted = wireTypeOf(type);
   if (wanted === found) return;
   const name = type.kind === 'scalar' ? type.name : type.fullName;
-  reader.fail(`${name} is written as ${wireNames[wanted]}, here is ${wireNames[found] ?? `wire type ${found}`}`);
+  reader.fail(`${name} must be encoded as ${wireNames[wanted]}, not as ${wireNames[found] ?? `wire type ${found}`}`);
 }

@@ -88,7 +88,7 @@ class ProtoWriter {
         const names = fields.map((one) => one.name).join(', ');
         return this.#tracker.fail(`${type.fullName} has no field "${name}". It has ${names || 'none'}`);
       }
-      if (given.has(field)) this.#tracker.fail(`${field.name} is there twice`);
+      if (given.has(field)) this.#tracker.fail(`${field.name} is given twice`);
       if (each === null && !takesNull(field)) continue;
       const other = field.oneof === null ? undefined : oneofs.get(field.oneof);
       if (other !== undefined) this.#tracker.fail(`only one of ${other} and ${name} can be set: they are a oneof`);
