@@ -252,7 +252,7 @@ export class ExternalCluster implements HostedCluster {
       ...this.#rehearsals?.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),
       ...new AccessAdmin(client, this.#runtime).handlers(),
-      ...createDelegatingSchemaHandlers(() => this.#schemas, 'name it in the settings of the connection'),
+      ...createDelegatingSchemaHandlers(() => this.#schemas, 'add it in the connection’s settings'),
       'cluster.snapshot': () => {
         this.#flushDelta();
         return { number: view.number, view: view.view() };
@@ -325,7 +325,7 @@ function explainUnreachable(error: unknown): unknown {
   const reason = error.cause instanceof Error ? `: ${error.cause.message}` : '';
   return new ClusterError(
     error.code,
-    `no broker answers${reason}`,
+    `no broker responds${reason}`,
     'test the connection in its settings: the test names the cause',
     error,
   );
@@ -352,7 +352,7 @@ function guardHandlers(
       if (handler === undefined) {
         throw new ClusterError(
           'NEEDS_LOCAL_CLUSTER',
-          'this needs a local cluster: its processes, disks and links are on this machine',
+          'this needs a local cluster, whose processes, disks and links Highwater controls',
           'create one on the Clusters screen',
         );
       }

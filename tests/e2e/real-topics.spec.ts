@@ -129,7 +129,7 @@ test('a topic, config and record created on the page are visible to clients, and
   await page.getByRole('grid', { name: 'Messages of shipments' }).getByRole('row', { name: /box-7/ }).click();
   await page.getByRole('button', { name: 'In segment' }).click();
   const fields = page.getByRole('list', { name: 'Fields of the header' });
-  await expect(fields.getByRole('listitem').filter({ hasText: 'crc' })).toContainText('it holds');
+  await expect(fields.getByRole('listitem').filter({ hasText: 'crc' })).toContainText('bytes; valid');
   await page.getByRole('button', { name: /^Records/ }).click();
   await expect(page.getByRole('grid', { name: 'Records of the batch' })).toContainText('{"weight":12}');
 });

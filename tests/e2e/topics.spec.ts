@@ -120,7 +120,7 @@ test('the partition page shows segments, index lookups, batches, and annotated b
   const batches = page.getByRole('grid', { name: /Batches of segment/ });
   await batches.getByRole('row').nth(3).click();
   const header = page.getByRole('list', { name: 'Fields of the header' });
-  await expect(header.getByRole('listitem').filter({ hasText: 'crc' })).toContainText('it holds');
+  await expect(header.getByRole('listitem').filter({ hasText: 'crc' })).toContainText('bytes; valid');
   const hex = page.getByRole('region', { name: /Bytes of the batch/ });
   await header.getByRole('listitem').filter({ hasText: 'magic' }).hover();
   await expect(hex.locator('.byte.marked')).toHaveText(['02']);

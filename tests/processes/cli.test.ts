@@ -189,7 +189,7 @@ test('status output larger than the pipe buffer is not truncated', async () => {
 test('reports a broker that exits unexpectedly', async () => {
   const cluster = await up('--ephemeral');
   process.kill(cluster.ready.brokers[1]?.pid ?? 0, 'SIGKILL');
-  await eventually('it is reported', () => cluster.output.includes('broker 2 ended by SIGKILL by itself'));
+  await eventually('it is reported', () => cluster.output.includes('broker 2 exited unexpectedly on SIGKILL'));
   expect(cluster.output).toContain('highwater broker start 2');
 });
 

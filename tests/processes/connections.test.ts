@@ -206,7 +206,7 @@ test('data that the user is not authorized to see is reported as unavailable, wi
     expect(seen).toMatchObject({ state: 'ready', topics: [], quorum: { leaderId: null } });
     const gaps = (seen.external?.gaps ?? []).map(({ what, reason }) => [what, /authorization.failed/i.test(reason)]);
     expect(gaps.toSorted()).toEqual([
-      ['moves of replicas', true],
+      ['partition reassignments', true],
       ['sizes on disk', true],
       ['the metadata quorum', true],
     ]);

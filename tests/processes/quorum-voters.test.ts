@@ -90,7 +90,7 @@ test('a voter is removed and added again while a producer writes', async () => {
   expect(idsOf((await until('three voters', () => true)).voters)).toEqual([1, 2, 3]);
   const again = await quorum('add-controller', String(leader));
   expect(again).toMatchObject({ code: 1, stdout: '' });
-  expect(again.stderr).toContain('votes already');
+  expect(again.stderr).toContain('is already a voter');
 
   isStopped = true;
   await writing;

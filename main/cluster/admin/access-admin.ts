@@ -150,7 +150,7 @@ export class AccessAdmin {
   async #setPassword(name: string, password: string, isNew: boolean): Promise<null> {
     const before = (await this.#users()).find(({ user }) => user === name)?.credentials ?? [];
     if (isNew && before.length > 0) {
-      throw new ClusterError('USER_EXISTS', `there is a user ${name} already`, 'give that one a new password instead');
+      throw new ClusterError('USER_EXISTS', `user ${name} already exists`, 'change that user’s password instead');
     }
     const chosen = scramMechanisms.filter(
       (each) => before.length === 0 || before.some((one) => one.mechanism === each.name),

@@ -99,8 +99,9 @@ async function unqueriedCoordinatorReason(
   // describe that topic, in which case any broker could be a coordinator.
   const leaders = client.topic(transactionsTopic)?.partitions.map(({ leader }) => leader) ?? null;
   const silent = silentBrokers.find((id) => leaders === null || leaders.includes(id));
-  if (silent !== undefined) return `broker ${silent} does not answer, and may coordinate it`;
-  if (leaders?.includes(-1) === true) return `a partition of ${transactionsTopic} has no leader, and may hold it`;
+  if (silent !== undefined) return `broker ${silent} does not respond, and may be its coordinator`;
+  if (leaders?.includes(-1) === true)
+    return `a partition of ${transactionsTopic} has no leader, and may store its state`;
   const { transactionStates } = await client.sendToAny(describeTransactionsApi, {
     transactionalIds: [unusedTransactionalId],
   });

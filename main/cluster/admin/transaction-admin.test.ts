@@ -148,7 +148,7 @@ test('a transaction is not reported as safe to abort while its possible coordina
   await cluster.world.runFor(5000);
   const silent = await coordinator();
   intercept((nodeId, api) => (nodeId === silent && api === listTransactionsApi ? silence() : undefined));
-  const doubt = `broker ${silent} does not answer, and may coordinate it`;
+  const doubt = `broker ${silent} does not respond, and may be its coordinator`;
   const { found } = await settle(hanging(1000));
   expect(found.map((each) => [each.producerId, each.doubt])).toEqual([
     [own.producerId, doubt],
@@ -173,8 +173,8 @@ test('an unresponsive leader is reported as a problem without failing the reques
   intercept((nodeId, api) => (nodeId === silent && api === describeProducersApi ? silence() : undefined));
   const { found, unseen } = await settle(hanging(0));
   expect(found).toEqual([]);
-  expect(unseen.map(({ reason }) => reason)).toEqual([`broker ${silent} does not answer`]);
+  expect(unseen.map(({ reason }) => reason)).toEqual([`broker ${silent} does not respond`]);
   expect(await settle(admin.partitions(transactionalId))).toMatchObject([
-    { firstOffset: null, highWatermark: 6, problem: `broker ${silent} does not answer` },
+    { firstOffset: null, highWatermark: 6, problem: `broker ${silent} does not respond` },
   ]);
 });

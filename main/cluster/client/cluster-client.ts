@@ -186,7 +186,7 @@ export class ClusterClient {
   }
 
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options?: SendOptions): Promise<P> {
-    if (this.#unresponsive.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not answer`);
+    if (this.#unresponsive.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not respond`);
     this.#requireSameClusterFor(api as Api);
     if (this.#options.closesBootstrap !== true || nodeId < 0) return this.#sendTo(nodeId, api, body, options);
     this.#closeBootstrap();
@@ -261,7 +261,7 @@ export class ClusterClient {
       if (!trackedBody.isSent) throw clusterUnreachableError(error);
       throw new ClusterError(
         'REQUEST_TIMED_OUT',
-        `no answer to ${api.name} arrived; the change may have been made`,
+        `no response to ${api.name} arrived; the change may have been made`,
         'check whether it was made before you try again',
         error,
       );
@@ -426,23 +426,23 @@ function loginFailedError(error: LoginError): ClusterError {
     const advice = 'the credentials were not rejected: try again in a few seconds';
     return new ClusterError('LOGIN_UNAVAILABLE', error.message, advice, error);
   }
-  const advice = 'check user, password and mechanism; it is tried again after a minute';
+  const advice = 'check user, password and mechanism; the login is retried after a minute';
   return new ClusterError('LOGIN_REFUSED', error.message, advice, error);
 }
 
 function differentClusterError(known: string, reported: string): ClusterError {
   return new ClusterError(
     'DIFFERENT_CLUSTER',
-    `a different cluster answers at this address (id ${reported} instead of ${known}): disconnect and connect again to use it`,
+    `a different cluster responds at this address (id ${reported} instead of ${known}): disconnect and connect again to use it`,
   );
 }
 
 function controllerUnreachableError(cause: unknown): ClusterError {
   const advice = 'start a controller, then try again';
-  return new ClusterError('CONTROLLER_UNREACHABLE', 'brokers answer, but no controller does', advice, cause);
+  return new ClusterError('CONTROLLER_UNREACHABLE', 'brokers respond, but no controller does', advice, cause);
 }
 
 function clusterUnreachableError(cause: unknown): ClusterError {
   const advice = 'start a broker, then try again';
-  return new ClusterError('CLUSTER_UNREACHABLE', 'no broker of this cluster answers', advice, cause);
+  return new ClusterError('CLUSTER_UNREACHABLE', 'no broker of this cluster responds', advice, cause);
 }

@@ -57,5 +57,5 @@ export async function describeProducers(
 
 /** Describes why a request to a broker failed. */
 export function describeBrokerFailure(brokerId: number, error: unknown): string {
-  return error instanceof NetworkError ? `broker ${brokerId} does not answer` : errorMessage(error);
+  return error instanceof NetworkError ? `broker ${brokerId} does not respond` : errorMessage(error);
 }

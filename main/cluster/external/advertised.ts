@@ -86,7 +86,10 @@ async function suggestFixes(
   // If the broker advertises a loopback address, it may belong to a Highwater cluster, so also suggest the --advertise
   // flag.
   if (isLoopback(broker.host) && !isLoopback(address)) {
-    fixes.push({ where: 'the start of a cluster that Highwater runs', line: `highwater up --advertise ${where.host}` });
+    fixes.push({
+      where: 'the command line, if Highwater runs the cluster',
+      line: `highwater up --advertise ${where.host}`,
+    });
   }
   // If the broker's port is open on the bootstrap host, also suggest a hosts-file entry that maps the broker's name to
   // that host.

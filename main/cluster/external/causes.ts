@@ -30,7 +30,7 @@ export function explainTcpFailure(where: NodeEndpoint, error: unknown): FailureE
   }
   if (code === 'timeout') {
     return {
-      message: `${address} does not answer`,
+      message: `${address} does not respond`,
       advice: 'a firewall or a security group drops the packets, or the address belongs to another network (VPN?)',
     };
   }

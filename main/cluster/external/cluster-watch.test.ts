@@ -37,11 +37,11 @@ async function watched(seed: number, slowMs = 0) {
   const runtime = cluster.world.runtimeFor(200);
   const bootstrap = [1, 2, 3].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'watch' });
-  const pulseClient = new ClusterClient({ runtime, bootstrap, clientId: 'pulse' });
+  const healthCheckClient = new ClusterClient({ runtime, bootstrap, clientId: 'pulse' });
   const page = { isOpen: true, looks: 0 };
   const watch = new ClusterWatcher({
     client,
-    healthCheckClient: pulseClient,
+    healthCheckClient,
     clock: runtime.clock,
     settings,
     isWatched: () => page.isOpen,
@@ -209,7 +209,7 @@ test('an unreachable controller is reported and does not lengthen the polling in
   const { clock } = cluster.world.runtimeFor(200);
   const asked = vi.spyOn(client, 'sendViaBrokerToController').mockImplementation(async () => {
     await pause(clock, 6000);
-    throw new ClusterError('CONTROLLER_UNREACHABLE', 'brokers answer, but no controller does');
+    throw new ClusterError('CONTROLLER_UNREACHABLE', 'brokers respond, but no controller does');
   });
   await cluster.world.runFor(10_000);
   const before = page.looks;
@@ -264,7 +264,7 @@ test('a broker failure produces events, and when all brokers are down the last v
   await cluster.world.runFor(5000);
   expect(processesOf({ watch }).slice(0, 2)).toEqual(['unreachable', 'unreachable']);
   await cluster.world.runFor(55_000);
-  expect(view.facts).toMatchObject({ state: 'degraded', problem: 'no broker of this cluster answers' });
+  expect(view.facts).toMatchObject({ state: 'degraded', problem: 'no broker of this cluster responds' });
   expect(view.view().brokers.some(({ process }) => process === 'running')).toBe(false);
   expect(view.topicCount).toBe(1);
   const before = page.looks;

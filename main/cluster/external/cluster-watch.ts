@@ -239,7 +239,7 @@ export class ClusterWatcher {
     const isEveryBrokerUnreachable = ids.length > 0 && ids.every((id) => this.#healthCheck.isSilent(id));
     const problem =
       this.#failure ??
-      (isEveryBrokerUnreachable ? 'No broker answers at the address that the cluster advertises for it.' : null);
+      (isEveryBrokerUnreachable ? 'No broker responds at the address that the cluster advertises for it.' : null);
     const state = problem === null ? 'ready' : 'degraded';
     if (this.view.facts.problem !== problem || this.view.facts.state !== state) this.view.setFacts({ state, problem });
   }

@@ -65,8 +65,8 @@ export function normalizeClientTls({ authority, certificate, privateKey }: TlsIn
   if ((certificate === null) !== (privateKey === null)) {
     throw new ClusterError(
       'HALF_A_CERTIFICATE',
-      'a certificate and its private key belong together',
-      'give both or none',
+      'a client certificate requires its private key, and vice versa',
+      'provide both or neither',
     );
   }
   return {

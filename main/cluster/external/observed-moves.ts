@@ -40,7 +40,7 @@ export class ReassignmentObserver {
         ),
       );
     } catch (error) {
-      gaps.fail('moves of replicas', error);
+      gaps.fail('partition reassignments', error);
       return null;
     }
   }

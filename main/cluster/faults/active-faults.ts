@@ -33,7 +33,11 @@ export class ActiveFaults {
       if (problem !== null) throw new ClusterError('BAD_FAULT', problem);
     }
     if (this.#faults.length + faults.length > activeFaultsMax) {
-      throw new ClusterError('TOO_MANY_FAULTS', `at most ${activeFaultsMax} faults can be active`, 'heal some first');
+      throw new ClusterError(
+        'TOO_MANY_FAULTS',
+        `at most ${activeFaultsMax} faults can be active`,
+        'clear some faults first',
+      );
     }
   }
 

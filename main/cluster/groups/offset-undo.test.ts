@@ -115,7 +115,8 @@ test('consecutive changes are undone in reverse order', async () => {
 test('undo is rejected after the group has committed new offsets', async () => {
   await settle(admin['groups.reset'](toStart));
   await commit(1, 7);
-  const problem = 'Group billing has moved on: the reset left orders-1 at offset 0, and now it is at offset 7.';
+  const problem =
+    'Group billing has different offsets now: the reset left orders-1 at offset 0, and now it is at offset 7.';
   expect(await last()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'GROUP_MOVED_ON', message: problem });
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);
@@ -142,7 +143,7 @@ test('undo is rejected while the group has members', async () => {
       (answer) => answer,
     ),
   );
-  const problem = 'Group billing has a member again: its old offsets can only be put back while it has none.';
+  const problem = 'Group billing has a member again: its old offsets can only be restored while it is empty.';
   expect(await last()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'NON_EMPTY_GROUP', message: problem });
 });

@@ -220,7 +220,7 @@ function requireRestored(groupId: string, errors: readonly number[]): void {
 function groupNotEmptyError(groupId: string, members: string): ClusterError {
   return new ClusterError(
     'NON_EMPTY_GROUP',
-    `Group ${groupId} has ${members} again: its old offsets can only be put back while it has none.`,
+    `Group ${groupId} has ${members} again: its old offsets can only be restored while it is empty.`,
     'stop its members, then undo',
   );
 }
@@ -236,7 +236,7 @@ function offsetsChangedError(
     offset === null ? 'without an offset' : `at offset ${offset}`;
   return new ClusterError(
     'GROUP_MOVED_ON',
-    `Group ${groupId} has moved on: the ${kind} left ${name} ${describeOffset(after)}, and now it is ${describeOffset(now)}.`,
+    `Group ${groupId} has different offsets now: the ${kind} left ${name} ${describeOffset(after)}, and now it is ${describeOffset(now)}.`,
     'reset its offsets instead',
   );
 }

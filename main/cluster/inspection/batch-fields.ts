@@ -30,7 +30,7 @@ export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldVie
       12,
       16,
       batch.partitionLeaderEpoch,
-      'Epoch of the leader that appended it; not under the checksum',
+      'Epoch of the leader that appended it; not covered by the checksum',
     ),
     field('magic', 16, 17, batch.magic, 'Version of the batch format'),
     field(
@@ -39,8 +39,8 @@ export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldVie
       21,
       `0x${batch.crc.toString(16).padStart(8, '0')}`,
       isCrcValid
-        ? 'CRC-32C of all that follows; it holds'
-        : `CRC-32C does not hold: computed 0x${batch.computeChecksum().toString(16)}`,
+        ? 'CRC-32C of the remaining bytes; valid'
+        : `CRC-32C mismatch: computed 0x${batch.computeChecksum().toString(16)}`,
     ),
     field('attributes', 21, 23, `0x${batch.attributes.toString(16).padStart(4, '0')}`, describeAttributes(batch)),
     field('lastOffsetDelta', 23, 27, batch.lastOffsetDelta, `The last record has offset ${batch.lastOffset}`),
@@ -53,7 +53,7 @@ export function describeBatchFields(batch: RecordBatch): readonly BinaryFieldVie
       batch.producerId,
       batch.hasProducerId ? 'Id of the idempotent producer' : 'Not an idempotent producer',
     ),
-    field('producerEpoch', 51, 53, batch.producerEpoch, 'Rises when a producer is fenced or starts again'),
+    field('producerEpoch', 51, 53, batch.producerEpoch, 'Increases when a producer is fenced or restarts'),
     field(
       'baseSequence',
       53,

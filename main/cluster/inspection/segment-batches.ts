@@ -112,7 +112,7 @@ function headerAt(file: File, position: number, fileBytes: number): RecordBatch 
   const size = bytes.readInt32BE(8) + logOverheadBytes;
   if (magic < 0 || magic > 2 || size < headerUpToMagicBytes || size > batchBytesMax)
     return `no batch begins at ${position}: size ${size}, magic ${magic}`;
-  if (size > remaining) return `the batch at ${position} ends ${size - remaining} bytes behind the end of the file`;
+  if (size > remaining) return `the batch at ${position} ends ${size - remaining} bytes past the end of the file`;
   if (magic === 2 && bytes.length < recordBatchOverheadBytes) return `the batch at ${position} is cut off`;
   return new RecordBatch(magic === 2 ? bytes : readBytes(file, position, size));
 }

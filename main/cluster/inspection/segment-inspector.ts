@@ -173,7 +173,7 @@ export class SegmentInspector {
       return read();
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      const advice = error.code === 'not-found' ? 'the broker may have deleted it just now: load the page again' : null;
+      const advice = error.code === 'not-found' ? 'the broker may have just deleted it: reload the page' : null;
       throw new InspectionError('DISK_ERROR', error.message, advice, error);
     }
   }

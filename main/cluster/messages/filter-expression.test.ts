@@ -70,7 +70,7 @@ test.each([
 test.each([
   ['value.amount >', 14, 'missing'],
   ['amount > 3', 0, 'unknown name amount'],
-  ['key # "a"', 4, 'means nothing'],
+  ['key # "a"', 4, 'not a valid character'],
   ['key == "a', 7, 'no closing quote'],
   ['key like "a"', 4, 'write contains'],
   ['timestamp > "order-5"', 12, 'is not a date; write "2026-01-31"'],

@@ -55,7 +55,7 @@ function unreadable(text: string, at: number): FilterError {
   const sign = text.charAt(at);
   if (/["'“”„«‘’‚]/.test(sign)) return new FilterError(`the text that begins with ${sign} has no closing quote`, at);
   if (sign === '&' || sign === '|') return new FilterError(`write ${sign === '&' ? 'and' : 'or'} for ${sign}`, at);
-  return new FilterError(`${JSON.stringify(sign)} means nothing here`, at);
+  return new FilterError(`${JSON.stringify(sign)} is not a valid character here`, at);
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };

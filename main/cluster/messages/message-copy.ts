@@ -81,7 +81,7 @@ async function readStoredOrError(
     return found === null || found.batch.isControl ? null : found.record;
   } catch (error) {
     if (!(error instanceof ClusterError)) throw error;
-    return { partition: position.partition, code: error.code, message: `${error.message}; nothing of it was sent` };
+    return { partition: position.partition, code: error.code, message: `${error.message}; the record was not copied` };
   }
 }
 

@@ -140,7 +140,7 @@ export class Messages {
     throw new ClusterError(
       'NO_RECORD',
       `${topic}-${partition} has no record at offset ${offset}`,
-      'retention or compaction may have taken it',
+      'retention or compaction may have removed it',
     );
   }
 

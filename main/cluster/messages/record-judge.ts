@@ -114,7 +114,7 @@ function threadScript(): string | null {
 function filterTooSlowError(): ClusterError {
   return new ClusterError(
     'FILTER_TOO_SLOW',
-    `the filter took more than ${recordTimeoutMs / 1000} s over one message`,
+    `the filter took more than ${recordTimeoutMs / 1000} s for one message`,
     'use a simpler expression, or start after that message',
   );
 }

@@ -29,7 +29,7 @@ export async function describeQuorum(client: ClusterClient): Promise<QuorumDescr
   const quorum = response.topics[0]?.partitions[0];
   const errorCode = response.errorCode === ErrorCode.NONE ? (quorum?.errorCode ?? -1) : response.errorCode;
   if (errorCode !== ErrorCode.NONE || quorum === undefined) {
-    throw clusterErrorFromCode(errorCode, response.errorMessage, 'an election may be under way');
+    throw clusterErrorFromCode(errorCode, response.errorMessage, 'an election may be in progress');
   }
   const endpoints = new Map(
     response.nodes.map(({ nodeId, listeners }) => [
@@ -67,11 +67,11 @@ export async function addController(client: ClusterClient, id: number, address: 
   const observer = quorum.replicas.find((each) => each.id === id && !each.isVoter);
   if (observer === undefined || observer.directoryId === null) {
     if (quorum.replicas.some((each) => each.id === id && each.isVoter)) {
-      throw new ClusterError('DUPLICATE_VOTER', `node ${id} votes already`);
+      throw new ClusterError('DUPLICATE_VOTER', `node ${id} is already a voter`);
     }
     throw new ClusterError(
       'UNKNOWN_CONTROLLER',
-      `node ${id} does not follow the quorum`,
+      `node ${id} is not an observer of the quorum`,
       `start it, then try again: highwater broker start ${id}`,
     );
   }
@@ -89,7 +89,7 @@ export async function removeController(client: ClusterClient, id: number): Promi
   const voter = quorum.replicas.find((each) => each.id === id && each.isVoter);
   if (voter === undefined) {
     const ids = quorum.replicas.filter(({ isVoter }) => isVoter).map((each) => each.id);
-    throw new ClusterError('VOTER_NOT_FOUND', `node ${id} does not vote`, `the voters are ${ids.join(', ')}`);
+    throw new ClusterError('VOTER_NOT_FOUND', `node ${id} is not a voter`, `the voters are ${ids.join(', ')}`);
   }
   const body = { clusterId: client.clusterId, voterId: id, voterDirectoryId: voter.directoryId ?? zeroUuid };
   requireSuccess(await client.sendToAny(removeRaftVoterApi, body, changeTimeoutMs));
@@ -109,7 +109,7 @@ async function requireDynamicQuorum(client: ClusterClient): Promise<QuorumDescri
   if (isDynamicQuorum(quorum)) return quorum;
   throw new ClusterError(
     'UNSUPPORTED_VERSION',
-    'the voters of this cluster are those of its configuration (kraft.version 0)',
+    'the voters of this cluster are fixed by its configuration (kraft.version 0)',
     'make them dynamic first (this cannot be undone): highwater quorum upgrade',
   );
 }

@@ -114,7 +114,7 @@ export class QuorumReader {
     const fetched = response.responses[0]?.partitions[0];
     const errorCode = response.errorCode === ErrorCode.NONE ? (fetched?.errorCode ?? -1) : response.errorCode;
     if (fetched === undefined || errorCode !== ErrorCode.NONE) {
-      throw new ClusterError(errorName(errorCode), `the metadata log can not be read: ${errorName(errorCode)}`);
+      throw new ClusterError(errorName(errorCode), `the metadata log cannot be read: ${errorName(errorCode)}`);
     }
     this.#logStartOffset = fetched.logStartOffset;
     // The requested offset has been replaced by a snapshot, so continue from the snapshot's end.

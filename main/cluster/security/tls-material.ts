@@ -108,8 +108,8 @@ function authorityOf(disk: Disk, directory: TlsDirectory): Certificate {
   if (!disk.exists(directory.authorityKeyFile)) {
     throw new ClusterError(
       'CERTIFICATE_KEY_MISSING',
-      `${directory.authorityKeyFile} is missing, and a certificate is to be signed with it`,
-      'put it back, or recreate all certificates with "highwater certs --force": clients must then trust the new ca.pem',
+      `${directory.authorityKeyFile} is missing, but it is needed to sign a certificate`,
+      'restore it, or recreate all certificates with "highwater certs --force": clients must then trust the new ca.pem',
     );
   }
   return {

@@ -182,7 +182,7 @@ export class ClusterDirectory {
       throw new ClusterError(
         'DIRECTORY_IN_USE',
         `data directory ${this.path} is in use by highwater${pid === undefined ? '' : ` with pid ${pid}`}`,
-        'stop that one, or give another directory with --data',
+        'stop that process, or give another directory with --data',
         error,
       );
     }

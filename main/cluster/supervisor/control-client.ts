@@ -34,8 +34,8 @@ export async function connectToControlServer(
   { network, clock }: Runtime,
   { controlPort, token, dataDir }: { readonly controlPort: number; readonly token: string; readonly dataDir: string },
 ): Promise<ControlConnection> {
-  const noResponseError = (cause: unknown, advice = 'it may just be ending: try again'): ClusterError =>
-    new ClusterError('NO_ANSWER', `the cluster in ${dataDir} gave no answer: ${errorMessage(cause)}`, advice, cause);
+  const noResponseError = (cause: unknown, advice = 'it may be shutting down: try again'): ClusterError =>
+    new ClusterError('NO_ANSWER', `the cluster in ${dataDir} did not respond: ${errorMessage(cause)}`, advice, cause);
   const connection = await network
     .connect({ host: '127.0.0.1', port: controlPort, timeoutMs: 2000 })
     .catch((error: unknown) => Promise.reject(noResponseError(error)));

@@ -100,7 +100,7 @@ test('a client without the token is disconnected if it is silent or sends too mu
 
 test.each([
   ['of protocol 1', [{ ok: false, code: 'REFUSED', message: 'wrong control token' }], 'started by an older version'],
-  ['that never replies', [], 'gave no answer: no reply within 15 s'],
+  ['that never replies', [], 'did not respond: no reply within 15 s'],
 ])('connecting to a supervisor %s fails with the reason', async (_name, replies, message) => {
   const { runtime, connect } = await served();
   const { port } = await runtime.network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {

@@ -104,8 +104,8 @@ test('a start timeout reports the startup phase in which the broker is stuck', a
 
 test('an unexpected exit is a failure unless the cluster is stopping', () => {
   start().exit({ code: null, signal: 'SIGSEGV' });
-  expect(failures).toEqual(['broker 2 ended by SIGSEGV by itself']);
-  expect(broker.status.problem).toBe('broker 2 ended by SIGSEGV by itself. see logs/broker-2.log');
+  expect(failures).toEqual(['broker 2 exited unexpectedly on SIGSEGV']);
+  expect(broker.status.problem).toBe('broker 2 exited unexpectedly on SIGSEGV. see logs/broker-2.log');
   const next = start();
   expect(broker.status.problem).toBeNull();
   isStopping = true;

@@ -200,7 +200,7 @@ export class SupervisedBroker {
     if (process.state === 'paused') {
       throw new ClusterError(
         'BROKER_PAUSED',
-        `broker ${id} is frozen: it can't drop what it had not synced`,
+        `broker ${id} is frozen: it can't discard its unsynced writes`,
         `resume it first: highwater broker resume ${id}`,
       );
     }
@@ -248,8 +248,8 @@ export class SupervisedBroker {
     }
     const hasFailed = !wanted && !supervisor.isStopping();
     if (hasFailed) {
-      const exitReason = status.signal === null ? `with code ${status.code}` : `by ${status.signal}`;
-      this.#failure ??= { message: `broker ${brokerId} ended ${exitReason} by itself`, advice: `see ${logFile}` };
+      const exitReason = status.signal === null ? `with code ${status.code}` : `on ${status.signal}`;
+      this.#failure ??= { message: `broker ${brokerId} exited unexpectedly ${exitReason}`, advice: `see ${logFile}` };
     }
     this.#note({ kind: 'process.exited', brokerId, pid, ...status, wanted }, null);
     if (hasFailed && this.#failure !== null) supervisor.failed(this.#failure);

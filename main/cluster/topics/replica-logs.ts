@@ -63,7 +63,7 @@ export async function fetchActiveProducers(
 ): Promise<readonly ProducerView[]> {
   await client.refresh([topic]);
   const leader = client.leaderOf(topic, partition);
-  if (leader < 0) throw new Error(`${topic}-${partition} has no leader to ask`);
+  if (leader < 0) throw new Error(`${topic}-${partition} has no leader`);
   const response = await client.send(leader, describeProducersApi, {
     topics: [{ name: topic, partitionIndexes: [partition] }],
   });

@@ -91,7 +91,7 @@ export function readPendingProject(directory: ClusterDirectory): ProjectStartOpt
 function loadUpload({ fileName: where, text, files }: ProjectUpload): Project {
   const read = (path: string): Uint8Array => {
     const file = files.find((each) => each.path === path);
-    if (file === undefined) throw new Error('it was not chosen');
+    if (file === undefined) throw new Error('it was not selected');
     return decodeBase64(file.base64);
   };
   return loadProject({ where, text, read });

@@ -85,7 +85,7 @@ const topic = v.strictObject({
 });
 
 const acl = v.strictObject({
-  principal: v.pipe(v.string(), v.regex(/^\w+:.+$/, 'a principal is like User:alice')),
+  principal: v.pipe(v.string(), v.regex(/^\w+:.+$/, 'a principal has the form User:alice')),
   operations: v.pipe(v.array(v.picklist(aclOperations.filter((name) => name !== ''))), v.minLength(1)),
   topic: setting(text, 'A topic name, or "*".'),
   group: setting(text, 'A group id, or "*".'),

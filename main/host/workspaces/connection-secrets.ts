@@ -62,8 +62,12 @@ export function resolveConnectionSecrets(
   if (kept === null) return { ...none, ...defined(given), ...registryValues };
   const { settings: before, secrets } = kept;
   if (disablesTls(before, now) && !isWithoutTlsAgreed) {
-    const message = `${now.protocol} does not encrypt, and this connection did`;
-    throw new ClusterError('ENDS_ENCRYPTION', message, `choose ${before.protocol}, or agree to go on without TLS`);
+    const message = `${now.protocol} is not encrypted, but this connection used TLS`;
+    throw new ClusterError(
+      'ENDS_ENCRYPTION',
+      message,
+      `choose ${before.protocol}, or confirm that you want to continue without TLS`,
+    );
   }
   if (canReuseSavedSecrets(before, now)) return { ...secrets, ...defined(given), ...registryValues };
   const isMissing = (name: keyof ConnectionSecrets) => given[name] === undefined && secrets[name] !== null;

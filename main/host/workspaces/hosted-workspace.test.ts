@@ -48,7 +48,7 @@ test('a failure to open the cluster is shown with advice for the page instead of
   await expect(workspace.start(() => Promise.reject(taken))).rejects.toMatchObject({ code: 'PORT_TAKEN' });
   expect(workspace.view).toMatchObject({
     state: 'failed',
-    problem: 'port 9092 is taken. stop what listens there, or give the workspace another first port',
+    problem: 'port 9092 is taken. stop the program that uses this port, or give the workspace another first port',
   });
   await workspace.stop();
   expect(workspace.view).toMatchObject({ state: 'stopped', problem: null });

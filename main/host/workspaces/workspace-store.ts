@@ -350,7 +350,7 @@ export class WorkspaceStore {
       throw new ClusterError(
         'PORT_TAKEN',
         `port ${clash} belongs to the workspace ${holder?.name ?? ''}`,
-        'choose another first port, or leave it open',
+        'choose another first port, or leave the field empty',
       );
     }
     const first = port ?? (await findFreePortRange(this.#runtime.network, brokers, taken));

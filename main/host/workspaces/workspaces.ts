@@ -428,7 +428,7 @@ export class Workspaces implements AppApi {
     if (workspace.runBy !== null) throw runningElsewhereError(workspace, workspace.runBy);
     const hosted = this.#hosted.get(id);
     if (!hosted?.cluster && hosted?.state !== 'starting') return;
-    throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} runs`, `stop it before it ${action}`);
+    throw new ClusterError('WORKSPACE_RUNS', `${workspace.name} is running`, `stop it before it ${action}`);
   }
 
   #requireValid(settings: WorkspaceSettings): void {
@@ -471,7 +471,7 @@ function restoreSecretValues(settings: WorkspaceSettings, before: WorkspaceSetti
   if (settings.kind === 'external') return settings;
   const known = before?.kind === 'local' ? before.configs : {};
   const configs = restoreHiddenSecrets(settings.configs, known, (name) => {
-    throw new ClusterError('HIDDEN_VALUE', `${name} has no value that is known here`, 'enter its value');
+    throw new ClusterError('HIDDEN_VALUE', `${name} has no saved value`, 'enter its value');
   });
   return { ...settings, configs };
 }
@@ -495,5 +495,5 @@ function ignorePreferenceErrors<Result>(access: () => Result): Result | null {
 }
 
 function runningElsewhereError({ name }: StoredWorkspace, pid: number): ClusterError {
-  return new ClusterError('DIRECTORY_IN_USE', `${name} is run by highwater with pid ${pid}`, 'stop that one first');
+  return new ClusterError('DIRECTORY_IN_USE', `${name} is run by highwater with pid ${pid}`, 'stop that process first');
 }

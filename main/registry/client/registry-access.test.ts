@@ -103,7 +103,7 @@ test('connects with mutual TLS to a registry that has a private CA', async () =>
   expect(await faultOf(createTestRegistryAccess(url, { tls: { ...tls, certificate: null } }))).toMatch(
     /client certificate/,
   );
-  expect(await faultOf(createTestRegistryAccess(url, { tls }))).toContain('belong together');
+  expect(await faultOf(createTestRegistryAccess(url, { tls }))).toContain('requires its private key');
   expect(await faultOf(createTestRegistryAccess(url.replace('https', 'http')))).toContain(`write ${url}`);
 });
 

@@ -102,7 +102,7 @@ function awsLogin(
 ): SaslCredentials {
   const region = settings.awsRegion?.trim() || awsRegionOfHost(host);
   if (region === null) {
-    throw new ClusterError('NO_LOGIN', `${host} does not say in which region it is`, 'fill in the region');
+    throw new ClusterError('NO_LOGIN', `${host} does not contain an AWS region`, 'fill in the region');
   }
   // Read the AWS credentials again for every login, because temporary credentials may have been renewed in the
   // meantime.

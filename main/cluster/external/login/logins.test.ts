@@ -153,7 +153,7 @@ test('client credentials are exchanged for a token, which is reused across conne
     client.close();
   }
   expect(issued.size).toBe(1);
-  expect(await loginOf(settings, { password: 'wrong' })).toMatch(/no token: .* answers 401, invalid_client/);
+  expect(await loginOf(settings, { password: 'wrong' })).toMatch(/no token: .* responded with 401, invalid_client/);
 });
 
 test('a static token is sent unchanged, and the reason for a rejection is reported', async () => {
@@ -186,9 +186,9 @@ test('AWS keys from the form, the environment or a named profile sign the login'
   const fromProfile = (profile: string) =>
     ({ ...settings, loginFrom: { from: 'file', path: '/home/me/keys', profile } }) as const;
   expect(await loginOf(fromProfile('team'), {}, { files })).toContain('logged in as AKIDTEAM');
-  expect(() => connection(fromProfile('cloud'), {}, { files })).toThrow('it gets them by role_arn');
+  expect(() => connection(fromProfile('cloud'), {}, { files })).toThrow('it obtains them through role_arn');
   expect(() => connection(fromProfile('nobody'), {}, { files })).toThrow('no profile nobody');
-  expect(() => connection({ ...settings, awsRegion: '' }, { password: 'x' })).toThrow('in which region');
+  expect(() => connection({ ...settings, awsRegion: '' }, { password: 'x' })).toThrow('does not contain an AWS region');
 });
 
 test('a password can come from the environment, a secret file or a client configuration', async () => {

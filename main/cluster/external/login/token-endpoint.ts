@@ -107,7 +107,7 @@ export class OAuthTokenProvider {
     }
     const reported = this.#redact([error, description].filter((each) => typeof each === 'string').join(': '));
     const reason = reported === '' && response.status === 200 ? 'but without an access_token' : reported;
-    const message = `${new URL(url).host} answers ${response.status}${reason === '' ? '' : `, ${reason}`}`;
+    const message = `${new URL(url).host} responded with ${response.status}${reason === '' ? '' : `, ${reason}`}`;
     if (isRefusal(response)) throw this.#fail('refused', message, rejectedLoginBackoffMs);
     throw this.#fail(
       'transient',

@@ -271,7 +271,7 @@ export class BrokerFleet {
       throw new ClusterError('BROKER_JOINING', 'a broker is being added', 'wait until it has joined');
     if (this.#move === null) return;
     const { brokerId } = this.#move;
-    const advice = 'wait until they have moved, or cancel it';
+    const advice = 'wait until the replicas have moved, or cancel the moves';
     throw new ClusterError('REPLICAS_MOVING', `replicas are still moving because of broker ${brokerId}`, advice);
   }
 
