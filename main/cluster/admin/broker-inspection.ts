@@ -137,7 +137,8 @@ export class BrokerInspectionHandlers {
       const start = from === null || restarted ? Math.max(0, size - tailBytes) : from;
       const bytes = Buffer.alloc(Math.min(tailBytes, size - start));
       const read = file.read(bytes, 0, bytes.length, start);
-      // Leave a partly written line for the next read, unless it fills the whole buffer.
+      // If the last line is incomplete, leave it for the next read. The exception is a single line that fills the whole
+      // buffer, which is returned as it is.
       const lines = bytes.lastIndexOf(10, read - 1) + 1;
       const end = lines === 0 && read === tailBytes ? read : lines;
       const begin = from === null && start > 0 ? bytes.indexOf(10) + 1 : 0;

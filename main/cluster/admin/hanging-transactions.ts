@@ -2,7 +2,7 @@
 // last stable offset permanently.
 //
 // Detection works like `kafka-transactions find-hanging`, with one addition: if a coordinator could not be queried, its
-// transactions may still be running and must not be offered for aborting.
+// transactions may still be running, so they are marked as doubtful and must not be offered for aborting.
 
 import { isOpenTransactionState, type HangingTransactionSearchResult } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -35,7 +35,9 @@ export async function findHangingTransactions(
   return { found, unseen: countByReason(problems.values()) };
 }
 
-/** Searches only the given partitions, for which the client must already have metadata. */
+/**
+ * Finds hanging transactions in the given partitions only. The client must already have metadata for these partitions.
+ */
 export async function findHangingTransactionsIn(
   client: ClusterClient,
   partitions: readonly TopicPartition[],

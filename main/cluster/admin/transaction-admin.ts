@@ -33,7 +33,10 @@ const transactionKeyType = 1;
 const readUncommitted = 0;
 const readCommitted = 1;
 const latest = -1;
-/** Transaction timeout of the producer created for fencing. Kafka's admin client uses its request timeout here. */
+/**
+ * The transaction timeout in the InitProducerId request that fences a producer. Kafka's admin client uses its request
+ * timeout for this value.
+ */
 const fencingTimeoutMs = 10_000;
 const retryMs = 100;
 
@@ -106,7 +109,10 @@ export class TransactionAdmin {
     });
   }
 
-  /** Sends InitProducerId as a restarted producer would, which aborts any open transaction. Throws ClusterError. */
+  /**
+   * Fences the producer by sending InitProducerId with its transactional id, as a restarted producer would. This aborts
+   * its open transaction, if any. Throws ClusterError.
+   */
   async fence(transactionalId: string): Promise<void> {
     const deadlineMs = this.#clock.monotonicMs() + fencingTimeoutMs;
     for (;;) {
@@ -123,7 +129,10 @@ export class TransactionAdmin {
     }
   }
 
-  /** Writes the abort marker that the coordinator never sent. Throws ClusterError. */
+  /**
+   * Aborts a hanging transaction by sending the partition leader the abort marker that the coordinator never sent.
+   * Throws ClusterError.
+   */
   async abortHanging(
     input: TopicPartition & Pick<HangingTransaction, 'producerId' | 'producerEpoch' | 'coordinatorEpoch'>,
   ): Promise<void> {

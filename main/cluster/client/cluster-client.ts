@@ -21,11 +21,17 @@ export type ClusterClientOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly clientId: string;
   readonly credentials?: SaslCredentials | null;
-  /** Clients that use the same credentials should share a gate. By default, each client has its own. */
+  /**
+   * Delays new logins after a broker has rejected the credentials. Clients that use the same credentials should share
+   * one gate. By default, each client has its own.
+   */
   readonly loginGate?: LoginGate;
   /** How many times a login is attempted, a second apart, if it fails for a transient reason. */
   readonly loginAttempts?: number;
-  /** Closes the bootstrap connections once brokers are addressed by id, which leaves one connection per broker. */
+  /**
+   * If true, the bootstrap connections are closed once requests are sent to specific broker ids, which leaves one
+   * connection per broker.
+   */
   readonly closesBootstrap?: boolean;
   readonly connectTimeoutMs?: number;
   readonly requestTimeoutMs?: number;
@@ -35,7 +41,7 @@ export type TopicMetadata = {
   readonly name: string;
   readonly topicId: string;
   readonly isInternal: boolean;
-  /** Indexed by partition. The leader is −1 while there is none. */
+  /** The leader of each partition, indexed by partition number. The leader id is −1 if the partition has no leader. */
   readonly partitions: readonly PartitionLeader[];
 };
 
@@ -45,7 +51,10 @@ const defaultConnectTimeoutMs = 2000;
 const defaultRequestTimeoutMs = 10_000;
 /** Timeout for a request that any broker can serve. When it expires, the next broker is tried. */
 const anyNodeTimeoutMs = 3000;
-/** After this many brokers time out on a forwarded request, the controller is considered unreachable. */
+/**
+ * After this many brokers have timed out on a request that they forward to the controller, the controller is considered
+ * unreachable.
+ */
 const controllerTimeoutsMax = 2;
 const coordinatorsMax = 1000;
 /**
@@ -53,8 +62,8 @@ const coordinatorsMax = 1000;
  */
 const throttleWaitMsMax = 15_000;
 /**
- * The longest time for which the client regards a broker as throttling it. A longer throttle time is capped, because
- * the quota may be raised before it elapses.
+ * The maximum throttle time that the client accepts from a response. A longer one is capped, because the quota may be
+ * raised before it elapses.
  */
 const throttleMsMax = 60_000;
 const defaultLoginAttempts = 5;
@@ -191,7 +200,8 @@ export class ClusterClient {
     if (this.#options.closesBootstrap !== true || nodeId < 0) return this.#sendTo(nodeId, api, body, options);
     this.#closeBootstrap();
     const response = await this.#sendTo(nodeId, api, body, options);
-    // Prefer a broker only after it has responded, because its advertised address may be unreachable from here.
+    // Make this broker the preferred node only now that it has responded, because its advertised address might have
+    // been unreachable from this machine.
     if ((this.#preferred ?? -1) < 0) this.#preferred = nodeId;
     this.#closeBootstrap();
     return response;
@@ -416,7 +426,10 @@ export class ClusterClient {
   }
 }
 
-/** A missing API does not imply an old Kafka: services such as Azure Event Hubs implement only part of the protocol. */
+/**
+ * Builds the error for an API that the cluster does not support. The message does not suggest an upgrade, because
+ * services such as Azure Event Hubs implement only part of the Kafka protocol.
+ */
 function unsupportedApiError(api: string, cause: UnsupportedVersionError): ClusterError {
   return new ClusterError('UNSUPPORTED_VERSION', `this cluster does not offer ${api}`, null, cause);
 }

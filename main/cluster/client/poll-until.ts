@@ -8,8 +8,8 @@ const defaultWithinMs = 2000;
 const pollIntervalMs = 20;
 
 /**
- * Polls until the callback reports that an admin change is visible. A timeout is not an error, because the cluster has
- * already accepted the change.
+ * Calls `check` repeatedly until it returns true or `withinMs` has passed. A timeout does not throw: callers wait for a
+ * change that the cluster has already accepted to become visible.
  */
 export async function pollUntil(
   clock: Clock,

@@ -1,4 +1,5 @@
-// Tracks whether a request was sent. Once sent, it may have been executed, whatever error follows.
+// Wraps a request body to track whether the request was written to the connection. If it was, the broker may have
+// executed it, even if the call then fails.
 
 import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';

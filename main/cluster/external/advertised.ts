@@ -77,8 +77,8 @@ async function suggestFixes(
 ): Promise<readonly ConnectionFix[]> {
   const { where, address, protocol } = reached;
   const own = await advertisedListeners(client, broker.nodeId);
-  // Only the broker that we are connected to reports its `advertised.listeners`. For other brokers, assume that the
-  // listener is named after its security protocol.
+  // A broker's `advertised.listeners` can be read only from the broker that this client is connected to. For any other
+  // broker, assume that its listener is named after the security protocol.
   const listeners = own ?? `${protocol}://${formatHostAndPort(broker)}`;
   const reachableAddress = formatHostAndPort({ host: where.host, port: own === null ? broker.port : where.port });
   const line = `advertised.listeners=${listeners.replace(formatHostAndPort(broker), reachableAddress)}`;
@@ -114,7 +114,7 @@ async function advertisedListeners(client: RpcClient, brokerId: number): Promise
     if (result?.errorCode !== ErrorCode.NONE) return null;
     return result.configs.find(({ name }) => name === 'advertised.listeners')?.value ?? null;
   } catch {
-    // The config is not readable, so the caller builds the fix from the metadata instead.
+    // Return null if the config cannot be read. The caller then derives its suggested fix from the Metadata response.
     return null;
   }
 }

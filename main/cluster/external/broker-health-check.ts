@@ -8,7 +8,7 @@ export type BrokerHealthCheckOptions = {
   readonly clock: Clock;
   /** Sends a cheap request to the broker. Rejects if it does not respond in time. */
   ask(brokerId: number, timeoutMs: number): Promise<unknown>;
-  /** Delay between a response and the next request. */
+  /** Returns the delay between a health check's response and the next health check. */
   everyMs(): number;
   /** Called when a broker stops responding or responds again. */
   onChange(brokerId: number): void;
@@ -28,7 +28,9 @@ const retryDelayMs = 200;
 
 type BrokerHealth = {
   lastResponseWallMs: number | null;
-  /** When the oldest unanswered request was sent. */
+  /**
+   * The monotonic time of the first health check since the broker's last response, or null if no check is outstanding.
+   */
   unansweredSinceMs: number | null;
   misses: number;
   timer: Timer | null;
@@ -49,8 +51,8 @@ export class BrokerHealthCheck {
       const wasSilent = this.isSilent(id);
       health.timer?.cancel();
       this.#healthByBroker.delete(id);
-      // Report that this broker no longer counts as unresponsive. It is no longer monitored, so no later health check
-      // would clear that status.
+      // A removed broker that was unresponsive now loses that status, so notify the listener. No later health check
+      // would do so, because the broker is no longer monitored.
       if (wasSilent) this.#options.onChange(id);
     }
     for (const id of brokerIds) {

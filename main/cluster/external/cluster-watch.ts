@@ -27,7 +27,7 @@ export type ClusterWatcherOptions = {
   readonly otherClients?: readonly ClusterClient[];
   readonly clock: Clock;
   readonly settings: ExternalSettings;
-  /** Whether a page shows this cluster. */
+  /** Whether any open page is showing this cluster. If so, the cluster is polled more often. */
   isWatched(): boolean;
   /** Called after each poll, and when a broker's health changes. */
   onPoll(): void;
@@ -65,8 +65,8 @@ export class ClusterWatcher {
   /** The state last published for each broker, as JSON. */
   readonly #published = new Map<number, string>();
   /**
-   * The number of times that any broker has become unresponsive. If the count rises during a poll, that poll waited for
-   * a timeout, so its duration is not used to set the polling interval.
+   * Counts how often a broker has become unresponsive. If the count rises during a poll, that poll waited for a
+   * timeout, so its duration is not used to set the polling interval.
    */
   #brokerFailureCount = 0;
   #failures = 0;
@@ -139,7 +139,7 @@ export class ClusterWatcher {
     return known === undefined ? null : this.#observer.lastEndOf(known.topicId, partition);
   }
 
-  /** Whether rates are available. They require at least two polls. */
+  /** Whether message rates can be computed yet, which requires at least two polls. */
   get hasRates(): boolean {
     return this.#pollCount > 1;
   }
@@ -210,7 +210,10 @@ export class ClusterWatcher {
     onPoll();
   }
 
-  /** Rejects only on a network error. An error response still shows that the broker is alive. */
+  /**
+   * Sends a Metadata request as a health check. Rejects only on a network error, because an error response still shows
+   * that the broker is alive.
+   */
   async #pingBroker(id: number, timeoutMs: number): Promise<void> {
     const request = { topics: [], allowAutoTopicCreation: false };
     try {

@@ -33,7 +33,7 @@ import {
 import { formatHostAndPort, type ConnectionSettings } from './connection-settings.ts';
 import { wrapNetworkWithTls, tlsHandshake, acceptsTlsHandshake } from './tls-handshake.ts';
 
-/** DNS lookup and TLS detection, which tests can replace. */
+/** The functions that resolve host names and detect TLS. Tests replace them with fakes. */
 export type DnsAndTlsLookups = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;

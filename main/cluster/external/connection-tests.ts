@@ -7,7 +7,10 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
 
-/** The number of connection tests that are kept. The oldest is discarded first, since a page follows only one test. */
+/**
+ * The maximum number of connection tests whose results are kept. The oldest is discarded first, since a page displays
+ * only its latest test.
+ */
 const testsMax = 8;
 /** A progress request returns after this time even if there are no new steps. */
 const waitMs = 5000;

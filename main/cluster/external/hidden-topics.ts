@@ -6,8 +6,8 @@ import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
 /**
- * The maximum number of disappeared topics that one poll requests by name. Disappeared topics beyond this limit are
- * assumed to be deleted.
+ * A poll requests metadata by name for at most this many topics that have disappeared from the topic list. Any further
+ * ones are assumed to be deleted.
  */
 const requestedTopicsMax = 100;
 
@@ -20,7 +20,7 @@ export class HiddenTopicDetector {
     this.#client = client;
   }
 
-  /** Returns the previously listed topics that are now hidden. */
+  /** Returns the topics that an earlier poll listed but that this user is no longer authorized to describe. */
   async poll(listed: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const vanished = [...this.#listed].filter((name) => !listed.has(name)).slice(0, requestedTopicsMax);
     this.#listed = listed;

@@ -6,8 +6,8 @@ import { ClusterError } from '../cluster-error.ts';
 
 export class MissingPollData extends Map<string, string> {
   /**
-   * True if a request of this poll got no response. A poll that waited for a timeout is not used to set the polling
-   * interval.
+   * True if a request of this poll got no response. Such a poll may have waited for a timeout, so its duration is not
+   * used to set the polling interval.
    */
   hasWaited = false;
 

@@ -23,7 +23,10 @@ export type ClusterObservation = {
   readonly topics: ReadonlyMap<string, TopicReport>;
   /** Topics that this user may no longer describe. They are not in `topics`. */
   readonly hiddenTopics: ReadonlySet<string>;
-  /** Keyed by `topic-partition`. Partitions whose leader did not report offsets are omitted. */
+  /**
+   * The offset range of each partition, keyed by `topic-partition`. A partition is omitted if its leader did not report
+   * its offsets.
+   */
   readonly ends: ReadonlyMap<string, PartitionOffsetRange>;
   /** `min.insync.replicas` of each under-replicated topic whose config could be read. */
   readonly inSyncMinima: ReadonlyMap<string, number>;

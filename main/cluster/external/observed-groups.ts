@@ -33,8 +33,8 @@ type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 const orphanPollsMax = 15;
 
 /**
- * Polls the groups. It keeps the last known groups of unresponsive coordinators, so that they do not disappear when a
- * broker goes down.
+ * Polls the consumer groups of an external cluster. If a coordinator does not respond, its groups keep their last known
+ * state, so that they do not disappear from the view when a broker goes down.
  */
 export class GroupObserver {
   #last: ClusterObservation['groups'] = new Map();
@@ -154,7 +154,7 @@ export async function fetchListedOffsets(
   const fetchOne = async (groupId: string): Promise<void> => {
     offsets.set(groupId, await client.send(coordinator, offsetFetchApi, buildOffsetFetchRequest(groupId, false)));
   };
-  // A connection allows only a limited number of requests in flight.
+  // Send the OffsetFetch requests in chunks, because a connection allows only a limited number of requests in flight.
   for (const chunk of splitIntoChunks(others, groupsPerRequest)) await Promise.all(chunk.map(fetchOne));
   return offsets;
 }

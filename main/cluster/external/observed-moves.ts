@@ -11,7 +11,7 @@ import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 type Move = NonNullable<Partition['move']> & Pick<Partition, 'replicas'>;
-/** Keyed by `topic-partition`. */
+/** The reassignments in progress, keyed by `topic-partition`. */
 type Moves = ReadonlyMap<string, Move>;
 
 export class ReassignmentObserver {

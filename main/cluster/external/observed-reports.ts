@@ -57,8 +57,8 @@ export function buildBrokerReports(
         replicas: replicas.get(id) ?? [],
         removedReplicas: removed.get(id) ?? [],
         quorum: null,
-        // If a broker leads partitions but reported offsets for none of them, it did not respond. Omit its message
-        // count, which is unknown.
+        // A broker that leads partitions but reported offsets for none of them did not respond. Its message count is
+        // then unknown, so omit it.
         counters: leading.has(id) && !reporting.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
         groups: changedGroups(before, after, id),
         removedGroups: [...(before?.groups ?? [])]

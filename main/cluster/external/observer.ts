@@ -31,7 +31,10 @@ const sizesOnDisk = 'sizes on disk';
 const earliest = -2;
 /** Maximum number of partitions per ListOffsets request. */
 const partitionsMax = 5000;
-/** Slowly changing data (log start offsets and sizes) is fetched once in this many polls, and when a topic appears. */
+/**
+ * Slowly changing data (log start offsets and log sizes) is fetched only once in this many polls, and whenever a new
+ * topic appears.
+ */
 const fullPollInterval = 10;
 const firstVersionWithFencedBrokers = 2;
 const timeoutMs = 30_000;
@@ -79,7 +82,8 @@ export class ClusterObserver {
     const polledGroups = this.#groups.poll(this.#client, gaps);
     const [brokers, ends, minima, groups, { isControllerSilent, ...view }, moves, hiddenTopics] = await Promise.all([
       this.#brokers(metadata),
-      // Fetch the log ends after the commits. Otherwise a consumer that keeps up would seem to be beyond the end.
+      // Fetch the log end offsets after the committed offsets. In the opposite order, a consumer that keeps up could
+      // appear to have committed beyond the log end.
       polledGroups.then(() => this.#ends(topics, isFullPoll, gaps)),
       fetchMinInSyncReplicas(this.#client, topics, gaps),
       polledGroups,

@@ -4,12 +4,16 @@ import type { QuorumDescription } from '../../contract/quorum-views.ts';
 
 type Replica = Pick<QuorumDescription['replicas'][number], 'id' | 'isVoter' | 'lastFetchMs'>;
 
-/** Nodes fetch at least twice per second, and Kafka's controller.quorum.fetch.timeout.ms defaults to 2 s. */
+/**
+ * A quorum node counts as unreachable if it has not fetched for this long. A healthy node fetches at least twice per
+ * second, and Kafka's controller.quorum.fetch.timeout.ms defaults to 2 s.
+ */
 const unreachableAfterMs = 5000;
 
 export function deriveQuorumRole(replica: Replica, leaderId: number, replicas: readonly Replica[]): string {
   if (replica.id === leaderId) return 'leader';
-  // The leader reports the current time on its own clock as its last fetch. Version 0 of the response has no times.
+  // Use the leader's own last fetch timestamp as "now", because the leader reports its current time there. Version 0 of
+  // the DescribeQuorum response has no timestamps.
   const nowMs = replicas.find(({ id }) => id === leaderId)?.lastFetchMs ?? null;
   if (nowMs !== null && nowMs - (replica.lastFetchMs ?? -Infinity) >= unreachableAfterMs) return 'unreachable';
   return replica.isVoter ? 'follower' : 'observer';

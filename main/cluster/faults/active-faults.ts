@@ -21,7 +21,7 @@ export class ActiveFaults {
     this.#brokerIds = brokerIds;
   }
 
-  /** Oldest first. */
+  /** The active faults, oldest first. */
   get all(): readonly ActiveFault[] {
     return this.#faults;
   }

@@ -22,7 +22,7 @@ export function findErrorFaultProblem({ api, code, topic, clientId = null, fail 
   if (typeof topic === 'string' && !hasPerTopicErrorCodes(api))
     return `a ${api} response has no error code for each topic; leave the topic out to fail the whole request`;
   if (isHighwaterClientId(clientId)) return `${clientId} is one of Highwater's own clients, whose requests never fail`;
-  // `addFault` can be called from JavaScript, where the type is not checked.
+  // Validate `fail` at run time, because `addFault` can be called from plain JavaScript, without type checking.
   if (![undefined, 'request', 'response'].includes(fail)) return `fail must be request or response, not ${fail}`;
   return null;
 }

@@ -46,7 +46,10 @@ export class FaultControl {
   /** Expiry timers of `hold` faults, by fault id. */
   readonly #expiryTimers = new Map<string, Timer>();
   readonly #messages = new Map<string, HeldMessageReport>();
-  /** The ids of the latest `error` faults that were used up. */
+  /**
+   * The ids of the most recent `error` faults that were removed automatically after failing their configured number of
+   * requests.
+   */
   #usedUp: readonly string[] = [];
   #number = 0;
 
@@ -71,15 +74,16 @@ export class FaultControl {
   }
 
   /**
-   * Sends all faults to the brokers again after a broker was added or removed. A fault whose peer is "all other
-   * brokers" now covers different links.
+   * Resends the faults to the brokers after a broker was added or removed. This is needed because a network fault that
+   * targets all other brokers now covers a different set of links.
    */
   async brokersChanged(): Promise<void> {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
   }
 
   async clear(faultId: string): Promise<void> {
-    // An `error` fault can be used up at any moment, so a caller cannot know whether it is still active.
+    // Clearing an `error` fault that was already removed automatically is not an error. The fault can reach its request
+    // count at any moment, so the caller cannot know whether it is still active.
     if (this.#usedUp.includes(faultId)) return;
     await this.#apply([this.#end(faultId, 'fault.clear').fault]);
   }
@@ -138,14 +142,17 @@ export class FaultControl {
     this.#noteMessage('message.held', faultId, fault, held, faultId);
   }
 
-  /** Notes that the sender closed its connection while the message was held. */
+  /** Handles a broker's report that the sender of a held message has closed its connection. */
   givenUp(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;
     this.#noteHeld(faultId, { ...held, givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs });
   }
 
-  /** Handles a broker's report of how many requests an `error` fault has failed, and removes a fault that is used up. */
+  /**
+   * Handles a broker's report of how many requests an `error` fault has failed. Removes the fault once it has failed
+   * its configured number of requests.
+   */
   requestsFailed(faultId: string, failedRequests: number): void {
     const fault = this.#active.find(faultId)?.fault;
     if (fault?.kind !== 'error') return;
@@ -163,7 +170,8 @@ export class FaultControl {
   /** Handles the exit of a broker process, and stops waiting for its confirmations. */
   gone(brokerId: number): void {
     this.confirmed(brokerId, Infinity);
-    // Messages that the broker held were lost with its connections.
+    // End the `hold` faults that had caught a message on this broker, because those messages were lost with its
+    // connections.
     for (const { id, fault, held } of this.#active.all) {
       if (held !== undefined && fault.brokerId === brokerId) this.#end(id, 'process.exited', 'message.dropped');
     }

@@ -66,8 +66,8 @@ type Effect<K extends OwnKind> = (
 ) => BrokerFaults;
 
 /**
- * For each fault kind, the function that merges such a fault into the state sent to its broker. Network faults are
- * handled in link-conditions.ts instead.
+ * For each kind of fault, the function that adds a fault of that kind to the `BrokerFaults` object that is sent to the
+ * broker. Network faults are handled in link-conditions.ts instead.
  */
 const effects: { readonly [K in OwnKind]: Effect<K> } = {
   hold: (faults, { peer, clientId, message, api }, { id }) => {

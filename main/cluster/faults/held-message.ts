@@ -10,8 +10,8 @@ import { findApiByName } from './fault-plan.ts';
 export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
 
 /**
- * Decodes a held message. Returns null if the broker did not capture the bytes, which it omits for messages that may
- * contain secrets.
+ * Decodes a held message. Returns null if the broker did not report the message's bytes, which happens for messages
+ * that may contain secrets.
  */
 export function decodeHeldMessage(
   { api: name, message }: MessageHold,

@@ -1,5 +1,3 @@
-// Describes the state and members of a group of any type.
-
 import type { GroupDetail, GroupMemberDetail } from '../../contract/group-views.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeGroupsApi, type DescribeGroupsResponse } from '../../wire/protocol/messages/describe-groups.ts';
@@ -61,7 +59,8 @@ function decodeEmbedded<T>(schema: Embedded<T>, bytes: Buffer): T | null {
   try {
     return schema.decode(new WireReader(bytes.subarray(2)), Math.min(bytes.readInt16BE(0), schema.versions.max));
   } catch {
-    // The client uses a custom format for its subscription or assignment, so the member is shown without topics.
+    // The subscription or assignment cannot be decoded, presumably because the client uses a custom format. The member
+    // is then shown without topics.
     return null;
   }
 }

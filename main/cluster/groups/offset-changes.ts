@@ -27,7 +27,7 @@ const offsetChange = v.object({
   offsets: v.array(changedOffset),
 });
 
-/** The stored list of changes in a cluster's directory, oldest first. */
+/** The schema of a cluster's stored offset changes, which are listed oldest first. */
 export const offsetChangesSchema = v.array(offsetChange);
 
 export type ChangedOffset = Readonly<v.InferOutput<typeof changedOffset>>;

@@ -9,11 +9,16 @@ export type PartitionResetInput = {
   readonly committed: number | null;
   readonly logStartOffset: number;
   readonly logEndOffset: number;
-  /** For time-based targets, the first offset at or after that time. Null if there is none. */
+  /**
+   * For a reset to a timestamp or by a duration, the first offset at or after the target time. Null if there is none.
+   */
   readonly atTime: number | null;
 };
 
-/** Like kafka-consumer-groups, clamps each new offset to the range of the log. */
+/**
+ * Computes the new offset of each partition. Like kafka-consumer-groups, it clamps each offset to the range between the
+ * log start and log end offsets.
+ */
 export function planOffsetReset(
   partitions: readonly PartitionResetInput[],
   target: OffsetTarget,

@@ -11,7 +11,7 @@ import { ClusterError } from '../cluster-error.ts';
 import type { CommittedOffsets, GroupCoordinatorClient } from './group-coordinator.ts';
 import { planOffsetUndo, appendOffsetChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
 
-/** Persists the changes across restarts. */
+/** Persists the history of offset changes across restarts. */
 export type OffsetChangeStore = {
   read(): readonly OffsetChange[];
   write(changes: readonly OffsetChange[]): void;
@@ -25,9 +25,7 @@ type OffsetUndoOptions = {
   membersOf(groupId: string): Promise<number>;
 };
 
-/**
- * For this long after an offset change that cannot be undone, the change is still reported, together with the reason.
- */
+/** An offset change that can no longer be undone is still shown, with the reason, until it is this old. */
 const explainedForMs = 3_600_000;
 
 export class OffsetUndo {
@@ -60,8 +58,8 @@ export class OffsetUndo {
       return { topic, topicId: client.topic(topic)?.topicId ?? '', partition, before: before ?? null, after };
     });
     const changes = this.#read();
-    // Use at least the current time as the change's number, so that the number of an undone change is never reused. An
-    // open page may still show an Undo button for the old number.
+    // Never use a change number below the current time in milliseconds, so that the number of an undone change is not
+    // reused. An open page may still show an Undo button for that old number.
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {
@@ -105,7 +103,10 @@ export class OffsetUndo {
     return views.find(({ problem }) => problem === null) ?? views[0] ?? null;
   }
 
-  /** Throws ClusterError if the group has members or newer offsets, or if a broker rejects the request. */
+  /**
+   * Restores the offsets that the given change replaced. Throws ClusterError if the group has members, if its offsets
+   * have changed since, or if a broker rejects the request.
+   */
   async undo(groupId: string, number: number): Promise<{ readonly partitions: number }> {
     const { coordinator } = this.#options;
     const committed = await coordinator.committed(groupId);
@@ -120,7 +121,7 @@ export class OffsetUndo {
       before ? [{ topic, partition, ...before }] : [],
     );
     const errors = toCommit.length === 0 ? [] : await coordinator.commit(groupId, toCommit);
-    // After a partial failure, another undo restores only the remaining offsets.
+    // Throw if some offsets were rejected. The change stays saved, so another undo restores the remaining offsets.
     requireRestored(groupId, errors);
     const toDelete = offsets.filter(({ before }) => before === null);
     if (toDelete.length > 0) requireRestored(groupId, await coordinator.deleteOffsets(groupId, toDelete));

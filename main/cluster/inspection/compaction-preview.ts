@@ -80,8 +80,9 @@ function readBeginning(
 }
 
 /**
- * Returns a predicate that detects aborted batches. Pass the aborted transactions of all segments: an abort is indexed
- * in the segment that holds its marker, and the transaction's batches may be in earlier segments.
+ * Returns a predicate that tests whether a batch belongs to an aborted transaction. Pass the aborted transactions of
+ * all segments, because a transaction is indexed in the segment that holds its abort marker, while its batches may be
+ * in earlier segments.
  */
 function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
   const byProducer = new Map<number, AbortedTransaction[]>();
@@ -111,7 +112,10 @@ function latestByKey(
   return latest;
 }
 
-/** Visits data records only. Transaction markers follow their own compaction rules, and legacy batches are skipped. */
+/**
+ * Calls `visit` for each data record. Control batches are skipped because transaction markers follow their own
+ * compaction rules, and batches in legacy formats are skipped too.
+ */
 function forEachRecord(
   bytes: Buffer,
   isAborted: (batch: RecordBatch) => boolean,

@@ -54,7 +54,7 @@ function decodeTree(header: Part, body: Part, frame: CapturedFrame, explain: Fie
     }
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    // Keep the fields decoded so far.
+    // The frame is truncated or malformed. Keep the fields that were decoded so far.
     endsEarly = true;
   }
   return { fields, endsEarly, recordCount: reading.recordCount, frame };

@@ -10,7 +10,7 @@ import {
 } from '../../wire/records/record-batch.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
 
-/** CRCs are verified for at most this many bytes per page of batches. */
+/** When a page of batches is listed, CRCs are verified only for the first batches, up to this many bytes in total. */
 const checkedBytesMax = 16 * 1_048_576;
 const batchBytesMax = 128 * 1_048_576;
 

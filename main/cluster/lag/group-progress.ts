@@ -4,32 +4,51 @@ import { isLagMissing, groupReadOffset } from '../../contract/lag-views.ts';
 import type { GroupPartitionView, GroupStatus, GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 
-/** The bounds of the time for which records must wait without a commit before the group is stalled. */
+/**
+ * A group counts as stalled when records have waited without a commit for a multiple of its usual commit interval.
+ * These are the minimum and maximum of that time.
+ */
 const stallMsMin = 60_000;
 const stallMsMax = 15 * 60_000;
-/** A commit is overdue after this long, or after `missedCommits` of the group's usual intervals if that is longer. */
+/**
+ * A commit is overdue after this long, or after `missedCommits` times the group's usual commit interval if that is
+ * longer.
+ */
 const overdueMsMin = 15_000;
 const missedCommits = 3;
 const intervalsKept = 5;
-/** A group is stopped only after this long without members, so that a restart of its consumer does not count. */
+/**
+ * A group gets the status "stopped" only after it has had no members for this long, so that a consumer restart is not
+ * reported as a stop.
+ */
 const stoppedAfterMs = 10_000;
 const rewoundForMs = 60_000;
-/** A group is caught up if its last commit covers everything that was written this long before it. */
+/**
+ * A group counts as caught up if its latest commit covers every record that was produced at least this long before the
+ * commit.
+ */
 const caughtUpWithinMs = 5000;
 const trendMs = 15_000;
-/** After a longer pause between observations, the earlier ones are discarded. */
+/** If two observations of a group are further apart than this, the group's earlier observations are discarded. */
 const observationGapMsMax = 5 * 60_000;
 
 /**
- * Whether a partition with lag holds a record for the group, or null if that was not checked yet. Transaction markers
- * and aborted records count as lag, but many clients never commit past them.
+ * Returns whether a partition with lag really has a record that the group has not read, or null if that has not been
+ * checked yet. Lag alone does not prove it: transaction markers and aborted records count as lag, and many clients
+ * never commit past them.
  */
 export type UnreadRecordCheck = (partition: GroupPartitionView) => boolean | null;
 
 type PartitionProgress = { readonly position: number; readonly waitingSinceMs: number | null };
-/** An assigned partition without a commit, and its log end when it was first observed. */
+/**
+ * The state of an assigned partition that has no committed offset. `firstEndOffset` is its log end offset when it was
+ * first observed.
+ */
 type UncommittedProgress = { readonly firstEndOffset: number; readonly waitingSinceMs: number | null };
-/** The totals right after a commit. Between commits, lag grows even for a group that keeps up. */
+/**
+ * A group's summed position and lag right after a commit. Trends are computed from these points only, because between
+ * commits the lag grows even for a group that keeps up.
+ */
 type CommitPoint = { readonly atMs: number; readonly position: number; readonly lag: number };
 type LaggingPartition = { readonly partition: GroupPartitionView; readonly waitedMs: number };
 
@@ -37,9 +56,15 @@ export class GroupStatusTracker {
   #partitions = new Map<string, PartitionProgress>();
   #uncommitted = new Map<string, UncommittedProgress>();
   #points: CommitPoint[] = [];
-  /** The partitions over which `#points` were summed. Points over different partitions are not comparable. */
+  /**
+   * Identifies the set of partitions whose offsets were summed in `#points`. The points are discarded when the set
+   * changes, because their sums would not be comparable.
+   */
   #pointsKey = '';
-  /** How long records waited for each of the last few commits. */
+  /**
+   * For each of the last few commits, how long records had been waiting before it. The median is the group's usual
+   * commit interval.
+   */
   #intervalsMs: number[] = [];
   /** The times of the last two commits since the group lost its members. */
   #memberlessCommitsMs: number[] = [];
@@ -53,19 +78,27 @@ export class GroupStatusTracker {
     return this.#lagging.filter(({ waitedMs }) => waitedMs >= stoppedAfterMs).map(({ partition }) => partition);
   }
 
-  /** Whether the last observation is recent enough to continue from. */
+  /**
+   * Whether the last observation is recent enough to be compared with a new one. If not, the caller starts a new
+   * tracker.
+   */
   isCurrent(nowMs: number): boolean {
     return nowMs - (this.#observedAtMs ?? nowMs) <= observationGapMsMax;
   }
 
-  /** Returns the status, or null if the observations so far do not determine it. */
+  /**
+   * Adds an observation of the group and returns its status, or null if the observations so far are not enough to
+   * determine one.
+   */
   observe(group: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): GroupStatus | null {
     this.#observedAtMs = nowMs;
-    // Offsets of a topic that the members no longer subscribe to would make a healthy group look stalled.
+    // Consider only assigned partitions, if there are any. Old offsets for a topic that the members no longer subscribe
+    // to would make a healthy group look stalled.
     const assigned = group.partitions.filter(({ memberId }) => memberId !== null);
     const partitions = assigned.length > 0 ? assigned : group.partitions;
     const hasCommitted = this.#trackPositions(group, nowMs, hasUnreadRecord);
-    // A share group does not commit, so a missing position only means that the broker did not report it.
+    // Skip share groups, which do not commit offsets. For them, a missing position only means that the broker did not
+    // report it.
     if (group.protocolType !== 'share') this.#trackUncommitted(assigned, nowMs);
     this.#trackMembers(group, hasCommitted, nowMs);
     this.#lagging = partitions.flatMap((partition) => {
@@ -76,7 +109,8 @@ export class GroupStatusTracker {
     this.#trackPoints(partitions, hasCommitted || this.#lagging.length === 0, nowMs);
     const status = this.#status(nowMs, hasUnreadRecord);
     const isComplete = this.#pointsKey !== '' && !partitions.some(isLagMissing) && !group.uncommittedPartitions;
-    // Once its unread records are deleted, a stuck member is indistinguishable from one that has nothing left to read.
+    // Do not report "caught up" if records were deleted before the group read them. A stuck consumer would then look
+    // the same as one that has nothing left to read.
     const hasMissedRecords = partitions.some(({ deletedUnread = 0 }) => deletedUnread > 0);
     return status === 'caught-up' && (!isComplete || hasMissedRecords) ? null : status;
   }
@@ -87,7 +121,8 @@ export class GroupStatusTracker {
     const intervalMs = this.#intervalsMs.toSorted((a, b) => a - b)[(this.#intervalsMs.length - 1) >> 1] ?? 0;
     const stallMs = Math.min(stallMsMax, Math.max(stallMsMin, missedCommits * intervalMs));
     if (this.#emptySinceMs !== null) {
-      // A consumer that assigns its own partitions keeps committing without members. An offset reset commits once.
+      // A group without members is still consuming if it has committed at least twice, as a consumer with manually
+      // assigned partitions does. A single commit may just be an offset reset.
       const [first, second] = this.#memberlessCommitsMs;
       const isConsuming = first !== undefined && second !== undefined && nowMs - second < stallMs;
       if (!isConsuming) return nowMs - this.#emptySinceMs >= stoppedAfterMs ? 'stopped' : null;
@@ -108,11 +143,15 @@ export class GroupStatusTracker {
     const before = (ms: number): CommitPoint => this.#points.findLast(({ atMs }) => last.atMs - atMs >= ms) ?? oldest;
     const recent = before(caughtUpWithinMs);
     if (last.position >= recent.position + recent.lag) return 'caught-up';
-    // The second condition recognizes the end of a burst before the longer window does.
+    // The group is catching up if its lag is lower than at the start of the trend window, or if it has fallen by more
+    // than 10% in the last few seconds. The second test detects the end of a burst sooner.
     return last.lag < before(trendMs).lag || last.lag < 0.9 * recent.lag ? 'catching-up' : 'falling-behind';
   }
 
-  /** Returns whether any position advanced. */
+  /**
+   * Updates each partition's position and the time since which its records have been waiting. Returns whether any
+   * position advanced.
+   */
   #trackPositions({ partitions, members }: GroupView, nowMs: number, hasUnreadRecord: UnreadRecordCheck): boolean {
     const next = new Map<string, PartitionProgress>();
     let shortestWaitMs = Infinity;
@@ -127,7 +166,8 @@ export class GroupStatusTracker {
         this.#rewoundAtMs = nowMs;
         this.#points = [];
       }
-      // A group without members does not catch up by losing its unread records to retention.
+      // If retention has deleted unread records of a group without members, keep counting the partition as waiting.
+      // Otherwise the group would appear to have caught up.
       const isAbandoned = members.length === 0 && (partition.deletedUnread ?? 0) > 0;
       const isWaiting = (partition.lag ?? 0) > 0 && (isAbandoned || hasUnreadRecord(partition) !== false);
       const sinceMs = position === before?.position ? waitedSinceMs : nowMs;
@@ -140,8 +180,8 @@ export class GroupStatusTracker {
   }
 
   /**
-   * A member without a commit may have started at the log end, so only records that arrive after the assignment count
-   * as waiting.
+   * Tracks assigned partitions that have no committed offset. Their consumer may have started at the log end, so only
+   * records that arrive after the partition was first observed count as waiting.
    */
   #trackUncommitted(assigned: readonly GroupPartitionView[], nowMs: number): void {
     const next = new Map<string, UncommittedProgress>();

@@ -1,17 +1,23 @@
-// The peak lag of each group in each minute of the last 24 hours, within a fixed size. Pure.
+// Stores the peak lag of each group for each minute of the last 24 hours, using a bounded amount of memory. Pure.
 
 import * as v from 'valibot';
 import { lagHistoryIntervalMs, lagHistorySpanMs, type LagHistoryView } from '../../contract/lag-views.ts';
 
 export const lagHistoryBytesMax = 4 * 1024 * 1024;
-/** The groups share this many runs equally, so up to 83 groups keep every minute even if their lag always changes. */
+/**
+ * The maximum number of history entries (see `Run`), which is divided equally among the groups. It is enough for 83
+ * groups to keep a separate entry for each minute of a day.
+ */
 const runsMax = 120_000;
 const groupsMax = 5000;
 const spanMinutes = lagHistorySpanMs / lagHistoryIntervalMs;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const runSchema = v.tuple([count, v.pipe(count, v.minValue(1), v.maxValue(spanMinutes)), count, v.picklist([0, 1])]);
-/** Consecutive minutes with the same peak. An idle group needs one run per session of the app. */
+/**
+ * A run-length encoded history entry: consecutive minutes in which a group had the same peak lag. An idle group needs
+ * only one entry for each time that the app runs.
+ */
 type Run = [firstMinute: number, minutes: number, lag: number, isLowerBound: 0 | 1];
 
 export const storedLagHistorySchema = v.object({
@@ -31,7 +37,10 @@ export class LagHistory {
     this.#groups = new Map(groups);
   }
 
-  /** Records an observation. Beyond `groupsMax` groups, only a watched group is added. */
+  /**
+   * Adds a lag sample for a group. Once the history has `groupsMax` groups, samples of further groups are ignored
+   * unless the user watches the group.
+   */
   add(groupId: string, wallMs: number, sample: { lag: number; isLowerBound: boolean; isWatched: boolean }): void {
     const minute = minuteOf(wallMs);
     this.#advanceTo(minute);
@@ -42,7 +51,8 @@ export class LagHistory {
     const last = runs.at(-1);
     if (last !== undefined && endOf(last) > minute) {
       if (sample.lag <= last[2]) return;
-      // Take the current minute out of the last run, because its peak has risen.
+      // The current minute has a new peak lag, so remove that minute from the last entry. It is added again below with
+      // the new value.
       last[1] -= 1;
       if (last[1] === 0) runs.pop();
     }
@@ -63,7 +73,10 @@ export class LagHistory {
     );
   }
 
-  /** Returns at most `lagHistoryBytesMax` bytes of JSON. If some groups do not fit, watched groups take precedence. */
+  /**
+   * Serializes the history to at most `lagHistoryBytesMax` bytes of JSON. If not all groups fit, the groups that the
+   * user watches are kept first.
+   */
   serialize(clusterId: string, watched: ReadonlySet<string>): Buffer {
     const wrap = (groups: string) =>
       `{"formatVersion":1,"clusterId":${JSON.stringify(clusterId)},"groups":[${groups}]}`;
@@ -80,7 +93,7 @@ export class LagHistory {
     if (minute === this.#minute) return;
     this.#minute = minute;
     const oldest = minute - spanMinutes + 1;
-    // One run is left for the current minute.
+    // Compute the number of entries that each group may keep, leaving room for one more entry for the current minute.
     const share = Math.floor(runsMax / Math.max(1, this.#groups.size)) - 1;
     for (const [groupId, stored] of this.#groups) {
       const runs = stored.filter((run) => endOf(run) > oldest && run[0] <= minute);
@@ -96,7 +109,10 @@ export class LagHistory {
   }
 }
 
-/** Lowers the resolution by one run, and keeps the peak. Runs are never merged across a gap. */
+/**
+ * Frees one history entry by merging the two adjacent entries that cover the fewest minutes, keeping the higher lag.
+ * Entries with a time gap between them are not merged. If no pair can be merged, the oldest entry is dropped.
+ */
 function mergeShortestPair(runs: Run[]): void {
   let best: { index: number; merged: Run } | null = null;
   for (const [index, run] of runs.entries()) {

@@ -1,5 +1,5 @@
-// Follows the groups of a local or external cluster: it assigns their statuses, records their lag history, raises
-// alerts for watched groups, and serves the time behind on request.
+// Monitors the consumer groups of a local or external cluster. It determines each group's status, stores its lag
+// history, raises alerts for groups that the user watches, and computes on request how far a group is behind in time.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { sumKnownLag, type GroupAlert, type GroupLagTimes } from '../../contract/lag-views.ts';
@@ -21,7 +21,7 @@ export type LagMonitorOptions = {
   readonly client: ClusterClient;
   /** The client that fetches records. */
   readonly readingClient: ClusterClient;
-  /** Null keeps the history and the watched groups in memory only. */
+  /** Where the lag history and the list of watched groups are stored. If null, they are kept in memory only. */
   readonly files: LagFileLocation | null;
   /** Called after the monitor has changed the view. */
   onViewChange(): void;
@@ -30,8 +30,9 @@ export type LagMonitorOptions = {
 
 const saveIntervalMs = 5 * 60_000;
 /**
- * The position of a group without members is fetched in the background only if its lag is small enough to consist of
- * transaction markers. An abandoned group's records are usually old, and reading them is expensive for the broker.
+ * For a group without members, the oldest unread record is fetched in the background only if the lag is at most this,
+ * so that it might consist of transaction markers alone. An abandoned group's unread records are usually old, and old
+ * records are expensive for the broker to read.
  */
 const markerLagMax = 10;
 
@@ -67,12 +68,13 @@ export class LagMonitor {
     };
   }
 
-  /** Takes one observation of all groups. Call it whenever the cluster is sampled. */
+  /** Updates the status and lag history of all groups. Call it whenever the cluster is sampled. */
   observe({ brokers, groups }: Pick<ClusterView, 'brokers' | 'groups'>): void {
     if (this.#isStopped) return;
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
-    // The view keeps the last known offsets of a coordinator that does not report. They must not look like a stall.
+    // Assess only the groups whose coordinator is currently reporting. For other groups the view keeps the last known
+    // offsets, which would be mistaken for a stall.
     const isPolled = view.facts.external === null || view.facts.problem === null;
     const reporting = new Set(brokers.filter(({ process }) => isPolled && process === 'running').map(({ id }) => id));
     const isUnreported = new Set(view.facts.external?.gaps.map(({ what }) => what));
@@ -107,7 +109,10 @@ export class LagMonitor {
     if (this.#unsavedSinceMs !== null) this.#save();
   }
 
-  /** The files are read on first use, when the cluster id is known. A cluster without groups never reads them. */
+  /**
+   * Opens the lag store on first use, because the cluster id is not known earlier. For a cluster without groups, the
+   * files are never read.
+   */
   get #store(): LagStore {
     return (this.#openedStore ??= new LagStore(this.#options.files, this.#options.view.facts.clusterId));
   }
@@ -125,12 +130,12 @@ export class LagMonitor {
       this.#unsavedSinceMs ??= clock.monotonicMs();
     }
     const status = state.progress.observe(group, clock.monotonicMs(), (partition) => {
-      // If the record cannot be fetched, the offsets alone decide.
+      // A failed fetch counts as "has an unread record", so the status then depends on the offsets alone.
       const unread = this.#unread.get(partition);
       return unread === null ? null : unread.kind !== 'none';
     });
     if (status === null || status === state.lastStatus) return status;
-    // A group that was already stopped when the app started is not reported again.
+    // Do not raise an alert for a group that was already stopped when the app started.
     const isAlarming = status === 'stalled' || (status === 'stopped' && state.lastStatus !== null);
     if (isWatched && isAlarming) onAlert(buildAlert(group, status, lag));
     state.lastStatus = status;
@@ -150,7 +155,10 @@ export class LagMonitor {
     return groups.map((group) => buildLagTimes(group, { unreadOf, retentions, wallMs: clock.wallMs() }));
   }
 
-  /** A local broker's telemetry has no share offsets. The poll of an external cluster includes them. */
+  /**
+   * Fetches the offsets of a local cluster's share groups, which broker telemetry does not include. External clusters
+   * are skipped, because their regular poll already fetches these offsets.
+   */
   async #refreshShareOffsets(groups: readonly GroupView[]): Promise<void> {
     const { client, view, onViewChange } = this.#options;
     const shareGroups = groups.filter(({ protocolType }) => protocolType === 'share');
@@ -162,7 +170,7 @@ export class LagMonitor {
           if (!client.nodeIds.includes(coordinator)) await client.refresh([]);
           return fetchShareOffsets(client, coordinator, groupIds);
         };
-        // After a failure the offsets are removed, so that the lag is shown as unknown.
+        // If the fetch fails, clear the share groups' offsets, so that their lag is shown as unknown.
         const fetched = await fetch().catch(() => null);
         const changed = groupIds.filter((id) => view.setShareOffsets(id, fetched?.get(id)?.offsets ?? []));
         if (changed.length > 0 && !this.#isStopped) onViewChange();

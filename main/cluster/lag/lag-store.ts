@@ -1,5 +1,5 @@
-// Keeps a cluster's lag history and its watched groups across restarts. They are separate files, so that a damaged
-// history does not cost the user's choices. A file that cannot be read is reported and treated as empty.
+// Persists a cluster's lag history and the list of groups that the user watches. They are stored in separate files, so
+// that the list survives if the history file is damaged. A file that cannot be read is reported and treated as empty.
 
 import * as v from 'valibot';
 import type { LagHistoryView } from '../../contract/lag-views.ts';
@@ -27,7 +27,8 @@ export class LagStore {
     this.#files = files;
     this.#clusterId = clusterId;
     const stored = this.#read(historyFile, storedLagHistorySchema, 'the lag history starts again');
-    // The connection may have been changed to point to another cluster.
+    // Discard a stored history that has a different cluster id, because the connection may have been edited to point to
+    // another cluster.
     this.history = new LagHistory(stored?.clusterId === clusterId ? stored.groups : []);
     this.#watched = new Set(this.#read(watchedFile, v.array(v.string()), 'groups must be watched again'));
   }
@@ -36,7 +37,10 @@ export class LagStore {
     return this.#watched;
   }
 
-  /** Throws, and changes nothing, if the choice cannot be saved. */
+  /**
+   * Adds a group to the watched groups or removes it. If the list cannot be saved, throws and leaves the list
+   * unchanged.
+   */
   setWatched(groupId: string, isWatched: boolean): void {
     const watched = new Set(this.#watched);
     if (isWatched) watched.add(groupId);
@@ -53,7 +57,10 @@ export class LagStore {
     return { points: this.history.points(groupId, wallMs), problem: problems.length === 0 ? null : problems.join(' ') };
   }
 
-  /** Saves the history. A failure is reported through `view`, because it must not interrupt a shutdown. */
+  /**
+   * Saves the lag history. A write failure is not thrown, because it must not interrupt a shutdown. Instead, `view`
+   * returns it as a problem.
+   */
   save(): void {
     if (this.#files === null) return;
     try {

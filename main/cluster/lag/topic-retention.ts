@@ -25,7 +25,10 @@ export class TopicRetentionCache {
     this.#clock = clock;
   }
 
-  /** Returns an entry for every topic that the broker reported on. Failures are returned as entries. */
+  /**
+   * Returns the retention settings by topic, fetching those that are not cached. If a topic's settings cannot be
+   * fetched, its entry has the kind `failed`.
+   */
   async fetch(topics: ReadonlySet<string>): Promise<ReadonlyMap<string, TopicRetention>> {
     if (this.#clock.monotonicMs() >= this.#expiresMs) {
       this.#known = new Map();

@@ -16,17 +16,23 @@ import { trackTransactions } from '../messages/transactions.ts';
 
 export type UnreadRecordLookupResult =
   | { readonly kind: 'record'; readonly offset: number; readonly timestamp: number }
-  /** Only transaction markers, aborted records and compacted offsets precede `untilOffset`. */
+  /**
+   * There is no unread record: from the group's position up to `untilOffset`, the log has only transaction markers,
+   * aborted records and offsets removed by compaction.
+   */
   | { readonly kind: 'none'; readonly untilOffset: number }
   | { readonly kind: 'failed'; readonly problem: string; readonly isRefused: boolean };
 
-/** A result is fetched again after this time, because compaction may have removed the record. */
+/** A cached result expires after this time, because compaction may have removed the record in the meantime. */
 const resultLifetimeMs = 5 * 60_000;
 const failureLifetimeMs = 5000;
 const resultsMax = 20_000;
 const partitionBytesMax = 16 * 1024;
 const responseBytesMax = 1024 * 1024;
-/** A lookup sends no further request after this time. The next lookup continues with the remaining partitions. */
+/**
+ * The time limit of one `lookUp` call, after which it sends no further Fetch request. The next call handles the
+ * remaining partitions.
+ */
 const lookupMsMax = 5000;
 
 type Search = { readonly key: string; readonly topic: string; readonly partition: number; offset: number };
@@ -34,7 +40,10 @@ type Search = { readonly key: string; readonly topic: string; readonly partition
 export class OldestUnreadRecordCache {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  /** Oldest first. Groups at the same position share a result. */
+  /**
+   * The cached results by topic, partition and offset, oldest first. Groups with the same position in a partition share
+   * one result.
+   */
   readonly #results = new Map<string, { readonly result: UnreadRecordLookupResult; readonly expiresMs: number }>();
 
   constructor(client: ClusterClient, clock: Clock) {
@@ -42,13 +51,16 @@ export class OldestUnreadRecordCache {
     this.#clock = clock;
   }
 
-  /** Returns the last result for the partition's position, or null if there is none. */
+  /** Returns the cached result for the group's position in this partition, or null if there is none. */
   get(partition: GroupPartitionView): UnreadRecordLookupResult | null {
     const result = this.#results.get(this.#searchFor(partition).key)?.result ?? null;
     return result?.kind === 'none' && result.untilOffset < (partition.logEndOffset ?? 0) ? null : result;
   }
 
-  /** Looks up the partitions that have no recent result. Failures are stored as results. */
+  /**
+   * Fetches the oldest unread record of each partition that has no recent cached result. A failure is cached as a
+   * result instead of being thrown.
+   */
   async lookUp(partitions: readonly GroupPartitionView[]): Promise<void> {
     const startedMs = this.#clock.monotonicMs();
     const due = partitions.filter((partition) => {
@@ -77,7 +89,7 @@ export class OldestUnreadRecordCache {
   async #searchTopic(leader: number, topic: string, searches: readonly Search[], deadlineMs: number): Promise<void> {
     const pending = new Set(searches);
     while (pending.size > 0 && this.#clock.monotonicMs() < deadlineMs) {
-      // A request can name each partition only once.
+      // Take one search per partition for this round, because a Fetch request can list each partition only once.
       const round = new Map([...pending].map((search) => [search.partition, search]));
       const outcomes = await fetchWithTransactions(this.#client, {
         leader,
@@ -114,7 +126,8 @@ export class OldestUnreadRecordCache {
   }
 
   #keep({ key }: Search, result: UnreadRecordLookupResult): void {
-    // A refusal is not retried soon, because each one adds a line to the cluster's authorizer log.
+    // Cache an authorization failure as long as a successful result, because each retry would add a line to the
+    // cluster's authorizer log.
     const lifetimeMs = result.kind === 'failed' && !result.isRefused ? failureLifetimeMs : resultLifetimeMs;
     this.#results.delete(key);
     this.#results.set(key, { result, expiresMs: this.#clock.monotonicMs() + lifetimeMs });
@@ -131,7 +144,10 @@ const failure = (problem: string, isRefused = false): UnreadRecordLookupResult =
   isRefused,
 });
 
-/** Returns the result of a search, or the offset at which it continues. */
+/**
+ * Interprets one fetch of the search for the oldest unread record. Returns the final result, or the offset from which
+ * to fetch next.
+ */
 function nextStep(outcome: FetchOutcome, offset: number): UnreadRecordLookupResult | number {
   if (outcome.kind === 'throttled') return failure('a quota delays the fetch');
   if (outcome.kind === 'failed') {

@@ -16,11 +16,17 @@ type TopicSizes = { readonly recordBytes: number; readonly batchBytes: number };
  * producer.
  */
 const initialSizes: TopicSizes = { recordBytes: 1024, batchBytes: 16_384 };
-/** Record sizes vary, and fetching slightly too much is cheaper than another round trip. */
+/**
+ * The factor by which size estimates are increased. Record sizes vary, and fetching slightly too much is cheaper than
+ * another round trip.
+ */
 const margin = 1.25;
 const topicsMax = 100;
 
-/** The byte limit of one round of fetches. The initial size takes under two seconds at 5 Mbit/s. */
+/**
+ * The initial, minimum and maximum byte limit of one round of fetches. The initial limit can be transferred in under
+ * two seconds at 5 Mbit/s.
+ */
 const roundBytes = { initial: 1_048_576, min: 32_768, max: 16 * 1_048_576 };
 const fastRoundMs = 500;
 const slowRoundMs = 2500;

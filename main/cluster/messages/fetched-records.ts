@@ -77,7 +77,7 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
  */
 export class LeftoverBatchCache {
   readonly #clock: Clock;
-  /** Oldest first. */
+  /** The cached batches, oldest first. */
   readonly #kept = new Map<string, { readonly fetched: FetchedRecords; readonly keptAtMs: number }>();
   #bytes = 0;
 

@@ -15,7 +15,10 @@ import {
 } from './filter-time-values.ts';
 import { areBothPresent, textOf } from './filter-values.ts';
 
-/** `+` joins text if either operand is a string. A missing operand gives NaN, so ordering the result is false. */
+/**
+ * Applies an arithmetic operator. `+` concatenates if either operand is a string. Arithmetic with a missing operand
+ * gives NaN, so comparing the result with `<` or `>` is false.
+ */
 export function applyArithmetic(operator: ArithmeticOperator, a: unknown, b: unknown): unknown {
   if (typeof a === 'number' && typeof b === 'number') return calculateExactly(operator, a, b);
   if (operator === '+' && (typeof a === 'string' || typeof b === 'string')) {
@@ -24,7 +27,7 @@ export function applyArithmetic(operator: ArithmeticOperator, a: unknown, b: unk
   if (!areBothPresent(a, b)) return operator === '+' && (isTypedText(a) || isTypedText(b)) ? null : Number.NaN;
   if (!isTemporal(a) && !isTemporal(b)) return calculateExactly(operator, numericOf(a), numericOf(b));
   if (operator === '-' && a instanceof TimeValue) {
-    // Two dates or times of the same kind have a difference even if they have no zone.
+    // Two dates or times of the same kind can be subtracted even if they have no time zone.
     const [from, to] = [toTimePoint(b), toTimePoint(a)];
     if (to !== null && to.kind === from?.kind) {
       return calculateExactly(
@@ -45,7 +48,7 @@ const isTypedText = (value: unknown): boolean => value instanceof TimeValue || v
 const isTemporal = (value: unknown): boolean => isTimeValue(value) || value instanceof DurationValue;
 const isPoint = (value: unknown): boolean => isTimeValue(value) || toTimePoint(value) !== null;
 
-/** Converts an operand of a calculation that involves a time or a duration. */
+/** Converts an operand to milliseconds, for a calculation in which at least one operand is a time or a duration. */
 function millisecondsOperand(value: unknown): Numeric {
   if (value instanceof TimeValue || value instanceof DurationValue) return millisecondsOf(value);
   if (value instanceof EpochMilliseconds) return parseExactNumber(value.text);

@@ -215,7 +215,10 @@ class Parser {
     };
   }
 
-  /** Parses one side of a comparison, and marks a lone date literal as a time. */
+  /**
+   * Parses one side of a comparison. If it is just a string literal that spells a date or time, it becomes a
+   * DateLiteral.
+   */
   #operand(): Evaluate {
     const from = this.#next;
     const evaluate = this.#sum();

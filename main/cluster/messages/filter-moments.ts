@@ -36,7 +36,8 @@ export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiter
     return dateTime && { wallClock, instant: spanFrom(dateTime.nanoseconds) };
   }
   const from = instantOf(wallClock.from, timeZone);
-  // A day with a daylight saving change has 23 or 25 hours.
+  // For a date without a time, convert the end of the day separately instead of adding 24 hours, because a day with a
+  // daylight saving change has 23 or 25 hours.
   return { wallClock, instant: written.hasTime ? spanFrom(from) : { from, to: instantOf(wallClock.to, timeZone) } };
 }
 
@@ -72,7 +73,10 @@ export function parseTimePoint(text: string): TimePoint | null {
   return nanoseconds === null ? null : { kind: 'timeOfDay', nanoseconds };
 }
 
-/** Converts the digits of epoch milliseconds, which may have a fraction. Returns null if they are not a number. */
+/**
+ * Converts epoch milliseconds, given as decimal text that may have a fraction, to a TimePoint. Returns null if the text
+ * is not a number.
+ */
 export function timePointOfMs(epochMs: string): TimePoint | null {
   const decimal = parseDecimal(epochMs);
   return (

@@ -6,10 +6,13 @@ import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseDecimal, formatDecimal } from '../../serde/schemas/decimals.ts';
 
 export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%';
-/** A plain number represents the decimal that it prints as, such as 0.1. */
+/**
+ * An operand of exact arithmetic. A JavaScript number is treated as the decimal that it prints as: 0.1 means exactly
+ * one tenth.
+ */
 export type Numeric = number | JsonNumber;
 
-/** The denominator is positive. */
+/** An exact fraction. The denominator is always positive. */
 type Fraction = { readonly numerator: bigint; readonly denominator: bigint };
 
 /** A quotient such as 1 / 3. Comparisons use its rounded text, and further arithmetic uses the exact fraction. */
@@ -22,10 +25,15 @@ class RepeatingDecimal extends JsonNumber {
   }
 }
 
-/** Bounds the work per record. Every double fits. */
+/**
+ * The maximum number of digits of an operand or result, which bounds the work per record. It is enough for any double.
+ */
 const digitsMax = 1000;
 const magnitudeMax = 10n ** BigInt(digitsMax);
-/** The least number of significant decimal places in the text of a RepeatingDecimal with large terms. */
+/**
+ * The minimum number of significant digits to which a repeating decimal is rounded if its numerator or denominator is
+ * too large for a double.
+ */
 const roundedDigits = 20;
 
 const onDoubles: Readonly<Record<ArithmeticOperator, (a: number, b: number) => number>> = {
@@ -36,7 +44,10 @@ const onDoubles: Readonly<Record<ArithmeticOperator, (a: number, b: number) => n
   '%': (a, b) => a % b,
 };
 
-/** NaN, infinities and division by zero follow IEEE 754. Throws if an operand or the result has too many digits. */
+/**
+ * Applies an arithmetic operator without rounding errors. NaN, infinities and division by zero follow IEEE 754. Throws
+ * if an operand or the result has too many digits.
+ */
 export function calculateExactly(operator: ArithmeticOperator, a: Numeric, b: Numeric): Numeric {
   if (typeof a === 'number' && typeof b === 'number' && Number.isSafeInteger(a) && Number.isSafeInteger(b)) {
     const result = onDoubles[operator](a, b);
@@ -88,7 +99,9 @@ function numericOf(fraction: Fraction): Numeric {
     const double = Number(text);
     return compareDecimalStrings(String(double), text) === 0 ? double : new JsonNumber(text);
   }
-  // The nearest double equals a quotient that a producer calculated, but it is too coarse for large terms.
+  // The quotient is a repeating decimal. Round it to the nearest double, so that it equals the value that a producer
+  // would have calculated. If the numerator or denominator exceeds the safe integer range, a double is too imprecise,
+  // so keep more digits.
   const [top, bottom] = [Number(numerator), Number(denominator)];
   const isSmall = Number.isSafeInteger(top) && Number.isSafeInteger(bottom);
   const text = isSmall ? String(top / bottom) : textAt(String(denominator).length + roundedDigits);

@@ -27,7 +27,10 @@ export class DateLiteral {
   }
 }
 
-/** The record's timestamp, or a calculated instant. It is a number that can also be compared with times. */
+/**
+ * An instant in epoch milliseconds: the record's timestamp, or the result of a calculation with times. It can be
+ * compared with both numbers and times.
+ */
 export class EpochMilliseconds extends JsonNumber {}
 
 const quotedLengthMax = 60;
@@ -47,7 +50,10 @@ export function compareAsTimes(a: unknown, b: unknown): number | null {
   return typeof b === 'string' && a instanceof DateLiteral ? negated(differenceFromText(b, a)) : null;
 }
 
-/** Schemaless JSON has no time type. Its strings count as instants if both sides name their zone. */
+/**
+ * Compares a string with a date literal as instants, provided that both include a time zone. Returns null otherwise.
+ * This supports schemaless JSON, where timestamps are strings.
+ */
 function differenceFromText(text: string, date: DateLiteral): number | null {
   const point = date.hasZone ? parseTimePoint(text) : null;
   return point?.kind === 'instant' ? compareWithLiteral(point, date.literal) : null;
@@ -70,7 +76,7 @@ function differenceFromTime(time: TimeValue | EpochMilliseconds, other: unknown)
     throw new Error(invalidTimeMessage(typeof other === 'string' ? other : other.text, point.kind));
   }
   if (time instanceof EpochMilliseconds || other instanceof EpochMilliseconds) throw new Error(withoutZone);
-  // One of the two dates has no zone, so they are compared as written.
+  // Only one of the two dates has a time zone. Return null, so that the caller compares their text instead.
   return null;
 }
 

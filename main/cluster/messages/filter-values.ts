@@ -51,8 +51,8 @@ function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boole
 }
 
 /**
- * Whether a date is before the start of a year or month such as "2026-01". Returns null for other operands. The order
- * of the texts is correct for this comparison and its negation only.
+ * Whether a date is before the start of a year or month such as "2026-01". Returns null for other operands. It compares
+ * the two as strings, which is correct for "before" and "not before", but would be wrong for "after" or "equal".
  */
 function isBefore(date: unknown, period: unknown): boolean | null {
   if (!(date instanceof TimeValue) || typeof period !== 'string') return null;

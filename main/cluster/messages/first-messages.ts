@@ -8,10 +8,13 @@ import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { MessageReader } from './message-reader.ts';
 
-/** Time allowed for leader election after a start or failure. */
+/** How long to retry an unreadable partition, which allows for a leader election after a start or a broker failure. */
 const leaderWaitMs = 5000;
 
-/** Throws ClusterError if a partition cannot be read, so that unknown contents are never reported as empty. */
+/**
+ * Returns the first message of each non-empty partition. Throws ClusterError if a partition cannot be read, so that it
+ * is not mistaken for an empty one.
+ */
 export async function readFirstMessages(
   client: ClusterClient,
   clock: Clock,

@@ -42,8 +42,8 @@ export function summarizeImport(
 }
 
 /**
- * Returns the error if all records of a chunk failed with the same error and that error is not specific to a record.
- * Later chunks would fail with it too.
+ * Returns the error if all records of a chunk failed with the same error and that error is not caused by individual
+ * records. Later chunks would then fail in the same way. Otherwise returns null.
  */
 function commonError(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
   const [first] = results;

@@ -1,6 +1,6 @@
-// Finds where the newest N records of a topic begin. Offsets alone do not show, because transaction markers, aborted
-// records, compaction and a filter all leave offsets without a record. The tail is therefore read, and widened until it
-// holds enough records.
+// Finds the offsets at which the newest N records of a topic begin. They cannot be computed from the log end offsets,
+// because transaction markers, aborted records, compaction and the filter all leave offsets without a matching record.
+// The end of the topic is therefore scanned, and the scanned range is widened until it contains enough records.
 
 import { ClusterError } from '../cluster-error.ts';
 import { messagesLimitMax } from '../../contract/endpoints/messages.ts';
@@ -40,12 +40,15 @@ export async function findRangeOfLastRecords(
       const start = starts.get(partition) ?? logStartOffset;
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
-      // A tail that was cut by its length, rather than by time, may hide records newer than those of other partitions.
+      // The scan reads at most `offsets` offsets per partition. If this partition reached that limit, has fewer than
+      // `count` matches, and all of them are among the newest records, its earlier records might be among the newest
+      // too. The range must then be widened.
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });
-    // Too few matches mean that the whole topic was scanned. Reading all of it again yields the same records, and
-    // reports those that the filter could not check. Otherwise a filter that always fails would look like no match.
+    // There are fewer matches than requested, so the whole topic was scanned, and the filter failed on some records.
+    // Return the whole range: the caller's read finds the same matches and also reports the failures. Otherwise a
+    // filter that always fails would look like one that matches nothing.
     if (isComplete && hasFailures && newest.length < count) return { positions: tail.positions, until };
     if (isComplete) {
       return {

@@ -21,7 +21,9 @@ import type { MessageSearch } from './message-search.ts';
 type Input = InputOf<'messages.latest'>;
 type LastRecord = PartitionOffset & { readonly isTombstone: boolean };
 
-/** Longer keys are identified by their hash. */
+/**
+ * The maximum size of a key that is included in its key id as Base64. Longer keys are identified by their SHA-256 hash.
+ */
 const verbatimKeyBytesMax = 32;
 const fixedInput = { isolation: 'read_committed', waitMs: 0, control: false } as const;
 
@@ -34,7 +36,7 @@ export async function readLatestValues(
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
   const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
 
-  /** Key ids by partition and offset. */
+  /** The key id of each record that is the latest value of its key, by partition and offset. */
   const candidates = new Map<number, Map<number, string>>();
   const starts = new Map<number, number>();
   for (const [keyId, { partition, offset, isTombstone }] of lastRecords) {
@@ -48,7 +50,7 @@ export async function readLatestValues(
       ...fixedInput,
       positions: [...starts].map(([partition, offset]) => ({ partition, offset })),
       until: [...stretch.positions],
-      // Request one more record than there is room for, to detect whether the key limit leaves any out.
+      // Request one more record than the key limit allows, to detect whether the limit cuts off any results.
       limit: Math.min(messagesLimitMax, remainingKeys + 1),
     },
     (partition, offset) => candidates.get(partition)?.has(offset) ?? false,
@@ -56,8 +58,9 @@ export async function readLatestValues(
   const gaps = [...stretch.gaps, ...found.gaps];
   rejectTruncation(input.topic, gaps);
 
-  // If the filtering pass ended early, the next step resumes where it stopped and adds back the superseded keys that
-  // this pass did not reach. Once the key limit is reached, the remaining candidates are skipped instead.
+  // If the second (filtering) pass ended early, return the positions at which it stopped. The next request resumes
+  // there, and returns the new values of the superseded keys that this pass did not reach. If the key limit was
+  // reached, skip the remaining candidates instead.
   const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
     [...stretch.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
@@ -78,7 +81,7 @@ export async function readLatestValues(
     failed: found.failed,
     failedReason: found.failedReason,
     undecoded: found.undecoded,
-    // The next step reports a gap that lies beyond the returned position.
+    // Omit gaps beyond the returned positions, because the next request will report them.
     gaps: mergeGaps(gaps).filter(({ partition, toOffset }) => toOffset <= (reached.get(partition) ?? 0)),
     throttledMs: Math.max(stretch.throttledMs, found.throttledMs),
   };

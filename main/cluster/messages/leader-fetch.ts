@@ -40,7 +40,10 @@ export function unreachableLeaderOutcome(partition: number): FetchOutcome {
   return { partition, kind: 'failed', errorCode: ErrorCode.LEADER_NOT_AVAILABLE, message };
 }
 
-/** Returns one outcome per range. Failures are returned as outcomes. */
+/**
+ * Sends one Fetch request to a leader and returns one outcome per requested partition. Errors are returned as `failed`
+ * outcomes instead of being thrown.
+ */
 export async function fetchFromLeader(
   client: ClusterClient,
   request: LeaderFetchRequest,

@@ -33,8 +33,8 @@ export async function copyMessages(
     for (const [at, result] of written.entries()) results[chunk[at]?.index ?? -1] = result;
   };
   /**
-   * The read error of each unreadable partition. It is cached, so that later records of the partition fail without
-   * waiting again.
+   * The read error of each partition that could not be read. Later records of that partition fail with the cached error
+   * instead of waiting for another timeout.
    */
   const readErrors = new Map<number, UnwrittenRecord>();
   const lookup = reader.lookup(input.topic, input.places);

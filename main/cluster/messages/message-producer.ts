@@ -26,7 +26,10 @@ import { ProducerIdentityPool, type ProducerIdentity } from './producer-identiti
 
 const timeoutMs = 10_000;
 const retryMs = 100;
-/** How long to retry a batch whose response was lost. The page waits 30 s, and the last attempt may take 10 s. */
+/**
+ * How long to keep retrying a batch that may already have been written. The last attempt may add 10 s, and the total
+ * must stay below the UI's request timeout of 30 s.
+ */
 const ambiguousRetryTimeoutMs = 15_000;
 /**
  * The maximum batch size. It is below the default max.message.bytes, so that a batch of many small records is not
@@ -248,8 +251,8 @@ function idempotenceOptions(identity: ProducerIdentity | null, log: string): Bat
 }
 
 /**
- * Builds the error for a batch that may have been written. `code` is the error of the last attempt, so an earlier
- * attempt may still have succeeded.
+ * Builds the error for a batch that may have been written. `code` is the error code of the last attempt only, and an
+ * earlier attempt may have succeeded.
  */
 function unknownOutcomeError(code: number, topic: string, partition: number): ClusterError {
   const where = `${topic}-${partition}`;

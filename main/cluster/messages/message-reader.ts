@@ -60,9 +60,12 @@ type Collect = (context: MessageContext, batch: RecordBatch, record: StoredRecor
 export type RecordSelector = {
   /** False if the selector accepts every record. */
   readonly isFiltering: boolean;
-  /** Called with the batches of each fetch. No more than `wantedMax` records per partition will be collected. */
+  /**
+   * Called with the batches of each round of fetches before `selects` is called for their records. The reader collects
+   * at most `wantedMax` records per partition from these batches.
+   */
   examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
-  /** Called for each data record that is scanned. Returns null if `examine` did not reach it. */
+  /** Returns whether a scanned data record is selected, or null if `examine` stopped before reaching the record. */
   selects(partition: number, offset: number, record: StoredRecord): boolean | null;
   collected(view: RawMessageView, record: StoredRecord): void;
 };
@@ -127,7 +130,10 @@ export class MessageReader {
     return { ...result, messages };
   }
 
-  /** Like {@link read}, but returns the records themselves, those of each partition in offset order. */
+  /**
+   * Like {@link read}, but returns the stored records instead of views. The records of each partition are in offset
+   * order.
+   */
   async readRecords(
     input: MessageReadOptions,
     selector: RecordSelector,
@@ -166,7 +172,8 @@ export class MessageReader {
     for (;;) {
       const nowMs = this.#clock.monotonicMs();
       const open = [...readState.positions.keys()].filter((partition) => !isAtEnd(readState, partition));
-      // Partitions that are at their end are fetched again only while the request may still wait for new records.
+      // Once every partition has been read to its end without a result, long-poll all of them for new records until
+      // `waitMs` has passed.
       const waiting = open.length === 0 && readState.collected === 0 && nowMs < waitUntilMs;
       const requested = waiting ? [...readState.positions.keys()] : open;
       if (requested.length === 0) break;
@@ -222,8 +229,9 @@ export class MessageReader {
         readState.throttledMs = Math.max(readState.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. Once
-    // `spareBytes` is used up, split the limit only among the partitions that returned records.
+    // Split the remaining record limit evenly among the partitions, so that one busy partition does not crowd out the
+    // others. Once the allowance for fetching extra bytes (`spareBytes`) is used up, count only the partitions that
+    // returned records.
     const sharing = run.spareBytes > 0 ? partitions : responses.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.

@@ -42,8 +42,8 @@ export class MessageSearch {
   }
 
   /**
-   * Throws FilterError, before anything is fetched, if the expression is invalid. If `isCandidate` is given, all other
-   * records are skipped.
+   * Reads, filters and decodes messages. If `isCandidate` is given, only the records that it accepts are considered.
+   * Throws FilterError, before anything is fetched, if the expression is invalid.
    */
   async read(
     input: InputOf<'messages.read'>,
@@ -57,8 +57,8 @@ export class MessageSearch {
         ? search
         : {
             isFiltering: true,
-            // Examine up to `scanMax` records. Matches that `isCandidate` rejects are discarded later, so stopping at
-            // the wanted number of matches could return too few.
+            // Let the matcher examine up to `scanMax` records instead of stopping at the wanted number of matches. Some
+            // matches are discarded later by `isCandidate`, so stopping early could return too few.
             examine: (pieces) => search.examine(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             collected: (view, record) => search.collected(view, record),
@@ -74,7 +74,10 @@ export class MessageSearch {
     };
   }
 
-  /** Throws FilterError, before anything is fetched, if the expression is invalid. */
+  /**
+   * Reads matching records and formats them as lines of output. Throws FilterError, before anything is fetched, if the
+   * expression is invalid.
+   */
   async lines(input: InputOf<'messages.lines'>): Promise<MessageOutputs['messages.lines']> {
     const query = { ...input, text: '', previewBytes: wholeRecordBytes };
     compileRecordMatcher(query);
@@ -83,7 +86,8 @@ export class MessageSearch {
     const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
     const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search);
     const merged = mergeRecordsByTimestamp(collected);
-    // The reader rounds each partition's share up, so it may exceed the limit. The excess is left for the next read.
+    // The reader may return more than `countMax` records, because it rounds up each partition's share of the limit.
+    // Leave the excess records for the next read.
     const [records, excess] = [merged.slice(0, countMax), merged.slice(countMax)];
     const positions = result.positions.map(({ partition, offset }) => ({
       partition,
@@ -105,8 +109,9 @@ export class MessageSearch {
   }
 
   /**
-   * Returns the committed records that match, undecoded. `unfiltered` counts those that were left out because the
-   * expression threw or could not decode them. Throws FilterError if the expression is invalid.
+   * Returns the matching records at the read_committed isolation level, undecoded. `unfiltered` counts the records that
+   * were left out because the expression threw or they could not be decoded. Throws FilterError if the expression is
+   * invalid.
    */
   async committedRecords(
     input: Pick<MessageReadOptions, 'topic' | 'positions' | 'until' | 'limit'> & { readonly expression: string },
@@ -114,13 +119,14 @@ export class MessageSearch {
     const query = { ...input, text: '', previewBytes: wholeRecordBytes };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
-    // The scan is limited like the records, so that a filter that rarely matches cannot exceed the caller's rate limit.
+    // Scan no more records than the caller's limit. Otherwise a filter that rarely matches would read far more than the
+    // caller's rate limit allows.
     const limits = { isolation: 'read_committed', scanMax: input.limit, waitMs: 0, control: false } as const;
     const result = await this.#reader.readRecords({ ...query, ...limits }, search);
     return { ...result, unfiltered: search.unfiltered, failedLookups: search.failedLookups };
   }
 
-  /** Looks up the schemas that the records refer to, and returns the decoder that has them. */
+  /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
   decoderFor(topic: string, records: readonly StoredRecord[]): Promise<RecordDecoder> {
     const query = { topic, text: '', expression: '', previewBytes: wholeRecordBytes };
     return new Search(query, this.#matcher, this.#schemas).decoderFor(records);
@@ -144,7 +150,7 @@ export class MessageSearch {
   }
 }
 
-/** The state of one read. */
+/** The filtering and decoding state of one read request. */
 class Search implements RecordSelector {
   readonly isFiltering: boolean;
   /** The number of records on which the expression threw. */
@@ -159,7 +165,10 @@ class Search implements RecordSelector {
   readonly #table: SchemaTable;
   readonly #decoder: RecordDecoder;
   #verdicts: MatchVerdictsByPartition = new Map();
-  /** Collected records that are not decoded yet. They keep their fetch response in memory. */
+  /**
+   * Collected records that have not been decoded yet. Each keeps its whole fetch response in memory until it is
+   * decoded.
+   */
   readonly #pending = new Map<RawMessageView, StoredRecord>();
   readonly #decoded = new Map<RawMessageView, MessageView['decoded']>();
 
@@ -181,8 +190,8 @@ class Search implements RecordSelector {
       const { verdicts, missing, examined } = await this.#matcher.match(request);
       this.#verdicts = verdicts;
       if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
-      // If matching stopped at the first record to look up its schema, match again now. Callers treat a read without
-      // progress as stuck.
+      // If the matcher stopped at the very first record because its schema was missing, run it again now that the
+      // schema has been looked up. Otherwise the read would make no progress, which callers treat as a failure.
       if (missing === null || examined > 0) return;
     }
   }
@@ -204,7 +213,10 @@ class Search implements RecordSelector {
     return outcome.verdict === 'yes';
   }
 
-  /** The number of undecoded records so far, if a schema lookup has failed. The filter may have missed them. */
+  /**
+   * The number of records that could not be decoded if any schema lookup has failed, and 0 otherwise. The filter may
+   * have wrongly excluded these records.
+   */
   get failedLookups(): number {
     const lookups = Object.values(this.#table).flatMap(({ known, others }) => [...known.values(), others]);
     if (!lookups.some((lookup) => lookup?.status === 'failed')) return 0;
@@ -221,7 +233,7 @@ class Search implements RecordSelector {
     return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? undecodedControlRecordParts }));
   }
 
-  /** Looks up the schemas that the records refer to, and returns the decoder that has them. */
+  /** Looks up the registry schemas that the records refer to, and returns a decoder that can decode the records. */
   async decoderFor(records: readonly StoredRecord[]): Promise<RecordDecoder> {
     for (let missing; (missing = this.#decoder.missingSchemas(records)) !== null;) {
       await this.#cache.resolve(this.#query.topic, this.#table, missing);

@@ -12,7 +12,10 @@ type Cutoff = { readonly wallMs: number; readonly positions: readonly PartitionO
 
 const firstSpanMs = 1000;
 const spanGrowth = 16;
-/** Allowance for clock skew. By default, brokers reject timestamps that are further in the future. */
+/**
+ * Timestamps up to this far in the future are attributed to clock skew. By default, brokers reject timestamps that are
+ * further ahead.
+ */
 const aheadMsMax = 3_600_000;
 
 /**
@@ -30,7 +33,8 @@ export async function findNewestRecordPositions(
     bounds.reduce((sum, { partition, endOffset }, index) => {
       return futureDated.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
-  // No partition needs more than `count` offsets. Without this bound, unusual timestamps could select an entire log.
+  // Compute the earliest start offset of each partition: `count` offsets before its end. Without this bound,
+  // out-of-order timestamps could make the time search select an entire log.
   const lowest = bounds.map(({ partition, logStartOffset, endOffset }) => ({
     partition,
     offset: Math.max(logStartOffset, endOffset - count),

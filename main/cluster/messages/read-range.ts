@@ -7,7 +7,7 @@ import type { Bridge, InputOf, OutputOf } from '../../contract/contract.ts';
 import type { PartitionOffset } from '../../contract/endpoints/messages.ts';
 
 export type ReadScope = Omit<InputOf<'messages.positions'>, 'from'>;
-/** `until` is exclusive. */
+/** The offsets to read in each partition, from `positions` (inclusive) to `until` (exclusive). */
 export type ReadRange = { readonly positions: readonly PartitionOffset[]; readonly until: readonly PartitionOffset[] };
 
 export type EndpointRequester = Pick<Bridge, 'request'>;
@@ -15,7 +15,10 @@ export type EndpointRequester = Pick<Bridge, 'request'>;
 type Start = InputOf<'messages.positions'>['from'];
 type ResolvedPositions = OutputOf<'messages.positions'>;
 
-/** A partition of a new topic, or one that is changing its leader, is given this many attempts. */
+/**
+ * How often to request the offsets of a partition whose leader does not report them, as happens for a new topic or
+ * during a leader change.
+ */
 const locateAttempts = 10;
 const locateRetryMs = 300;
 
@@ -25,7 +28,10 @@ export const offsetsByPartition = (positions: readonly PartitionOffset[]): Map<n
 export const endPositionsOf = ({ bounds }: ResolvedPositions): readonly PartitionOffset[] =>
   bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 
-/** Returns the offsets of a position in every partition of the scope. Throws ClusterError if one is unavailable. */
+/**
+ * Resolves a start position, such as "oldest" or a timestamp, to an offset in each requested partition. Throws
+ * ClusterError if a leader does not report its offsets.
+ */
 export async function resolveStartPositions(
   client: EndpointRequester,
   scope: ReadScope,
@@ -43,7 +49,10 @@ export async function resolveStartPositions(
   }
 }
 
-/** Throws ClusterError for a partition or a start offset that does not exist, which would otherwise read as empty. */
+/**
+ * Throws ClusterError if a requested partition does not exist or the start offset is beyond the log end. Such a read
+ * would otherwise just return no records.
+ */
 export function requireStartInRange(
   { topic, partitions, from }: Omit<InputOf<'messages.positions'>, 'isolation'>,
   { positions, bounds, unanswered }: ResolvedPositions,
@@ -62,7 +71,10 @@ export function requireStartInRange(
   }
 }
 
-/** Returns the range between two positions, and a warning if records at its start no longer exist. */
+/**
+ * Resolves a start and an optional end position to offsets. Also returns a warning if the start offset is below a
+ * partition's log start offset.
+ */
 export async function resolveReadRange(
   client: EndpointRequester,
   scope: ReadScope,

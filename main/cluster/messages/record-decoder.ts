@@ -88,7 +88,7 @@ export class RecordDecoder {
     return missing.key.size + missing.value.size === 0 ? null : missing;
   }
 
-  /** Decodes for a search. Returns null if the key or value is null. */
+  /** Decodes a record's key or value for searching. Returns null if the key or value is null. */
   decode(part: RecordPart, record: StoredRecord): DecodeResult | null {
     const bytes = record[part];
     if (bytes === null) return null;
@@ -179,7 +179,8 @@ export class RecordDecoder {
 
   /**
    * Returns the registry schema that a key or value refers to, or null. Only the automatic decoder uses the registry.
-   * Kafka's internal topics are excluded, because their keys merely resemble Confluent's framing.
+   * Kafka's internal topics are excluded, because their keys start with a zero byte and would be mistaken for
+   * Confluent's wire format.
    */
   #reference(part: RecordPart, record: StoredRecord): SchemaReference | null {
     const bytes = record[part];
@@ -200,8 +201,8 @@ export class RecordDecoder {
 }
 
 /**
- * Whether the decoded text is just the raw bytes as text, hex or Base64. A decoder that interprets the bytes also
- * returns a typed value, a note or a guess.
+ * Whether the decoded text is simply the raw bytes shown as text, hex or Base64. This is recognized by the absence of a
+ * typed value, a note and a guess, which only decoders that interpret the bytes return.
  */
 function isVerbatim({ value, note, guess }: DecodeResult): boolean {
   return value === undefined && (note ?? null) === null && guess === undefined;

@@ -27,8 +27,8 @@ export type FetchState = {
    */
   spareBytes: number;
   /**
-   * The starved partitions, which returned nothing although they have records at their position. The one that has
-   * waited longest comes first.
+   * The partitions whose last fetch returned no records although the log has records at their position ("starved"
+   * partitions). The one that has waited longest comes first.
    */
   readonly starved: Set<number>;
   /**
@@ -110,8 +110,8 @@ export class RecordFetcher {
     waitMs: number,
   ): Promise<readonly FetchOutcome[]> {
     const { topic, isolation, positions, until, starved } = run;
-    // Put the partitions that returned nothing last time first in the request. Only the first partition is sure to get
-    // an oversized batch or, before Kafka 4.2, a read from remote storage.
+    // List the partitions that returned no records last time first. Only the first partition in a Fetch request is
+    // guaranteed to get a batch that exceeds the byte limit or, before Kafka 4.2, records from remote storage.
     const requested = new Set(missing);
     const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
     const offsetsLeft = (partition: number): number =>
@@ -129,8 +129,8 @@ export class RecordFetcher {
       [...byLeader].map(async ([leader, ranges]) => {
         if (leader < 0) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));
         const maxBytes = Math.ceil((plan.totalBytes * ranges.length) / all.length);
-        // A starved partition is known to have records, so a long wait time is harmless: the broker responds as soon as
-        // it has read them.
+        // Use a longer maximum wait if a partition returned no records last time although it has some. The wait adds no
+        // latency, because the broker responds as soon as it has read those records.
         const isStarved = ranges.some(({ partition }) => starved.has(partition));
         const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
         const wasThrottled = this.#client.throttleLeftMs(leader) > 0;
@@ -142,7 +142,8 @@ export class RecordFetcher {
           maxBytes,
           maxWaitMs,
         });
-        // When throttling begins, shrink the fetches, because the quota delays a smaller response for less time.
+        // When a broker starts throttling this client, reduce the fetch size, because a smaller response incurs a
+        // shorter throttle time.
         if (!wasThrottled && own.some(({ kind }) => kind === 'throttled')) this.#sizes.shrink();
         noteStarved(run, own);
         return own;

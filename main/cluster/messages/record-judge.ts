@@ -9,7 +9,10 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { matchRecords, type MatchResponse, type MatchRequest, type MatchResult } from './verdicts.ts';
 
-/** The worker responds after this time with the results it has so far. */
+/**
+ * The time budget of one request to the worker thread. When it runs out, the worker returns the results that it has so
+ * far.
+ */
 const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
@@ -36,8 +39,8 @@ export class RecordMatcher {
   }
 
   /**
-   * Matches records from the start of each partition's batches until the time limit is reached, but at least one
-   * record. Throws ClusterError if a single record takes too long.
+   * Matches the records in the given batches, in offset order, until the time budget runs out. At least one record is
+   * examined, unless its schema must be looked up first. Throws ClusterError if a single record takes too long.
    */
   async match(request: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<MatchResult> {
     const id = ++this.#lastRequestId;
@@ -106,7 +109,8 @@ export class RecordMatcher {
  */
 function threadScript(): string | null {
   const here = import.meta.url.replace('app.asar/', 'app.asar.unpacked/');
-  // The paths are relative to dist/cli/main.cjs or dist/electron/main.cjs, and to dist/embed.cjs.
+  // The first path applies when running dist/cli/main.cjs or dist/electron/main.cjs, and the second when running
+  // dist/embed.cjs.
   const candidates = ['../broker/judge.cjs', './broker/judge.cjs'].map((path) => fileURLToPath(new URL(path, here)));
   return candidates.find((path) => existsSync(path)) ?? null;
 }

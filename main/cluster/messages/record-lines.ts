@@ -22,7 +22,10 @@ const emptyBuffer = Buffer.alloc(0);
 
 const isText = (bytes: Buffer | null): boolean => bytes === null || (isUtf8(bytes) && !bytes.includes(0));
 
-/** Unless the format is `raw`, `decoder` must have the schemas of all records. */
+/**
+ * Formats records as lines in the given format. Unless the format is `raw`, `decoder` must already have the registry
+ * schemas of all the records.
+ */
 export function formatRecordLines(
   records: readonly CollectedRecord[],
   format: LineFormat,
@@ -34,7 +37,8 @@ export function formatRecordLines(
     const { offset, exactTimestamp: timestamp, key, value, headers } = stored;
     if (value === null) tombstones += 1;
     if (format === 'raw') return value ?? emptyBuffer;
-    // Only the JSON format includes the key. In the other, a key that cannot be decoded is not a problem.
+    // A record skips the decoders if everything that is printed is plain text. The `values` format does not print the
+    // key, so its key may be binary.
     const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
     const decoded = isPlain ? null : decoder.view(stored, wholeRecordBytes, false);
     const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);
@@ -49,7 +53,9 @@ export function formatRecordLines(
   return { lines: joinLines(lines), tombstones, failedLookups, undecoded };
 }
 
-/** Reused, because allocating megabytes for every response makes V8 run full garbage collections. */
+/**
+ * The output buffer is reused, because allocating megabytes for every response makes V8 run full garbage collections.
+ */
 let scratch = emptyBuffer;
 
 function joinLines(lines: readonly Buffer[]): string {

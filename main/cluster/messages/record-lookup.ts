@@ -22,7 +22,7 @@ export type FoundRecord = {
   readonly transaction: MessageContext['transaction'];
 };
 
-/** A failed fetch is repeated once, because the leader may have changed. */
+/** The number of fetch attempts. A failed fetch is retried once, because the leader may have changed. */
 const attemptsMax = 2;
 /** Two records are fetched with one request if they are at most this many offsets apart. */
 const neighborOffsetsMax = 8;
@@ -34,13 +34,16 @@ export class RecordLookup {
   readonly #clock: Clock;
   readonly #topic: string;
   /**
-   * Lookups have their own fetcher, because the batch cache of paged reads may still hold records that have been
-   * deleted.
+   * Each RecordLookup has its own fetcher. The fetcher of paged reads caches batches, and could return records that
+   * have since been deleted.
    */
   readonly #fetcher: RecordFetcher;
   /** The offsets that have not been looked up yet, in ascending order, by partition. */
   readonly #offsets = new Map<number, Set<number>>();
-  /** Wanted records that arrived in the fetch for an earlier lookup, kept until they are looked up themselves. */
+  /**
+   * Requested records that arrived in the Fetch response for another record. They are cached here until `find` is
+   * called for them.
+   */
   readonly #held = new Map<string, FoundRecord>();
   #heldBytes = 0;
 
@@ -92,8 +95,8 @@ export class RecordLookup {
   }
 
   /**
-   * Fetches the batches at an offset. Returns null only if the offset is outside the log. An empty response alone does
-   * not count as a missing record.
+   * Fetches the batches at an offset. Returns null only if the offset is outside the log. If the response is empty
+   * although the log has records at that offset, the fetch is retried.
    */
   async #fetch(partition: number, offset: number): Promise<FetchedRecords | null> {
     const topic = this.#topic;

@@ -74,7 +74,7 @@ export class SearchableRecord implements FilterScope {
 function valueOf(decoded: DecodeResult | null): unknown {
   if (decoded === null) return null;
   if (decoded.value !== undefined) return decoded.value;
-  // Hex that happens to consist of digits is not a number.
+  // Do not parse a hex dump as JSON, because one that happens to contain only digits would be read as a number.
   return decoded.kind === 'hex' ? decoded.text : parsed(decoded.text);
 }
 
@@ -99,7 +99,7 @@ function parsed(text: string | null): unknown {
   try {
     return parseJsonWithExactNumbers(text);
   } catch {
-    // The text only looked like JSON.
+    // The text starts like JSON but is not valid JSON, so treat it as a plain string.
     return text;
   }
 }

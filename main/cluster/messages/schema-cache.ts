@@ -50,7 +50,7 @@ const tooManyUnknown: SchemaLookup = {
 export class SchemaCache {
   readonly #source: SchemaSource;
   readonly #clock: Clock;
-  /** In insertion order, so the first entry is the one to evict. */
+  /** The cached lookups in insertion order. The oldest entry is evicted first. */
   readonly #entries = new Map<string, Entry>();
   #characters = 0;
 

@@ -8,7 +8,10 @@ import type { RecordBatch } from '../../wire/records/record-batch.ts';
 type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
 
 export type TransactionTracker = {
-  /** Must be called for every batch, in offset order. */
+  /**
+   * Returns the transaction state of a batch. Call it for every batch in offset order, because the tracker relies on
+   * seeing each transaction marker.
+   */
   stateOf(batch: RecordBatch, offset: number): MessageView['transaction'];
 };
 

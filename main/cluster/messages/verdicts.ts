@@ -30,8 +30,8 @@ type PartitionVerdicts = {
   /** All records before this offset were examined. */
   endOffset: number;
   /**
-   * The outcome of each examined record, by offset. Successfully decoded records that did not match are omitted, which
-   * keeps the worker's response small.
+   * The outcome of each examined record, by offset. A record is omitted if it was decoded successfully and did not
+   * match, which keeps the worker's response small.
    */
   readonly outcomes: Map<number, { readonly verdict: MatchVerdict; readonly failure: string | null }>;
 };

@@ -38,10 +38,11 @@ export class ClientTrafficTracker {
     const connectionKey = connectionKeyOf(brokerId, report.connection);
     const before = this.#connections.get(connectionKey);
     const client = this.#clientOf(report);
-    // If the connection's client id or software has become known since its last report, remove the connection from its
-    // previous client entry.
+    // A connection's client id or software name may become known only after its first report. The connection then
+    // belongs to a different client entry, so remove it from the previous one.
     if (before !== undefined && before.client !== client) before.client.open.delete(connectionKey);
-    // A broker's counters restart from 0 when monitoring resumes.
+    // Add only the growth since the connection's last report. If the request count has decreased, the broker restarted
+    // its counters from 0 when monitoring resumed, so add the full values.
     const since = before !== undefined && before.report.requests <= report.requests ? before.report : null;
     const { totals } = client;
     totals.requests += report.requests - (since?.requests ?? 0);

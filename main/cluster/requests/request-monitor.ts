@@ -1,6 +1,6 @@
-// Stores the requests that brokers report, pushes them to subscribers, and decodes one on demand. A broker reports
-// requests only for a few seconds after each command to do so, so the monitor repeats the command while there are
-// subscribers.
+// Stores the requests that brokers report, pushes them to subscribers, and decodes a request on demand. A broker
+// reports requests for only a few seconds after it is told to, so the monitor renews that instruction periodically
+// while there are subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -16,7 +16,10 @@ import { extractBatchFingerprints, summarizeRequestTarget } from './request-subj
 import { RequestRetryLinker } from './retry-links.ts';
 
 export type RequestSubscriptions = {
-  /** Whether client requests and inter-broker requests have subscribers. */
+  /**
+   * `clients` is true if there are subscribers to client requests, and `brokers` if there are subscribers to
+   * inter-broker requests.
+   */
   readonly clients: boolean;
   readonly brokers: boolean;
 };
@@ -53,7 +56,7 @@ export class RequestMonitor {
   readonly #options: RequestMonitorOptions;
   readonly #traffic = new ClientTrafficTracker();
   readonly #retries = new RequestRetryLinker();
-  /** Oldest first. */
+  /** The stored requests by id, oldest first. */
   readonly #stored = new Map<number, Stored>();
   readonly #inFlight = new Map<string, Stored>();
   readonly #changed = new Map<number, RequestView>();
@@ -186,7 +189,10 @@ export class RequestMonitor {
     this.#changed.set(retry.view.id, retry.view);
   }
 
-  /** Brokers report independently, so a resent batch can be known before the failure of its first attempt is. */
+  /**
+   * Finds an already stored Produce request that retries the given failed one. Brokers report independently, so the
+   * retry on one broker can be reported before the failure on another.
+   */
   #findReportedRetry({ view: failed, apiKey, fingerprints: fingerprints }: Stored): Stored | null {
     if (apiKey !== ApiKey.Produce) return null;
     for (let id = Math.max(1, this.#lastId - retrySearchMax); id <= this.#lastId; id++) {

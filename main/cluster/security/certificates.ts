@@ -120,18 +120,23 @@ async function pemOf(certificate: X509Certificate, keys: Keys): Promise<Certific
   };
 }
 
-/** RFC 2253 text lists the most specific part first, but a certificate stores it last. */
+/**
+ * Converts a subject to an X.509 name. The parts are reversed, because RFC 2253 text lists the most specific part
+ * first, whereas a certificate stores it last.
+ */
 function nameOf(subject: string) {
   return new Name(subject).toJSON().reverse();
 }
 
-/** Clients require a positive serial number without a leading zero. */
+/**
+ * Generates a random serial number. Its first hex digit is fixed at 5, because TLS clients require a positive serial
+ * number without a leading zero.
+ */
 function serialNumber(): string {
   const bytes = cryptoProvider.get().getRandomValues(new Uint8Array(serialBytes));
   return Buffer.from(bytes).toString('hex').replace(/^./, '5');
 }
 
-/** Certificate dates have a precision of one second. */
 function dates({ startsMs, endsMs }: ValidityPeriod): { notBefore: Date; notAfter: Date } {
   return { notBefore: new Date(startsMs), notAfter: new Date(endsMs) };
 }

@@ -19,7 +19,10 @@ export type SecuredAccess = {
    * `password` is generated when the cluster is created.
    */
   readonly betweenNodes?: { readonly password?: string | undefined } | undefined;
-  /** If true, the plaintext port is reserved for Highwater, and other users of this machine cannot reach it. */
+  /**
+   * If true, the secured listener is the only way for clients to connect. The plaintext listener is reserved for
+   * Highwater, and other users of this machine cannot reach it.
+   */
   readonly isOnlyWay?: boolean | undefined;
 };
 
@@ -87,7 +90,8 @@ function listenerDefaults(
       : {
           'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
           [`${listener}.plain.sasl.jaas.config`]: plainJaasConfig(users, betweenNodes?.password),
-          // Kafka requires a JAAS config per mechanism. The OAUTHBEARER one applies only if the user enables it.
+          // Kafka requires a JAAS config for each SASL mechanism. The OAUTHBEARER config has an effect only if the user
+          // enables that mechanism.
           [`${listener}.scram-sha-256.sasl.jaas.config`]: `${loginModules}.scram.ScramLoginModule required;`,
           [`${listener}.scram-sha-512.sasl.jaas.config`]: `${loginModules}.scram.ScramLoginModule required;`,
           [`${listener}.oauthbearer.sasl.jaas.config`]: `${loginModules}.oauthbearer.OAuthBearerLoginModule required;`,
@@ -102,8 +106,9 @@ function listenerDefaults(
           ...(hasUserConfiguredStore(configs, 'ssl.truststore')
             ? {}
             : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.location': files.authorityFile }),
-          // Use the listener prefix, because a SASL_SSL listener ignores an unprefixed `ssl.client.auth`. With
-          // inter-node security but no SASL, request client certificates, because they are what identifies a broker.
+          // Set `ssl.client.auth` with the listener prefix, because a SASL_SSL listener ignores the unprefixed setting.
+          // If inter-node traffic is secured without SASL, the default is `requested`, because brokers then
+          // authenticate with their certificates.
           [`${listener}.ssl.client.auth`]:
             tls.clientAuth ?? (betweenNodes === undefined || users !== undefined ? 'none' : 'requested'),
         }),

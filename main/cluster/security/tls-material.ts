@@ -62,7 +62,10 @@ export type CertificateSetupOptions = {
 };
 
 export type CertificateSetupResult = {
-  /** `kept` means that all certificates existed and none was about to expire. */
+  /**
+   * `made` means that a new CA and new certificates were created, `renewed` that the existing CA issued new
+   * certificates, and `kept` that nothing had to change.
+   */
   readonly outcome: 'made' | 'renewed' | 'kept';
   readonly brokerEndsMs: number;
 };

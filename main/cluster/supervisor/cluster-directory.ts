@@ -32,7 +32,10 @@ const runningSchema = v.object({
   controlPort: port,
   token: v.string(),
   uiUrl: v.nullable(v.string()),
-  /** The directory of the local sockets that replace TCP ports when only this user account may connect. */
+  /**
+   * The directory of the Unix domain sockets that replace the plaintext TCP ports when those are closed to other users
+   * of this machine.
+   */
   socketDirectory: v.optional(v.string()),
   brokers: v.array(v.object({ id, pid })),
 });
@@ -73,7 +76,7 @@ const topologySchema = v.object({
   ),
 });
 
-/** Highwater 0.1.0 stored only a list of topics. */
+/** The schema of throttles.json. It also accepts a plain list of topics, which is the format of Highwater 0.1.0. */
 const throttleSchema = v.union([
   v.array(v.string()),
   v.object({
@@ -87,7 +90,10 @@ const cordonSchema = v.record(v.string(), v.nullable(v.string()));
 /** The contents of `running.json`: which supervisor runs this directory, and how CLI commands reach it. */
 export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
 
-/** own-files.ts must list these names, so that the files are deleted with the cluster. */
+/**
+ * The files that `readDocument` and `writeDocument` accept. Each name must also be listed in own-files.ts, so that the
+ * file is deleted with the cluster.
+ */
 type DocumentName = 'seeds.json' | 'project.json' | 'unfinished-clone.json' | 'clone-checkpoint.json';
 
 /** How long to wait for a process to exit after SIGKILL. Only a hung disk should make it take longer. */
@@ -144,9 +150,9 @@ export class ClusterDirectory {
   }
 
   /**
-   * Waits for the brokers of a killed supervisor to exit, which they do shortly after their IPC channel closes. A
-   * frozen broker cannot notice the closed channel and is killed, provided that its command line shows that the pid
-   * still belongs to a broker.
+   * Waits for the brokers of a killed supervisor to exit. They normally exit when their IPC channel closes, but a
+   * frozen broker cannot. Each broker is therefore also sent SIGKILL, provided that its command line shows that the pid
+   * has not been reused.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
     for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
@@ -172,7 +178,10 @@ export class ClusterDirectory {
     }
   }
 
-  /** Takes the directory's lock. A stale lock is detected even if another program now has its holder's pid. */
+  /**
+   * Locks the directory, or throws ClusterError if another process holds the lock. A lock left by a dead process is
+   * recognized as stale even if its pid has been reused.
+   */
   #takeLock(): { release(): void } {
     try {
       return this.#disk.lock(this.file('lock'));
@@ -302,7 +311,10 @@ export class ClusterDirectory {
     this.#writeJson('offsets.json', changes);
   }
 
-  /** Reads a file whose format a higher layer defines. Returns null if it is missing. */
+  /**
+   * Reads a JSON file from the cluster's `highwater` folder and validates it with `schema`. Returns null if the file is
+   * missing.
+   */
   readDocument<Schema extends v.GenericSchema>(name: DocumentName, schema: Schema): v.InferOutput<Schema> | null {
     const stored = this.#readJson(name);
     return stored === undefined ? null : this.#validate(name, schema, stored);

@@ -1,5 +1,6 @@
-// The framing of the control port: one JSON value per line. The client sends a Hello and the server a
-// ControlHandshakeResponse. Every later line is a message of the contract.
+// The framing of the control port: one JSON value per line. The client first sends a ControlHandshakeRequest, and the
+// server replies with a ControlHandshakeResponse. Every later line is a request, response or push message of the app's
+// endpoint contract (main/contract).
 
 import type { ErrorResponse } from '../../contract/contract.ts';
 import type { Connection } from '../../runtime/runtime.ts';

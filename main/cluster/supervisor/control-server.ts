@@ -68,7 +68,7 @@ function checkHello(hello: Partial<ControlHandshakeRequest> | null, token: strin
   return { code: 'VERSION_MISMATCH', message, advice: 'use the command line of that version' };
 }
 
-/** Compares in constant time. */
+/** Whether the given value equals the control token. The comparison takes constant time, to prevent timing attacks. */
 function isToken(given: unknown, token: string): boolean {
   if (typeof given !== 'string') return false;
   const [bytes, expected] = [Buffer.from(given), Buffer.from(token)];

@@ -21,11 +21,14 @@ const markerSchema = v.object({
   /** True if the directory was created for this run. It is then deleted afterwards, provided that it is empty. */
   isDirectoryOwn: v.boolean(),
   /**
-   * The pre-existing entries of each directory that is named like a log directory but was not formatted. Cleanup keeps
-   * these entries.
+   * The files that already existed in each directory that is named like a log directory (`node-N`) but has no
+   * `meta.properties`. They are kept when the cluster is deleted.
    */
   found: v.record(v.string(), v.array(v.string())),
-  /** Highwater files that existed without a cluster, such as pre-generated certificates or a saved connection. */
+  /**
+   * Highwater's own files that were in the directory before the cluster was created, such as pre-generated certificates
+   * or a saved connection. They are kept when the cluster is deleted.
+   */
   files: v.optional(v.array(v.string())),
 });
 export type EphemeralMarker = Readonly<v.InferOutput<typeof markerSchema>>;

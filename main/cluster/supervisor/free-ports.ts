@@ -41,7 +41,7 @@ export class FreePortAllocator {
     return this.#ports.splice(0, count);
   }
 
-  /** Reserves the groups of ports that were allocated in an earlier run. */
+  /** Reserves the port groups that contain the given ports, which this cluster was allocated in an earlier run. */
   async keep(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
       const first = port - ((port - portMin) % groupSize);

@@ -45,13 +45,15 @@ export type LaunchOptions = {
   readonly secured?: SecuredAccess;
   /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
-  /** The schema registry's port, unless `port` is 0. By default it follows from the first client port. */
+  /**
+   * The schema registry's port. It is ignored if `port` is 0, and by default it is derived from the first client port.
+   */
   readonly schemaRegistryPort?: number;
   /** Additional host names for generated certificates. */
   readonly certificates?: { readonly hosts: readonly string[] };
   /**
    * The host name or address that containers and other machines use to connect. Setting it adds a listener for them. If
-   * absent, only local clients can connect, regardless of the stored setting.
+   * it is omitted, only local clients can connect, even if an earlier start of this cluster set it.
    */
   readonly advertise?: string;
   /** Defaults to 60 s. */
@@ -60,11 +62,11 @@ export type LaunchOptions = {
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
   /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
-  /** Set while a clone is being built. Any other start of an unfinished clone fails. */
+  /** True only when the clone builder starts the cluster. Without it, starting an unfinished clone fails. */
   readonly buildsClone?: boolean;
   /**
-   * The directory of the local sockets that replace TCP ports when only this user account may connect. It is created
-   * only if needed.
+   * The directory of the Unix domain sockets that replace the plaintext TCP ports when those are closed to other users
+   * of this machine. It is created only if needed.
    */
   readonly socketDirectory: string;
   readonly brokerScript: string;

@@ -8,8 +8,8 @@ import type { Disk } from '../../runtime/runtime.ts';
 
 const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
 /**
- * Name patterns of Highwater's own files by folder, outermost folder last. A crash during an atomic write leaves `.tmp`
- * files.
+ * For each folder, the pattern that matches the names of Highwater's own files. Subfolders come before their parent, so
+ * that they are removed first. The patterns include the `.tmp` files that a crash during an atomic write leaves behind.
  */
 const ownNames = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
@@ -36,7 +36,10 @@ export function listLogDirectories(disk: Disk, path: string): string[] {
 
 export const isFormattedLogDirectory = (disk: Disk, path: string): boolean => disk.exists(`${path}/meta.properties`);
 
-/** A log directory that has not been formatted yet contains at most a lock file. */
+/**
+ * Whether a directory is a Kafka log directory: either it has `meta.properties`, or it has not been formatted yet and
+ * contains at most a `.lock` file.
+ */
 function isLogDirectory(disk: Disk, path: string): boolean {
   return isFormattedLogDirectory(disk, path) || disk.list(path).every((name) => name === '.lock');
 }

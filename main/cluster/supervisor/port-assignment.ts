@@ -102,9 +102,12 @@ function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rac
 }
 
 /**
- * Returns the distance between a broker's port and the first port. The initial brokers have consecutive ports, whatever
- * their ids. Added brokers follow by id, so that removing one does not move the others. A clone's observers can have
- * ids below or far above those of its voters, and all of its brokers then get their ports by position.
+ * Returns the distance between a broker's client port and the cluster's first port. The initial brokers get consecutive
+ * ports, whatever their ids. The port of an added broker is derived from its id, so that removing one broker does not
+ * change the ports of the others.
+ *
+ * In a clone, non-voting brokers can have ids that are below or far above the voters' ids. In that case, every broker's
+ * port is derived from its position in the list instead.
  */
 function portOffsetOf(id: number, brokers: readonly Pick<TopologyBroker, 'id' | 'isObserver'>[]): number {
   const initialIds = brokers.filter((each) => each.isObserver !== true).map((each) => each.id);

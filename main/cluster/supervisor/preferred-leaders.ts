@@ -11,7 +11,10 @@ import { ClusterError } from '../cluster-error.ts';
 
 const preferredElection = 0;
 const requestTimeoutMs = 5_000;
-/** A replica that takes longer to rejoin the ISR is left to the controller's periodic check. */
+/**
+ * How long to keep trying the election. A preferred replica that takes longer to rejoin the ISR becomes the leader
+ * later, through the controller's periodic leader rebalance.
+ */
 const electionTimeoutMs = 30_000;
 const firstPollMs = 20;
 const pollMsMax = 1_000;
@@ -24,7 +27,9 @@ type DisplacedPartition = {
 };
 
 export class PreferredLeaderElection {
-  /** Resolves when the preferred leaders lead, or when the election has timed out or was cancelled. */
+  /**
+   * Resolves when every partition is led by its preferred replica, or when the election has timed out or was cancelled.
+   */
   readonly finished: Promise<void>;
   readonly #runtime: Runtime;
   readonly #client: ClusterClient;
@@ -36,7 +41,7 @@ export class PreferredLeaderElection {
     this.finished = this.#run().finally(() => this.#client.close());
   }
 
-  /** Sends no further requests. */
+  /** Cancels the election, so that no further requests are sent. */
   cancel(): void {
     this.#isCancelled = true;
     this.#client.close();
@@ -45,7 +50,8 @@ export class PreferredLeaderElection {
   async #run(): Promise<void> {
     const { clock } = this.#runtime;
     const deadlineMs = clock.monotonicMs() + electionTimeoutMs;
-    // Only partitions that the restart displaced are elected, so the set never grows after the first poll.
+    // The partitions that still need an election. The set is determined by the first poll and can only shrink, so
+    // leader changes that happen after the restart are not reverted.
     let pending: ReadonlySet<string> | null = null;
     for (let pollMs = firstPollMs; !this.#isCancelled && clock.monotonicMs() < deadlineMs; pollMs *= 1.3) {
       try {
@@ -54,7 +60,7 @@ export class PreferredLeaderElection {
         pending = new Set(displaced.map(({ key }) => key));
         await this.#elect(displaced.filter(({ isPreferredInSync }) => isPreferredInSync));
       } catch (error) {
-        // After a failed request or a refused election, the partition is still displaced at the next poll.
+        // Ignore a failed request or a rejected election. The next poll finds the partition again and retries.
         if (!(error instanceof ClusterError) && !this.#isCancelled) throw error;
       }
       if (!this.#isCancelled) await pause(clock, Math.min(pollMs, pollMsMax));

@@ -1,5 +1,3 @@
-// Describes the secured listener for the screens and CLI commands.
-
 import type { SecuredListenerView } from '../../contract/views.ts';
 import { securityProtocolOf, usesGeneratedCertificates } from '../security/secured-access.ts';
 import { defaultCertificateClient, type TlsDirectory } from '../security/tls-material.ts';

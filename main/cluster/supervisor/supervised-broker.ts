@@ -94,7 +94,7 @@ export class SupervisedBroker {
     return this.#process?.send(command) === true;
   }
 
-  /** Spawns a process with `configFile`. Await `serving` to know when it is ready. */
+  /** Spawns the broker process with `configFile`. Call `serving()` to wait until the broker is ready. */
   start(configFile: string, cause: string | null): void {
     const { place, clock, processes, script, logFile } = this.#options;
     this.#phase = null;

@@ -42,7 +42,10 @@ export type SupervisorOptions = {
   /** Expiry of the generated certificates. Null without TLS or with user-supplied certificates. */
   readonly certificateEndsMs: number | null;
   readonly ephemeral: boolean;
-  /** The directory of the local sockets that replace TCP ports when only this user account may connect. */
+  /**
+   * The directory of the Unix domain sockets that replace the plaintext TCP ports when those are closed to other users
+   * of this machine.
+   */
   readonly socketDirectory: string;
   /** Path of the bundled broker process. */
   readonly brokerScript: string;
@@ -147,8 +150,9 @@ export class Supervisor implements ClusterControl {
   }
 
   /**
-   * Starts electing the preferred leaders, unless the cluster's configuration turns leader balancing off. Resolves when
-   * the election ends. Any fault, broker action or drill ends it early, so that it never moves leaders during one.
+   * Elects the preferred leaders, unless `auto.leader.rebalance.enable` is false, and resolves when the election ends.
+   * The election is cancelled as soon as a fault is injected, a broker process changes state or a drill starts, so that
+   * it does not interfere with them.
    */
   async restorePreferredLeaders(): Promise<void> {
     const { host, brokers, configs } = this.#topology;
@@ -234,7 +238,8 @@ export class Supervisor implements ClusterControl {
     const sources = { network: runtime.network, free: freePorts };
     const assign = (picksFree: boolean) =>
       assignRegistryPorts(sources, picksFree ? { port: 0 } : {}, null, this.#topology);
-    // Prefer the usual ports beside the brokers', which are reserved for a persistent cluster.
+    // For a persistent cluster, first try the default registry ports, which are in the range reserved for that cluster.
+    // If they are taken, or the cluster is ephemeral, pick free ports.
     const ports = await (port === null
       ? assign(ephemeral).catch(() => assign(true))
       : assignRegistryPorts(sources, { schemaRegistryPort: port }, null, this.#topology));
@@ -336,7 +341,7 @@ export class Supervisor implements ClusterControl {
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
   }
 
-  /** Has every running broker apply retention to this topic now. */
+  /** Makes every running broker apply retention to this topic now. */
   checkRetention(topic: string): void {
     for (const broker of this.#brokers.values()) broker.send({ type: 'check-retention', topic });
   }

@@ -8,7 +8,10 @@ import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
-/** Kafka's debugging replica id, with which any replica answers ListOffsets with its own log end offset. */
+/**
+ * Kafka's debugging replica id. If a ListOffsets request uses it, any replica, not just the leader, returns its own log
+ * end offset.
+ */
 const debuggingReplicaId = -2;
 const latest = -1;
 const timeoutMs = 5000;

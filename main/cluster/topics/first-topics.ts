@@ -56,7 +56,8 @@ export async function createStartupTopics(
 async function create(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
   const wanted = topics.map(({ name, partitions, replicationFactor, replicaAssignment = [], configs = {} }) => ({
     name,
-    // Kafka rejects a request that has both an assignment and counts.
+    // Send −1 for the partition count and the replication factor if there is a replica assignment, because Kafka
+    // rejects a request that specifies both.
     numPartitions: replicaAssignment.length > 0 ? brokerDefault : (partitions ?? brokerDefault),
     replicationFactor: replicaAssignment.length > 0 ? brokerDefault : (replicationFactor ?? brokerDefault),
     assignments: replicaAssignment.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds: [...brokerIds] })),
@@ -72,7 +73,7 @@ async function create(client: ClusterClient, topics: readonly FirstTopic[]): Pro
   return response.topics.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ name }) => name);
 }
 
-/** Polls until `findProblem` returns null. Throws ClusterError with the last problem if it does not in time. */
+/** Polls until `findProblem` returns null. On a timeout, throws ClusterError with the last problem that it returned. */
 export async function waitUntilAvailable(clock: Clock, findProblem: () => Promise<string | null>): Promise<void> {
   const last: { problem: string | null } = { problem: null };
   await pollUntil(clock, async () => (last.problem = await findProblem()) === null, timeoutMs);
@@ -81,7 +82,10 @@ export async function waitUntilAvailable(clock: Clock, findProblem: () => Promis
   throw new ClusterError('LEADER_NOT_AVAILABLE', `${last.problem} after ${timeoutMs / 1000} s`, advice);
 }
 
-/** A FindCoordinator request triggers the creation of `__consumer_offsets`. */
+/**
+ * Returns null once a group coordinator is available, and otherwise the reason. Its FindCoordinator request also
+ * triggers the creation of `__consumer_offsets`.
+ */
 async function findCoordinatorProblem(client: ClusterClient): Promise<string | null> {
   try {
     await client.coordinatorOf(anyGroup);

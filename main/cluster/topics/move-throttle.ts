@@ -109,8 +109,8 @@ export class ReassignmentThrottle {
   }
 
   async #releaseRates(moving: ReadonlySet<string>): Promise<void> {
-    // Keep the brokers' throttle rates while any topic with a reassignment has throttled replicas. Another tool may
-    // have started that reassignment and rely on the rates.
+    // Keep the brokers' throttle rates if any topic that is still being reassigned has throttled replicas. Another tool
+    // may have started that reassignment and may depend on these rates.
     for (const topic of moving) {
       const now = await this.#values(topicOf(topic), throttledReplicasConfigs);
       if (throttledReplicasConfigs.some((name) => (now[name] ?? '') !== '')) return;
@@ -176,7 +176,10 @@ function all(names: readonly string[], value: string | null): Values {
   return Object.fromEntries(names.map((name) => [name, value]));
 }
 
-/** Ignores network errors, because the configs of an unreachable broker have no effect. */
+/**
+ * Returns null for a network error and rethrows any other error. An unreachable broker can be skipped, because its
+ * throttle configs have no effect while it is down.
+ */
 function ignoreNetworkError(error: unknown): null {
   if (error instanceof NetworkError) return null;
   throw error;

@@ -14,7 +14,10 @@ export type ThrottleRemoverOptions = {
 };
 
 const pollIntervalMs = 1000;
-/** If a throttle's reassignment is never requested successfully, the throttle is removed after this time. */
+/**
+ * The throttle is set before the reassignment is requested. If that request has not succeeded within this time, the
+ * throttle is removed.
+ */
 const moveWithinMs = 30_000;
 
 type Throttle = { sinceMs: number; isRequested: boolean };

@@ -109,7 +109,10 @@ export class TopicAdmin {
     return { configs: (result?.configs ?? []).map(toConfigView) };
   }
 
-  /** A validate-only CreateTopics request returns the configs that a new topic would get. */
+  /**
+   * Returns the default topic configs. They are obtained with a validate-only CreateTopics request, whose response
+   * lists the configs that a new topic would get.
+   */
   async #configDefaults(): Promise<TopicOutputs['topic.configDefaults']> {
     const topic = { name: probeTopic, numPartitions: 1, replicationFactor: -1 };
     const response = await this.#client.sendToController(

@@ -7,7 +7,10 @@ import { groupReadOffset } from '../../contract/lag-views.ts';
 import { StepwiseCounterRate } from './step-rate.ts';
 
 const groupsMax = 500;
-/** The number of most recently opened groups that are sampled even if the cluster has more than `groupsMax`. */
+/**
+ * If a cluster has more than `groupsMax` groups, not all are sampled. This many of the groups that the user most
+ * recently opened are always included.
+ */
 const openedGroupsMax = 20;
 const partitionsMax = 500;
 /**
@@ -94,7 +97,7 @@ class GroupRateTracker {
   readonly #committed = new StepwiseCounterRate();
   readonly #ends = new StepwiseCounterRate();
   /**
-   * Identifies the partition count and membership state for which the committed offsets were summed. Offset sums are
+   * A key made of the number of summed partitions and whether the group has members. Sums of committed offsets are
    * comparable only while this key stays the same.
    */
   #sumKey = '';

@@ -41,7 +41,10 @@ type ClusterFacts = Omit<
   'brokers' | 'topics' | 'partitions' | 'groups' | 'events' | 'quorum' | 'monotonicMs' | 'wallMs'
 >;
 
-/** The time within which a local leader reports the records that a commit covers. */
+/**
+ * How long after an offset commit the partition leader's report of the consumed records may still arrive. Until then, a
+ * committed offset beyond the known log end is treated as zero lag.
+ */
 const leaderReportMsMax = 1500;
 
 /**
@@ -72,12 +75,15 @@ export class ClusterViewState {
   readonly #topics = new Map<string, TopicReport>();
   readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
-  /** When each recently changed group was reported. Its view can change again after `leaderReportMsMax`. */
+  /**
+   * The time at which each recently changed group was reported. The group's view is rebuilt once `leaderReportMsMax`
+   * has passed, because its lag may then be shown differently.
+   */
   readonly #recentGroups = new Map<string, number>();
   readonly #events = new EventBuffer();
   /** The quorum as described by an external cluster. If null, it is assembled from the nodes' own reports. */
   #describedQuorum: QuorumView | null = null;
-  /** Cached counts. Null after leaders or assignments have changed. */
+  /** The cached replica and leader counts of each broker. Reset to null when leaders or assignments change. */
   #replicaCounts: ReadonlyMap<number, ReplicaCounts> | null = null;
   /**
    * The partitions whose message rate is above zero. Their rates must decay to zero when broker reports stop mentioning
@@ -225,7 +231,7 @@ export class ClusterViewState {
     return true;
   }
 
-  /** Returns the views of those groups that exist. */
+  /** Returns the views of the given groups, skipping ids that do not exist. */
   groupViews(groupIds: Iterable<string>): readonly GroupView[] {
     return known(this.#groups, groupIds).map((group) => this.#groupView(group));
   }
@@ -474,7 +480,8 @@ export class ClusterViewState {
     if (partition === undefined) return { start: null, end: null, freshness: 'stale' };
     const leader = this.#brokers.get(partition.report.leader);
     const current = leaderHighWatermark(partition, this.#brokers);
-    // A poll of an external cluster fetches the log ends after the commits, so its ends are never behind.
+    // For a local cluster, the leader's report of the log end may arrive shortly after a commit. This cannot happen for
+    // an external cluster, whose poll fetches the log end offsets after the committed offsets.
     const commitAgeMs = this.#monotonicMs - (commit?.seenMs ?? -Infinity);
     const isPending = this.#facts.external === null && commitAgeMs < leaderReportMsMax;
     const isCurrent = !isPending && current !== null && leader?.isWorking === true;

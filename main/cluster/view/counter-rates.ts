@@ -3,7 +3,7 @@
 const windowMs = 2000;
 const samplesMax = 64;
 
-/** An unreported counter is undefined. */
+/** Counter values by name. A counter that was not reported is undefined. */
 type Counters = Readonly<Record<string, number | undefined>>;
 
 export class CounterRates {

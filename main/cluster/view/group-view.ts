@@ -10,8 +10,10 @@ export type PartitionLogRange = {
   /** The high watermark. */
   readonly end: number | null;
   /**
-   * How `end` relates to the group's commit, which a different broker reports. `current` means that it is at least as
-   * recent, `pending` that the records of a consumer's commit are about to be reported, and `stale` anything else.
+   * Whether `end` is up to date relative to the group's committed offset, which a different broker reports.
+   * - `current`: `end` is at least as recent as the commit.
+   * - `pending`: a consumer has just committed, and the leader may not have reported the consumed records yet.
+   * - `stale`: any other case, such as a leader that is down.
    */
   readonly freshness: 'current' | 'pending' | 'stale';
 };
@@ -67,7 +69,8 @@ export function buildGroupView(
       partitionCount: member.partitions.length,
     })),
     partitions,
-    // Skipping a partition whose lag is unknown would understate the total.
+    // The total lag is unknown if any partition's lag is unknown, because leaving that partition out would understate
+    // it.
     totalLag: partitions.some(isLagMissing) ? null : sumKnownLag({ partitions }),
   };
 }
@@ -75,7 +78,8 @@ export function buildGroupView(
 function lagOf(committedOffset: number | null, { end, freshness }: PartitionLogRange): number | null {
   if (committedOffset === null || end === null) return null;
   if (committedOffset <= end) return end - committedOffset;
-  // The commit of a consumer that keeps up is often reported just before the records that it read.
+  // The committed offset is beyond the known log end. For a consumer that keeps up, the commit is often reported just
+  // before the leader reports the records, so the lag is 0 while that report is pending.
   return freshness === 'pending' ? 0 : null;
 }
 

@@ -8,7 +8,10 @@ export type KnownCommit = {
   readonly offset: number;
   /** When this offset was first reported. */
   readonly seenMs: number;
-  /** False for the first offset of a group without members, which is usually set by a tool or loaded at a start. */
+  /**
+   * Whether a consumer made this commit. False for the first offset that is seen in a group without members, because
+   * that offset was usually set by a tool or loaded when the coordinator started.
+   */
   readonly isFromConsumer: boolean;
 };
 
@@ -19,11 +22,14 @@ export type KnownGroup = {
   readonly commits: ReadonlyMap<string, KnownCommit>;
   /** The `topic-partition` keys that the group reads, used to find the groups whose lag changes when a log grows. */
   readonly partitions: ReadonlySet<string>;
-  /** The fields that the lag monitor sets. */
+  /** The group's status and whether the user watches it. The lag monitor sets both. */
   assessment: Pick<GroupView, 'status' | 'isWatched'>;
 };
 
-/** Applies a coordinator's report, and keeps what reports do not contain. */
+/**
+ * Returns a group's state after a report from its coordinator. Values that the report lacks, such as the status and the
+ * time at which each commit was first seen, are carried over from `before`.
+ */
 export function updateKnownGroup(
   before: KnownGroup | undefined,
   report: ObservedGroup,

@@ -49,7 +49,10 @@ export function buildPartitionView({ key, topic, report, rate }: KnownPartition,
   });
 }
 
-/** Every replica in the leader's ISR has the log up to the high watermark, even if its own report is older. */
+/**
+ * Returns a replica's log end offset. For a replica in the ISR, the result is raised to the leader's high watermark,
+ * because the replica must have those records even if its own report is older.
+ */
 function logEndOf(
   id: number,
   replica: ObservedReplica | undefined,
@@ -61,8 +64,9 @@ function logEndOf(
 }
 
 /**
- * Advances the last report of a dead or frozen leader to the offsets that its followers have fetched from it since.
- * The leader sends no newer report, so its successor would otherwise appear to have records that it never had.
+ * Raises the last reported offsets of a dead or frozen leader to the highest offsets that its in-sync followers have
+ * reported. The followers fetched those records from this leader, which can no longer report them. Without this, the
+ * next leader would appear to have records that the old one never had.
  */
 export function advanceStalledLeaderOffsets({ key, topic, report }: KnownPartition, brokers: Brokers): void {
   const leader = brokers.get(report.leader);

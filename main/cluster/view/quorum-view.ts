@@ -29,7 +29,7 @@ export function buildQuorumView(brokers: Brokers, monotonicMs: number): QuorumVi
     if (quorum.highWatermark !== null) highWatermark = Math.max(highWatermark ?? 0, quorum.highWatermark);
     nodes.push({
       id,
-      // A frozen node can't report, so its last role would otherwise be shown for as long as it is frozen.
+      // Show a frozen node as unreachable. It cannot send reports, so its last reported role may be out of date.
       role: isWorking ? quorum.role : 'unreachable',
       epoch: quorum.epoch,
       votedFor: quorum.votedFor,

@@ -12,7 +12,10 @@ const idleMsMin = 3000;
  * How long to wait for the first increase before reporting 0. It is just above the default `auto.commit.interval.ms`.
  */
 const firstStepMs = 6000;
-/** How long to wait for the second increase, while the usual interval is still unknown. */
+/**
+ * After the first increase, the usual interval between increases is not known yet. The rate falls to zero if no second
+ * increase follows within this time.
+ */
 const secondStepMs = 15_000;
 
 type Step = { readonly atMs: number; readonly value: number };
@@ -22,7 +25,7 @@ export class StepwiseCounterRate {
   #last = 0;
   #steps: Step[] = [];
 
-  /** Discards the history, for when later values are not comparable with earlier ones. */
+  /** Discards all samples. Call this when new values are no longer comparable with the earlier ones. */
   restart(): void {
     this.#begin = null;
     this.#steps = [];

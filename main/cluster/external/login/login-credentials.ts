@@ -81,7 +81,10 @@ function givenLogin(
   return { user: config.user ?? user, password: config.password ?? '' };
 }
 
-/** `profile` applies only if the file has several, because a saved connection may still carry an AWS profile's name. */
+/**
+ * Parses a client configuration file, or returns null if the text is not one. `profile` is used only if the file
+ * contains several profiles, because a saved connection may still carry the name of an unrelated AWS profile.
+ */
 function readLoginFile(text: string, path: string, profile: string, isSelected = false): ClientConfig | null {
   try {
     return readClientConfig(text, isSelected ? profile : undefined);

@@ -12,7 +12,7 @@ export type TokenEndpoint = {
   readonly url: string;
   readonly clientId: string;
   readonly clientSecret: string;
-  /** If empty, the server's default scope applies. */
+  /** The OAuth scope to request. If empty, the server's default scope applies. */
   readonly scope: string;
   /** A CA certificate (PEM) to trust in addition to the platform's. */
   readonly trusted: string | null;
@@ -20,7 +20,10 @@ export type TokenEndpoint = {
 
 export type OAuthToken = {
   readonly value: string;
-  /** Drops a token that a server rejected. Returns true if it came from the cache, so that a new one may succeed. */
+  /**
+   * Removes this token from the cache after a server has rejected it. Returns true if the token came from the cache, in
+   * which case retrying with a fresh token may succeed.
+   */
   readonly discard: () => boolean;
 };
 
@@ -36,7 +39,10 @@ const responseBytesMax = 1024 * 1024;
 const renewAfterLifetimeFraction = 0.8;
 /** Lifetime assumed for a token without `expires_in`. */
 const defaultLifetimeSeconds = 300;
-/** How long a transient failure is remembered, unless the endpoint sends `Retry-After`. */
+/**
+ * After a transient failure, token requests fail with the same error for this long without contacting the endpoint. A
+ * `Retry-After` header overrides this time.
+ */
 const transientBackoffMs = 500;
 
 export class OAuthTokenProvider {
@@ -70,7 +76,10 @@ export class OAuthTokenProvider {
     }
   }
 
-  /** Uses both clocks: the monotonic clock stops while the machine sleeps, and the wall clock can be set back. */
+  /**
+   * Returns the fraction of the token's lifetime that has elapsed. It takes the larger value of the two clocks, because
+   * the monotonic clock stops while the machine sleeps and the wall clock can be set back.
+   */
   #elapsedLifetimeFraction({ issuedWallMs, issuedMonotonicMs, lifetimeMs }: CachedToken): number {
     const { clock } = this.#endpoint;
     return Math.max(clock.wallMs() - issuedWallMs, clock.monotonicMs() - issuedMonotonicMs) / lifetimeMs;
@@ -116,7 +125,10 @@ export class OAuthTokenProvider {
     );
   }
 
-  /** Some servers quote the request in an error. The message is shown on the page, which must never get the secret. */
+  /**
+   * Removes the client secret from a token endpoint's error message. Some servers quote the request in their errors,
+   * and the message is shown in the UI, which must never receive the secret.
+   */
   #redact(text: string): string {
     const { clientId, clientSecret } = this.#endpoint;
     if (clientSecret === '') return text;
@@ -132,8 +144,9 @@ export class OAuthTokenProvider {
   }
 
   /**
-   * RFC 6749 (2.3.1) requires the id and secret to be form-encoded. Kafka's client sends them unencoded by default, and
-   * some servers accept only that, so the unencoded form is tried once if it differs and the encoded form is rejected.
+   * Requests a token. RFC 6749 (2.3.1) requires the client id and secret to be form-encoded, so that form is tried
+   * first. If the endpoint rejects it, the request is repeated once without the encoding, which is the default of
+   * Kafka's client and the only form that some servers accept.
    */
   async #requestToken(): Promise<HttpResponse> {
     if (this.#acceptedHeader !== null) return this.#post(this.#acceptedHeader);

@@ -33,7 +33,7 @@ const timeoutMs = 10_000;
  */
 const fencedWithinMs = 20_000;
 
-/** The reassignments for adding or removing one broker. Only one such change runs at a time. */
+/** The state of the reassignments that add or remove one broker. Only one broker is added or removed at a time. */
 type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelled: boolean };
 
 export type BrokerFleetOptions = {
@@ -163,8 +163,8 @@ export class BrokerFleet {
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // Move replicas off the broker once more, because a new topic may have been explicitly assigned to the broker
-      // after it stopped. Such replicas hold no records.
+      // Move replicas off the broker once more, because a topic created after the broker stopped may list it in an
+      // explicit assignment. Those replicas contain no records.
       await this.#waitUntilUnlisted(brokerId, { includeFencedBrokers: true });
       await this.#drain(brokerId, move);
     });
@@ -179,11 +179,11 @@ export class BrokerFleet {
   }
 
   /**
-   * Stops and unregisters the broker. The broker stays cordoned while it is down, because only its own heartbeats can
-   * lift a cordon.
+   * Stops and unregisters the broker, and returns true. The broker stays cordoned while it is down, because only its
+   * own heartbeats can lift a cordon.
    *
-   * Returns false and restarts the broker if it still has a replica, because that replica may hold records. A replica
-   * can remain if it was assigned explicitly or before the cordon took effect.
+   * If the stopped broker still has a replica, which may hold records, it is restarted instead and the method returns
+   * false. This can happen if a replica was assigned to it explicitly, or before the cordon took effect.
    */
   async #retire(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
@@ -216,8 +216,9 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits until DescribeCluster no longer lists the given broker, which means that it is fenced or unregistered. At
-   * that point, the responding broker's metadata includes every replica that was assigned to the given broker.
+   * Waits until DescribeCluster no longer lists the given broker: until it is fenced or, with `includeFencedBrokers`,
+   * until it is unregistered. By then, the responding broker's metadata includes every replica that was assigned to the
+   * given broker.
    */
   #waitUntilUnlisted(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {

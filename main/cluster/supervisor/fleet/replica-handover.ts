@@ -42,7 +42,9 @@ export type HandoverCallbacks = {
   onProgress(progress: Pick<BrokerChangeProgress, 'done' | 'of'>): void;
 };
 
-/** `replicas` is the target assignment, without the replicas being removed. */
+/**
+ * A partition that is being reassigned. `replicas` is the target assignment, which excludes the replicas in `removing`.
+ */
 type MovingPartition = PartitionPlacement & { readonly removing: readonly number[] };
 
 export class ReplicaHandover {
@@ -113,9 +115,9 @@ export class ReplicaHandover {
   }
 
   /**
-   * Gives new targets to reassignments whose target includes the leaving broker. Each one is cancelled first, because
-   * the controller would otherwise keep waiting for the replica on that broker. The replication factor may change here,
-   * because the user's reassignment may have been changing it.
+   * Replaces ongoing reassignments whose target includes the leaving broker with new ones. Each is cancelled first,
+   * because the controller would otherwise keep waiting for the replica on that broker. A change of the replication
+   * factor is allowed, because the replaced reassignment may have been changing it.
    */
   async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(toCancellation));
@@ -151,8 +153,8 @@ export class ReplicaHandover {
       if (done === moves.length) break;
       await pause(this.#clock, pollIntervalMs);
     }
-    // Brokers learn later than the controller that a reassignment has completed. Until they do, their metadata lists
-    // both the old and the new replicas.
+    // Also wait until the brokers' metadata shows the target replicas. Brokers learn later than the controller that a
+    // reassignment has completed, and until then they list both the old and the new replicas.
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
     const hasTargetReplicas = (each: PartitionPlacement): boolean =>
       !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();
