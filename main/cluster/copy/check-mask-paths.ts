@@ -38,6 +38,6 @@ export async function requireMatchingPaths(
     'MASK_MATCHES_NOTHING',
     `no records were copied, because ${unmatched.size === 1 ? `the mask path ${paths} matches` : `the mask paths ${paths} match`} ` +
       `no field in the ${decoded} selected records${skipped === 0 ? '' : ` (${skipped} more could not be decoded)`}`,
-    'check the spelling and the case of each name, or remove the path',
+    'check the spelling of each name, or remove the path',
   );
 }

@@ -1,6 +1,6 @@
 // Summarizes the checkpoint of a copy for the user. Pure.
 
-import type { MaskRules } from '../../serde/masking/mask-rules.ts';
+import { maskPathsOfTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import type { Checkpoint, PartitionState, TopicState } from './checkpoint.ts';
 import type { CopiedTopic, CopyProgress, CopyResult } from './copy-types.ts';
 
@@ -44,12 +44,33 @@ function summarizeTopic({ topic, partitions, unfiltered, matchedPaths, changedSe
   return { topic, copied: sum(partitions.map(({ copied }) => copied)), skipped, matchedPaths, changedSettings };
 }
 
-function maskWarnings(topics: readonly CopiedTopic[], { mode, paths }: MaskRules): readonly string[] {
+function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonly string[] {
   const matched = new Set(topics.flatMap(({ matchedPaths }) => matchedPaths));
-  const warnings = paths.filter((path) => !matched.has(path)).map((path) => `The path ${path} matched no field.`);
-  const unmasked = topics.filter(({ copied, matchedPaths }) => copied > 0 && matchedPaths.length === 0);
-  if (mode === 'allExcept' || unmasked.length === 0) return warnings;
-  const names = unmasked.slice(0, namedTopicsMax).map(({ topic }) => topic);
-  const more = unmasked.length > names.length ? ` and ${unmasked.length - names.length} more topics` : '';
-  return [...warnings, `No mask path matched in ${names.join(', ')}${more}, so those records were copied unmasked.`];
+  const warnings = rules.paths.filter((path) => !matched.has(path)).map((path) => `The path ${path} matched no field.`);
+  if (rules.mode === 'allExcept') return warnings;
+  const copied = topics.filter((topic) => topic.copied > 0);
+  const unmasked = copied.filter(({ matchedPaths }) => matchedPaths.length === 0);
+  if (unmasked.length > 0) {
+    warnings.push(`No mask path matched in ${namesOf(unmasked)}, so those records were copied unmasked.`);
+  }
+  // A path such as `key` matches in every topic, which must not hide that the values of a topic were left unmasked.
+  const partlyMasked = copied.filter((topic) => topic.matchedPaths.length > 0 && missesAllValuePaths(topic, rules));
+  if (partlyMasked.length > 0) {
+    warnings.push(`No mask path matched a value in ${namesOf(partlyMasked)}, so those values were copied unmasked.`);
+  }
+  return warnings;
+}
+
+/** Whether paths apply to the values of the topic, but none of them matched. */
+function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRules): boolean {
+  const paths = maskPathsOfTopic(rules, topic).filter(
+    ({ segments: [root] }) => root?.kind === 'name' && root.name === 'value',
+  );
+  return paths.length > 0 && !paths.some(({ text }) => matchedPaths.includes(text));
+}
+
+function namesOf(topics: readonly CopiedTopic[]): string {
+  const names = topics.slice(0, namedTopicsMax).map(({ topic }) => topic);
+  const more = topics.length > names.length ? ` and ${topics.length - names.length} more topics` : '';
+  return names.join(', ') + more;
 }

@@ -24,6 +24,7 @@ export class FieldCursor {
   readonly #isSelected: boolean;
   readonly #partial: readonly PartialMatch[];
   readonly #children = new Map<string, FieldCursor>();
+  #maskedFieldPattern: RegExp | null | undefined;
 
   private constructor(shared: Shared, isSelected: boolean, partial: readonly PartialMatch[]) {
     this.#shared = shared;
@@ -48,7 +49,8 @@ export class FieldCursor {
     // A name with dots, which is usual for headers, also matches a path that spells it without quotes.
     const spellings = [[name], [alias], name.split('.')];
     const next = new Map<string, PartialMatch>();
-    for (const match of spellings.flatMap((names) => names.reduce(advance, this.#partial))) {
+    const step = (matches: readonly PartialMatch[], each: string) => advance(matches, each, this.#shared.mode);
+    for (const match of spellings.flatMap((names) => names.reduce(step, this.#partial))) {
       next.set(`${match.at} ${match.path.text}`, match);
     }
     const complete = [...next.values()].filter(isComplete);
@@ -62,14 +64,37 @@ export class FieldCursor {
     if (this.#children.size < cachedChildrenMax) this.#children.set(key, cursor);
     return cursor;
   }
+
+  /** Whether text at this position appears to contain a field that a path selects, as in `email=…` or `<email>`. */
+  hasMaskedFieldIn(text: string): boolean {
+    if (this.isUntouched) return false;
+    if (this.#maskedFieldPattern === undefined) this.#maskedFieldPattern = fieldPatternOf(this.#partial);
+    return this.#maskedFieldPattern?.test(text) ?? false;
+  }
+}
+
+/** Returns a pattern that finds the last name of any of the paths used as a label or a tag. Null if none has a name. */
+function fieldPatternOf(matches: readonly PartialMatch[]): RegExp | null {
+  const names = matches.flatMap(({ path }) => {
+    const last = path.segments.at(-1);
+    return last?.kind === 'name' ? [last.name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')] : [];
+  });
+  if (names.length === 0) return null;
+  const name = `(?:${names.join('|')})`;
+  return new RegExp(String.raw`(?<!\w)${name}["'\\\s]*[:=>]|<${name}\s`, 'i');
+}
+
+/** Producers differ in how they capitalize a name. Both modes resolve such a difference in favor of masking. */
+function isSameName(first: string, second: string, mode: MaskRules['mode']): boolean {
+  return mode === 'only' ? first.toLowerCase() === second.toLowerCase() : first === second;
 }
 
 const isComplete = ({ path, at }: PartialMatch): boolean => at === path.segments.length;
 
-function advance(matches: readonly PartialMatch[], name: string): readonly PartialMatch[] {
+function advance(matches: readonly PartialMatch[], name: string, mode: MaskRules['mode']): readonly PartialMatch[] {
   const next = matches.flatMap(({ path, at }): PartialMatch[] => {
     const segment = path.segments[at];
-    if (segment === undefined || (segment.kind === 'name' && segment.name !== name)) return [];
+    if (segment === undefined || (segment.kind === 'name' && !isSameName(segment.name, name, mode))) return [];
     return withWildcardsSkipped(path, segment.kind === 'any' ? at : at + 1);
   });
   return next.filter((one, index) => next.findIndex(({ path, at }) => path === one.path && at === one.at) === index);

@@ -5,7 +5,7 @@ import { encodeUtf8, decodeUtf8 } from '../../core/bytes.ts';
 import { isJson } from '../json/exact-json.ts';
 import { endOfString } from '../json/json-extent.ts';
 import type { FieldCursor } from './field-cursor.ts';
-import { isEmailAddress } from './personal-fields.ts';
+import { looksPersonal } from './personal-fields.ts';
 import { maskText } from './text-masks.ts';
 import { Unmaskable } from './unmaskable.ts';
 import type { ValueMasks } from './value-masks.ts';
@@ -43,8 +43,8 @@ export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, s
     const quoted = takeScalar();
     const name = String(JSON.parse(quoted));
     const member = field.child(name);
-    // Names are usually part of the structure, but an object can also be a map whose keys are email addresses.
-    if (field.masks && member.masks && isEmailAddress(name)) replace(quoted, JSON.stringify(maskText(masks, name)));
+    // Names are usually part of the structure, but an object can also be a map whose keys are personal data.
+    if (field.masks && member.masks && looksPersonal(name)) replace(quoted, JSON.stringify(maskText(masks, name)));
     at = text.indexOf(':', at) + 1;
     visit(member, member.isUntouched ? undefined : constraints?.child(name), depth);
   };
@@ -74,7 +74,7 @@ export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, s
 
 function maskField(masks: ValueMasks, scalar: string, field: FieldCursor, constraints?: JsonConstraints): string {
   const text = scalar.startsWith('"') ? String(JSON.parse(scalar)) : null;
-  if (text !== null && startsLikeJson(text)) {
+  if (text !== null && (!field.masks || startsLikeJson(text))) {
     const masked = maskString(masks, text, field);
     return masked === text ? scalar : JSON.stringify(masked);
   }
@@ -88,9 +88,12 @@ export function maskJsonScalar(masks: ValueMasks, scalar: string): string {
   return scalar === 'true' || scalar === 'false' ? 'false' : masks.number(scalar);
 }
 
-/** Whether the text begins like a JSON object with a member, or like an array of such objects. */
+/**
+ * Whether the text begins like a JSON object with a member. The object may be inside arrays, and inside JSON strings,
+ * which is the result of serializing it more than once.
+ */
 export function startsLikeJson(text: string): boolean {
-  return /^[[\s]*\{\s*"/.test(text);
+  return /^(?:[[\s"]|\\[nrt]?)*\{(?:\s|\\[nrt]?)*"/.test(text);
 }
 
 /** Masks a string field of any format. Paths continue into a string that holds JSON, as an outbox payload does. */
@@ -99,6 +102,7 @@ export function maskString(masks: ValueMasks, text: string, field: FieldCursor):
   if (mayBeJson && isJson(text)) return maskJson(masks, text, field);
   if (field.masks) return maskText(masks, text);
   if (mayBeJson) throw new Unmaskable('has a field with malformed JSON');
+  requireNoMaskedField(text, field);
   return text;
 }
 
@@ -106,5 +110,12 @@ export function maskString(masks: ValueMasks, text: string, field: FieldCursor):
 export function maskBytes(masks: ValueMasks, bytes: Uint8Array, field: FieldCursor): Uint8Array {
   const text = decodeUtf8(bytes);
   if (text !== null && startsLikeJson(text)) return encodeUtf8(maskString(masks, text, field));
-  return field.masks ? masks.bytes(bytes) : bytes;
+  if (field.masks) return masks.bytes(bytes);
+  if (text !== null) requireNoMaskedField(text, field);
+  return bytes;
+}
+
+/** Paths cannot select a field in XML, a query string or a log line, so copying such text would reveal the field. */
+function requireNoMaskedField(text: string, field: FieldCursor): void {
+  if (field.hasMaskedFieldIn(text)) throw new Unmaskable('has a field to mask inside text that is not JSON');
 }

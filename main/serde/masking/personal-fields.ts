@@ -27,7 +27,7 @@ const personalNames: readonly (readonly [RegExp, string])[] = [
 
 const emailPattern = /[\p{L}\p{N}._%+-]@[\p{L}\p{N}-]+\.\p{L}{2}/u;
 
-export function isEmailAddress(text: string): boolean {
+function isEmailAddress(text: string): boolean {
   return text.includes('@') && emailPattern.test(text);
 }
 
@@ -40,6 +40,11 @@ const personalValues: readonly (readonly [(text: string) => boolean, string])[] 
   [(text) => /^\d{1,3}(?:\.\d{1,3}){3}$/.test(text), 'an IP address'],
   [(text) => /^(?:Bearer \S|Basic [\w+/]{8}|eyJ[\w-]+\.)/.test(text), 'a credential'],
 ];
+
+/** Whether the text looks like an email address, a phone number, a card number or a similar identifier. */
+export function looksPersonal(text: string): boolean {
+  return personalValues.some(([matches]) => matches(text));
+}
 
 function hasLuhnChecksum(text: string): boolean {
   const digits = [...text.replace(/\D/g, '')].reverse().map((digit, at) => Number(digit) * (1 + (at % 2)));
@@ -70,8 +75,7 @@ export class PersonalFieldFinder {
     }
     if (isArray(value)) for (const item of value) this.#visit(names, item);
     else if (isObject(value)) {
-      const isKeyedByEmail = [...value.keys()].some(isEmailAddress);
-      if (isKeyedByEmail) this.#suggest(names, 'has email addresses as keys');
+      if ([...value.keys()].some(looksPersonal)) this.#suggest(names, 'has keys that look personal');
       else for (const [name, member] of value) this.#visit([...names, name], member);
     } else if (typeof value !== 'boolean') {
       const text = (value instanceof JsonNumber ? value.text : (value ?? '')).slice(0, inspectedLengthMax);

@@ -244,6 +244,44 @@ test('masks the keys of a masked map', () => {
   expect(masked[0]).not.toContain('ada@');
 });
 
+test.each(['+49 170 1234567', '4111111111111111', '10.1.2.3'])('masks the JSON member name %s', (name) => {
+  const masked = maskPlain(maskerOf(allExcept()), JSON.stringify({ seen: { [name]: 1 } }));
+  expect(masked).toContain('"seen"');
+  expect(masked).not.toContain(name);
+});
+
+test.each([2, 3])('follows a path into JSON that was encoded as a string %i times', (times) => {
+  const wrap = (email: string): string => {
+    let body = JSON.stringify({ email }, null, 1);
+    for (let count = 1; count < times; count++) body = JSON.stringify(body);
+    return JSON.stringify({ body });
+  };
+  const masked = maskPlain(maskerOf(only('value')), 'ada');
+  expect(maskPlain(maskerOf(only('body.email')), wrap('ada'))).toBe(wrap(masked));
+});
+
+test.each(['id=1&email=ada', "{'email': 'ada'}", '<email kind="work">ada</email>', 'received {"email":"ada"}'])(
+  'skips a record if a path leads into the text %s',
+  (body) => {
+    const json = JSON.stringify({ body });
+    const avro = schemaOf('AVRO', { type: 'record', name: 'R', fields: [{ name: 'body', type: 'string' }] });
+    const reason = 'the value has a field to mask inside text that is not JSON';
+    expect(tryMask(maskerOf(only('body.email')), { value: encodeUtf8(json) })).toBe(reason);
+    expect(tryMask(maskerOf(only('**.email')), { value: encode(avro, json) }, avro)).toBe(reason);
+  },
+);
+
+test('keeps text that only mentions the name of a masked field', () => {
+  const json = '{"note":"send an email today","query":"noemail=1"}';
+  expect(maskPlain(maskerOf(only('**.email')), json)).toBe(json);
+});
+
+test('a path to mask ignores case, and a path to keep does not', () => {
+  const json = '{"email":"first","Email":"second"}';
+  expect(maskPlain(maskerOf(only('email')), json)).not.toMatch(/first|second/);
+  expect(maskPlain(maskerOf(allExcept('email')), json)).toMatch(/"first","Email":"(?!second)/);
+});
+
 const framedText = (text: string): Uint8Array => addConfluentFraming(7, null, encodeUtf8(text));
 test.each([
   ['is not valid JSON', encodeUtf8('{"email":"ada@example.com'), undefined],

@@ -123,7 +123,7 @@ export class RecordMasker {
       return integer || this.#masks.bytes(bytes);
     }
     // A JSON string has no fields unless it contains JSON itself, and a JSON number is masked like any text.
-    const hasFields = /^\s*(?:[[{]|"[[\s]*\{\s*\\"|null\s*$)/.test(text);
+    const hasFields = /^\s*(?:[[{]|null\s*$)/.test(text) || startsLikeJson(text);
     if ((hasFields || (cursor.masks && /^\s*["tf]/.test(text))) && isJson(text)) {
       return encodeUtf8(maskJson(this.#masks, text, cursor));
     }

@@ -88,7 +88,7 @@ async function requireMatchingPaths(
   throw new RequestRefused({
     code: 'MASK_MATCHES_NOTHING',
     message: `Nothing was sent, because no field of the selected messages matches ${[...unmatched].join(', ')}.`,
-    advice: 'Check the spelling and the case of each name, or remove the path.',
+    advice: 'Check the spelling of each name, or remove the path.',
   });
 }
 

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import type { TopicState } from './checkpoint.ts';
+import { resultOf } from './copy-result.ts';
+
+function copiedTopic(topic: string, matchedPaths: string[]): TopicState {
+  const offsets = { from: 0, next: 1, until: 1, targetEnd: 1 };
+  const partitions = [{ partition: 0, ...offsets, copied: 1, bytes: 1, skipped: {}, groups: [] }];
+  const settings = { changedSettings: {}, settingsToRestore: {} };
+  return { topic, partitions, pending: [], matchedPaths, unfiltered: 0, lostOffsets: 0, ...settings };
+}
+
+const warningsOf = (paths: string[], ...topics: TopicState[]): readonly string[] =>
+  resultOf({ version: 1, fingerprint: '', topics }, { mode: 'only', paths }, true).warnings;
+
+test('warns about unmasked values even if the keys of their topic were masked', () => {
+  const topics = [copiedTopic('users', ['key', 'email']), copiedTopic('orders', ['key'])];
+  expect(warningsOf(['key', 'email'], ...topics)).toEqual([
+    'No mask path matched a value in orders, so those values were copied unmasked.',
+  ]);
+});
+
+test('does not warn about values that no path was meant to mask', () => {
+  const topics = [copiedTopic('users', ['key', 'users:value.email']), copiedTopic('orders', ['key'])];
+  expect(warningsOf(['key', 'users:value.email'], ...topics)).toEqual([]);
+});
