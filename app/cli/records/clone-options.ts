@@ -1,6 +1,7 @@
 // Reads the options of `highwater clone` that select and mask records.
 
 import { generateMaskSecret } from '../../../main/cluster/copy/mask-secret.ts';
+import { compileFilter, FilterError } from '../../../main/cluster/messages/filter-expression.ts';
 import { defaultCloneMegabytesPerSecond } from '../../../main/contract/clone-views.ts';
 import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
 import { maskRulesProblem, maskSecretLengthMin, type MaskRules } from '../../../main/serde/masking/mask-rules.ts';
@@ -53,7 +54,14 @@ function parseSince(parsed: ParsedArguments): number | null {
 function parseFilter(parsed: ParsedArguments): string {
   const expression = stringOption(parsed, 'filter');
   if (expression?.trim() === '') throw new UsageError('--filter needs an expression, but the value is empty');
-  return expression ?? '';
+  if (expression === undefined) return '';
+  try {
+    compileFilter(expression);
+  } catch (error) {
+    if (!(error instanceof FilterError)) throw error;
+    throw new UsageError(`--filter is invalid: ${error.message} (at character ${error.at + 1})`);
+  }
+  return expression;
 }
 
 function parseRate(parsed: ParsedArguments): number | null {

@@ -9,7 +9,7 @@ import { assert } from '../../core/assert.ts';
 import { isInternalOrSchemasTopic, schemasTopic } from '../../core/internal-topics.ts';
 import { CloneNotes } from './clone-notes.ts';
 import { planClone, type ClonePlanOptions } from './plan-clone.ts';
-import { parseTopicPattern } from './topic-pattern.ts';
+import { parseTopicPattern, unmatchedPatternEntries } from './topic-pattern.ts';
 
 export type Requester = Bridge['request'];
 export type ExportedSchemas = OutputOf<'schemas.export'>;
@@ -67,6 +67,8 @@ export async function prepareClone(source: Requester, selection: SourceSelection
   const except = withRecords ? [] : names.filter((name) => !cloned.has(name)).flatMap(subjectsOfTopic);
   const schemas = withSchemas ? await readSchemas(source, except) : null;
   const notes = new CloneNotes();
+  const unmatched = unmatchedPatternEntries(topicPattern, names);
+  notes.addFor('not-read', 'Selected topics that do not exist, or that this user may not describe', unmatched);
   if (!withSchemas) notes.add('left-out', 'Schemas, as requested');
   else if (schemas === null && cloned.has(schemasTopic)) {
     notes.add(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTopicPattern } from './topic-pattern.ts';
+import { parseTopicPattern, unmatchedPatternEntries } from './topic-pattern.ts';
 
 const names = ['orders', 'orders-eu', 'a.b', 'a_b', 'payments'];
 
@@ -16,4 +16,8 @@ test.each([
 
 test('rejects an invalid regular expression', () => {
   expect(() => parseTopicPattern('(orders')).toThrow('the topic pattern (orders is invalid');
+});
+
+test('lists the entries of a pattern that match no topic', () => {
+  expect(unmatchedPatternEntries('orders, paymnets, x*,', names)).toEqual(['paymnets', 'x*']);
 });

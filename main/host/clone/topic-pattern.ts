@@ -6,6 +6,9 @@ import { compileTopicRegex, InvalidRegex } from '../../wire/protocol/topic-regex
 /** These characters cannot occur in a topic name or a wildcard pattern, except for `.*`. */
 const regexSyntax = /[\\^$|()[\]{}+]|\.\*/;
 
+/** A comma in a count such as `{2,3}` belongs to a regular expression, so such a pattern is a single entry. */
+const entriesOf = (pattern: string): string[] => (/\{\d*,\d*\}/.test(pattern) ? [pattern] : pattern.split(','));
+
 /**
  * A pattern is a comma-separated list of names with the wildcards `*` and `?`, or a regular expression for the whole
  * name. An empty pattern selects every topic. Throws ClusterError.
@@ -13,10 +16,8 @@ const regexSyntax = /[\\^$|()[\]{}+]|\.\*/;
 export function parseTopicPattern(pattern: string): (topic: string) => boolean {
   if (pattern.trim() === '') return () => true;
   const fromWildcards = (name: string) => name.trim().replaceAll('.', '\\.').replaceAll('?', '.').replace(/\*+/g, '.*');
-  const hasCounts = /\{\d*,\d*\}/.test(pattern);
-  const parts = hasCounts ? [pattern] : pattern.split(',');
   try {
-    const expressions = parts.map((part) =>
+    const expressions = entriesOf(pattern).map((part) =>
       compileTopicRegex(regexSyntax.test(part) ? part.trim() : fromWildcards(part)),
     );
     return (topic) => expressions.some((expression) => expression.matches(topic));
@@ -25,4 +26,10 @@ export function parseTopicPattern(pattern: string): (topic: string) => boolean {
     const advice = 'write names such as orders,payments-*, or a regular expression';
     throw new ClusterError('INVALID_PATTERN', `the topic pattern ${pattern} is invalid: ${error.message}`, advice);
   }
+}
+
+/** Returns the entries of a valid pattern that select none of the topics. */
+export function unmatchedPatternEntries(pattern: string, topics: readonly string[]): string[] {
+  const entries = entriesOf(pattern).map((entry) => entry.trim());
+  return entries.filter((entry) => entry !== '' && !topics.some(parseTopicPattern(entry)));
 }
