@@ -1,4 +1,5 @@
-// The app: the cluster that it was started with and all other workspaces. The browser and Electron shells host it.
+// Assembles the app from the cluster that it was started with and all other workspaces. Both the browser and the
+// Electron shell run this app.
 
 import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { LocalSettings } from '../contract/workspace-views.ts';

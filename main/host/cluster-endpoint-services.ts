@@ -40,7 +40,10 @@ export type ClusterEndpointServicesOptions = {
   onViewChange(): void;
   onGroupAlert(alert: GroupAlert): void;
   onMeasurement(view: PresetBenchmarkView): void;
-  /** `audience` reports which request channels have subscribers, and `push` sends updates to those subscribers. */
+  /**
+   * Connects the request monitor to its subscribers. `audience` returns whether client requests and inter-broker
+   * requests have subscribers, and `push` sends them updates.
+   */
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };
 
@@ -164,12 +167,12 @@ export class ClusterEndpointServices {
     this.#sampleNext();
   }
 
-  /** Throws ClusterError if the request is no longer stored. */
+  /** Returns the decoded request and response with this id. Throws ClusterError if the request is no longer stored. */
   requestDetails(id: number): RequestDetails {
     return this.#requests.details(id);
   }
 
-  /** Call whenever a page subscribes or unsubscribes. */
+  /** Starts or stops the brokers' request reporting as needed. Call it whenever a page subscribes or unsubscribes. */
   audienceChanged(): void {
     this.#requests.audienceChanged();
   }

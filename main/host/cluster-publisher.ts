@@ -77,7 +77,8 @@ export class ClusterPublisher {
       },
       incidentFilter: {
         over: (control) => this.#incidentFilter.over(control),
-        // Pages still hold the filtered view, so force them to fetch a new snapshot.
+        // Removes the filter that hides the incident's faults. Open pages still hold the filtered view, so skip a delta
+        // number to make them fetch a new snapshot.
         lift: () => {
           const wasFiltering = this.#incidentFilter.lift();
           if (wasFiltering) view.skipNumber();

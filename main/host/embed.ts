@@ -25,8 +25,9 @@ export type * from './public-types.ts';
 
 export type StartClusterOptions = {
   /**
-   * The path of a project file (highwater.yaml) with the cluster's settings, topics, schemas, seeds, users and ACLs. The
-   * other options override it. Its ports are not used, so that test suites can run in parallel: pass `port` instead.
+   * The path of a project file (highwater.yaml) with the cluster's settings, topics, schemas, seed records, users and
+   * ACLs. The other options override the file. The file's ports are ignored, so that test suites can run in parallel.
+   * Use the `port` option to choose a port.
    */
   readonly file?: string;
   /** Number of brokers. Defaults to 3. */
@@ -35,7 +36,10 @@ export type StartClusterOptions = {
   readonly racks?: readonly string[];
   /** The first client port. By default, free ports are picked. */
   readonly port?: number;
-  /** A data directory that is kept and resumed. By default, a temporary one is used, which `stop` deletes. */
+  /**
+   * A data directory that is kept after `stop`. If it already holds a cluster, that cluster is restarted. By default, a
+   * temporary directory is used and then deleted.
+   */
   readonly dataDir?: string;
   readonly profile?: ProfileName;
   /** Number of log directories per broker. Defaults to 1. */
@@ -74,12 +78,17 @@ export type RunningCluster = {
   readonly tlsFiles: { readonly authority: string; readonly client: string } | null;
   /** The value for `schema.registry.url`. Null without a schema registry. */
   readonly schemaRegistryUrl: string | null;
-  /** The schema registry URL that is secured by `users` and `tls`. */
+  /**
+   * The URL of the schema registry's secured listener, which uses the same `users` and `tls` settings as the brokers.
+   */
   readonly securedSchemaRegistryUrl: string | null;
   readonly clusterId: string;
   readonly dataDir: string;
   readonly readyMs: number;
-  /** The changes that were made for `file`, and the differences that remain. Null without `file`. */
+  /**
+   * The result of applying the project file given as `file`: the changes that were made, and the remaining differences
+   * between the file and the cluster. Null without `file`.
+   */
   readonly project: ProjectReport | null;
   readonly brokers: readonly {
     readonly id: number;
@@ -118,8 +127,8 @@ export type RunningCluster = {
    */
   runDrill(nameOrFile: string, options?: RunDrillOptions): Promise<DrillRunRecord>;
   /**
-   * Probes a program on this cluster, using topics that must be empty. See `probe`. The probe kills brokers and holds
-   * or drops any client's requests, so do not use the cluster for anything else meanwhile.
+   * Like the `probe` function, but runs on this cluster. The program's topics must be empty. The probe kills brokers
+   * and holds or drops any client's requests, so do not use the cluster for anything else meanwhile.
    */
   probe(options: ProbeOptions): Promise<ProbeReport>;
   /** The cluster as the screens show it: leaders, epochs, ISR, offsets, groups, events. */
@@ -144,8 +153,9 @@ export function runDrill(nameOrFile: string, options: RunDrillOptions = {}): Pro
 
 export type ProbeOptions = {
   /**
-   * The program and its arguments. `{bootstrap}`, `{registry}`, `{port}` (a free port) and `{instance}` are replaced
-   * here, in `env` and in the other commands. They are also set as HIGHWATER_BOOTSTRAP and so on.
+   * The program and its arguments. The placeholders `{bootstrap}`, `{registry}`, `{port}` (a free port) and
+   * `{instance}` are replaced in this command, in `env` and in the other commands. Their values are also passed as
+   * environment variables, such as HIGHWATER_BOOTSTRAP.
    */
   readonly command: readonly string[];
   /** The topic or topics that the program reads. Use `send` instead if the program only produces. */
@@ -176,15 +186,21 @@ export type ProbeOptions = {
   readonly file?: string;
   /** A command that runs once before the program starts, for example to clear a database. */
   readonly reset?: readonly string[];
-  /** A command that hands `{record}` to a program without an input topic. Exit code 0 acknowledges the record. */
+  /**
+   * For a program without an input topic: a command that passes one record, given by the placeholder `{record}`, to the
+   * program. Exit code 0 means that the program has acknowledged the record.
+   */
   readonly send?: readonly string[];
-  /** The first broker's port, for a program whose address is fixed. Not available on a running cluster. */
+  /**
+   * The first broker's port, for a program with a hard-coded bootstrap address. It cannot be set when probing on a
+   * running cluster.
+   */
   readonly port?: number;
-  /** The schema registry's port. Not available on a running cluster. */
+  /** The schema registry's port. It cannot be set when probing on a running cluster. */
   readonly registryPort?: number;
   /** The program counts as ready once its output contains this text. */
   readonly ready?: string;
-  /** Partition count of both topics. Defaults to 2. */
+  /** The partition count of the input and output topics. Defaults to 2. */
   readonly partitions?: number;
   /** The probe's time limit, after which no new fault is injected. Defaults to five minutes. */
   readonly forMs?: number;

@@ -63,14 +63,17 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> 
 /** Prefix of a drill's topics and groups on a cluster that also has the user's topics. */
 const sharedDrillPrefix = 'drill-';
 /**
- * How long a start waits for the preferred leaders, so that the first clients rarely see a leader change. A slower
- * election continues in the background.
+ * How long the cluster's startup waits for the preferred leader election, so that the first clients rarely see a leader
+ * change. If the election takes longer, it continues in the background.
  */
 const electionWaitMs = 250;
 
-/** The build puts the drill files next to the broker bundle's folder. */
+/** Returns the directory of the built-in drill files, which the build puts next to the folder of the broker bundle. */
 const catalogDirectoryOf = (brokerScript: string): string => join(dirname(dirname(brokerScript)), 'drills');
-/** A probe's registry is exempt from faults, so that its requests are not mistaken for those of the program. */
+/**
+ * The client id of a schema registry that is started for a probe. Faults do not apply to this id, so the registry's
+ * requests are not mistaken for those of the probed program.
+ */
 const probeRegistryClientId = 'highwater-ui-registry';
 
 export class Engine implements HostedCluster {
@@ -89,7 +92,10 @@ export class Engine implements HostedCluster {
   readonly #publisher: ClusterPublisher;
   readonly #token: string;
   readonly #socketDirectory: string;
-  /** Users who were given a password at this launch. */
+  /**
+   * The users whose passwords were given at this launch. Their SCRAM credentials are replaced, because the passwords
+   * may have changed.
+   */
   readonly #renewedUsers: readonly string[];
   readonly #firstTopics: StartupTopics;
   readonly #project: ProjectStartOptions | null;
@@ -327,7 +333,7 @@ export class Engine implements HostedCluster {
     };
   }
 
-  /** The result of applying the project file. Null without one, and until the start completes. */
+  /** The result of applying the project file. Null if there is no project file or it has not been applied yet. */
   get projectReport(): ProjectReport | null {
     return this.#projectReport;
   }
@@ -454,7 +460,10 @@ export class Engine implements HostedCluster {
     this.#publisher.changed();
   }
 
-  /** Clears only the visible faults. An incident's hidden faults are neither revealed nor cleared. */
+  /**
+   * Clears the faults that the user can see. The hidden faults of an incident that the user is diagnosing stay active
+   * and hidden.
+   */
   async #clearKnownFaults(): Promise<{ readonly cleared: number }> {
     const known = this.#publisher.faults().map(({ id }) => id);
     await this.supervisor.replaceFaults(known, []);

@@ -44,13 +44,22 @@ export type ExternalClusterOptions = {
   readonly secrets: ConnectionSecrets;
   /** The workspace directory. If null, nothing is persisted. */
   readonly path: string | null;
-  /** Set by the app only, so that a command does not overwrite the lag history of an app that is running. */
+  /**
+   * Whether the lag history is saved to disk. Only the app sets this, so that a CLI command does not overwrite the
+   * history of a running app.
+   */
   readonly keepsLagHistory?: boolean;
-  /** If false, polling begins only when `look` or a change needs it, and the view is empty until then. */
+  /**
+   * If false, the cluster is not polled on connecting, and the view stays empty until `look` is called or a change to
+   * the cluster triggers a poll.
+   */
   readonly needsView?: boolean | undefined;
-  /** Serves the `schemas.*` endpoints instead of the registry in `settings`. */
+  /** If given, these handlers serve the `schemas.*` endpoints, and the registry in `settings` is not used. */
   readonly schemas?: SchemaHandlers | undefined;
-  /** Set by the app only. Without it, the `rehearsal.*` endpoints are not served. */
+  /**
+   * The services needed to rehearse outages on a clone. Only the app provides them. Without them, the `rehearsal.*`
+   * endpoints are not served.
+   */
   readonly rehearsals?: RehearsalServices;
 };
 
@@ -106,7 +115,8 @@ export class ExternalCluster implements HostedCluster {
       });
     this.#client = clientOf('highwater');
     this.#readingClient = clientOf('highwater-messages');
-    // A health check that waited for repeated logins would time out and report a live broker as unreachable.
+    // The health check client attempts a login only once. Retrying would exceed the health check's timeout, and a live
+    // broker would be reported as unreachable.
     this.#healthCheckClient = clientOf('highwater-pulse', { loginAttempts: 1 });
     this.#controllerClient = clientOf('highwater-controller');
     this.#watcher = new ClusterWatcher({

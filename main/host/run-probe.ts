@@ -14,9 +14,9 @@ import { readProgramFiles } from './project/program-setup.ts';
 const partitionsDefault = 2;
 
 /**
- * Checks the plan's files, and returns the partition count with which its topics are created. The project file can add
- * partitions later but cannot remove any, so a smaller count in the file lowers the default. Throws ClusterError or
- * ProjectFileError.
+ * Validates the files that the plan references, and returns the partition count for the probe's topics. Unless a count
+ * is given, the default is lowered to the smallest count that the project file sets for these topics, because
+ * partitions can be added later but not removed. Throws ClusterError or ProjectFileError.
  */
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramFiles(nodeRuntime().disk, plan);

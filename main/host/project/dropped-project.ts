@@ -1,5 +1,6 @@
-// Creates a cluster from a project file that the page uploads, together with the files that it names. A page knows no
-// paths, so the upload is kept in `DIR/highwater/project.json` until a start has applied all of it.
+// Creates a cluster from a project file that the user uploads in the UI, together with the schema and seed files that
+// it references. A browser does not reveal file paths, so the uploaded contents are stored in
+// `DIR/highwater/project.json` until a start of the cluster has applied them completely.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
@@ -15,7 +16,10 @@ import { openSeedRecords } from './seed-records.ts';
 const fileName = 'project.json';
 const defaultBrokers = 3;
 
-/** Describes a project file before its other files have been chosen. Throws ProjectFileError. */
+/**
+ * Summarizes an uploaded project file, including the schema and seed files that the user still has to select. Throws
+ * ProjectFileError.
+ */
 export function summarizeProject(where: string, text: string): ProjectSummary {
   const { file } = parseProjectFile(text, where);
   return {
@@ -32,13 +36,16 @@ export type ProjectWorkspaces = {
   directoryOf(id: string): ClusterDirectory;
 };
 
-/** Creates a stopped workspace, and returns its id and the warnings. Throws before creating it if a file is invalid. */
+/**
+ * Creates a stopped workspace from an uploaded project, and returns its id and any warnings. If an uploaded file is
+ * invalid, throws without creating the workspace.
+ */
 export async function createProjectWorkspace(
   upload: ProjectUpload,
   workspaces: ProjectWorkspaces,
 ): Promise<{ id: string; warnings: readonly string[] }> {
   const project = loadUpload(upload);
-  // Check the seeds now, because the user can't correct the stored copies.
+  // Validate the seed files before creating the workspace, because the user cannot correct them once they are stored.
   const unregistered = (schema: ProjectSchema | null) => schema && { ...schema, id: 1 };
   for (const topic of project.topics) {
     await openSeedRecords(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });

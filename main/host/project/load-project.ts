@@ -24,7 +24,7 @@ import {
 import type { Project, ProjectSchema, ProjectTopic } from './project.ts';
 
 export type ProjectSource = {
-  /** Names the file in messages. */
+  /** The file name to show in error messages and warnings. */
   readonly where: string;
   readonly text: string;
   /** Reads a file by the path that the project file gives. Throws if it can't be read. */
@@ -103,7 +103,10 @@ function loadCluster(file: ProjectFile, { problem, warning }: LoadContext): Proj
   };
 }
 
-/** If the file gives no broker count, the command line or the data directory decides it, and the controller checks. */
+/**
+ * Validates a topic's replication factor and replica assignment against the project's brokers. If the project file has
+ * no broker count, the checks that depend on it are left to the controller.
+ */
 function checkReplicas(
   name: string,
   topic: ProjectFileTopic,
@@ -176,7 +179,10 @@ export function loadSchema(
   return { subject, kind, text, message };
 }
 
-/** The records of a seed file are checked only before they are written, because a later schema need not fit them. */
+/**
+ * Loads a topic's seed definition and checks that its file is readable. The records are validated only when they are
+ * about to be written, because a topic that was seeded earlier may since have got a schema that they do not match.
+ */
 function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context: LoadContext): ProjectTopic['seed'] {
   if (seed === undefined) return generate === undefined ? null : { kind: 'generate', ...generate };
   if (generate !== undefined) context.problem([...path, 'generate'], 'a topic has either seed or generate, not both');

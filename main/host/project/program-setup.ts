@@ -62,9 +62,12 @@ export async function prepareProgram(
 }
 
 /**
- * The program's own topics get no seed, because every record in them is counted, and they keep the broker's timestamps.
- * All other seeds are complete before the program starts. Replicas are placed by the cluster, whose brokers may differ
- * from the file's, and ACLs are left out, because the program connects without a login.
+ * Adapts a project for a probe of the user's program:
+ * - The program's input and output topics are not seeded, because the probe counts every record in them. They use
+ *   LogAppendTime.
+ * - Other topics are seeded without a rate limit, so that seeding is complete before the program starts.
+ * - Replication factors and assignments are dropped, because the cluster's brokers may differ from those in the file.
+ * - ACLs are dropped, because the program connects without authenticating.
  */
 function adaptProject(project: Project, { inputs, outputs, schema }: ProgramPlan): Project {
   const topics = project.topics.map(({ replicationFactor: _, replicaAssignment, ...topic }) => {

@@ -1,5 +1,5 @@
-// The schema of highwater.yaml. `cluster` and `topics` have the keys of drill files. docs/highwater.schema.json is
-// generated from this schema, so editors show its descriptions.
+// The schema of highwater.yaml. Its `cluster` and `topics` sections use the same keys as drill files.
+// docs/highwater.schema.json is generated from this schema, so editors show the descriptions below.
 
 import * as v from 'valibot';
 import { aclOperations } from '../../contract/endpoints/access.ts';
@@ -28,7 +28,7 @@ const topicName = v.pipe(
   v.string(),
   v.regex(topicNamePattern, 'a topic name has letters, digits, ".", "_" and "-", at most 249'),
 );
-/** A number is accepted, because racks are often numbered. */
+/** A rack name. A number is accepted too, because racks are often numbered. */
 const rack = v.nullable(v.union([v.pipe(text, v.maxLength(rackCharactersMax)), v.number()]));
 
 const cluster = v.strictObject({

@@ -1,5 +1,6 @@
-// Combines a project's cluster settings with explicit options and with the cluster that is already in the data
-// directory. Explicit options override the file. A setting that the existing cluster cannot take becomes a warning.
+// Combines a project file's cluster settings with explicit options and with the cluster that is already in the data
+// directory. Explicit options override the file. A setting that cannot be applied to the existing cluster produces a
+// warning.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { mergeSecuredAccess, type SecuredAccess } from '../../cluster/security/secured-access.ts';
@@ -14,10 +15,12 @@ import type { Project } from './project.ts';
 
 type ClusterOptions = Omit<LaunchOptions, 'brokerScript' | 'socketDirectory' | 'onChange'>;
 
-/** A project to apply once the brokers run. */
+/** A project to apply once the brokers are running. */
 export type ProjectStartOptions = {
   readonly project: Project;
-  /** The changes and warnings that concern the launch of the brokers. */
+  /**
+   * The changes and warnings from applying the project's cluster settings, which happened before the brokers started.
+   */
   readonly launch?: ProjectReport;
   /** Called when everything has been applied, including the records that are generated in the background. */
   readonly onComplete?: () => void;
@@ -36,7 +39,8 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
     throw new ClusterError('ANOTHER_KIND', `${given.dataDir} holds a connection to an external cluster`, advice);
   }
   const { cluster } = project;
-  // The brokers of an existing cluster are fixed, because its data and its quorum depend on them.
+  // Ignore the project's broker count for an existing cluster, because the cluster's data and quorum depend on its
+  // current brokers.
   const brokers = given.brokers ?? (stored === null ? cluster.brokers : undefined);
   const brokerIds = cluster.brokerIds?.length === brokers ? cluster.brokerIds : undefined;
   const logDirs = Math.max(cluster.logDirs ?? 1, stored?.logDirs ?? 1);
@@ -49,7 +53,8 @@ export function mergeProjectOptions<Options extends ClusterOptions>(
     ...(port === undefined ? {} : { port }),
     ...(profile === undefined ? {} : { profile }),
     ...(schemaRegistry === undefined ? {} : { schemaRegistry }),
-    // An explicit port moves the registry too. Otherwise a second cluster of the same project could not start.
+    // If a port was given explicitly, ignore the project's registry port and derive it from that port. Otherwise a
+    // second cluster of the same project would fail with a port conflict.
     ...(schemaRegistryPort === undefined || given.port !== undefined ? {} : { schemaRegistryPort }),
     logDirs,
     ...given,
@@ -68,7 +73,10 @@ export function securedAccessOf({ users, cluster }: Project): SecuredAccess | un
   return Object.keys(secured).length > 0 ? secured : undefined;
 }
 
-/** The values of settings are left out, because they can be passwords. */
+/**
+ * Lists how the options change the stored cluster. Broker settings are listed by name only, because their values can be
+ * passwords.
+ */
 function describeChanges(options: ClusterOptions, stored: Topology): string[] {
   const { configs = {}, secured, racks = [], port = 0, profile = stored.profile, logDirs = 1 } = options;
   const hadRegistry = stored.schemaRegistryPort !== undefined;
@@ -107,7 +115,8 @@ function describeDifferences({ cluster, locate }: Project, options: ClusterOptio
   }
   if (cluster.tls === false && stored.secured?.tls !== undefined) warn(['cluster', 'tls'], 'TLS stays on');
   const extra = (before: object = {}, now: object = {}) => Object.keys(before).filter((name) => !(name in now));
-  // A misspelled setting stays stored after it is corrected, but has no effect.
+  // Do not warn about stored settings that Kafka does not know. A misspelled setting remains stored after the user
+  // corrects the project file, but it has no effect.
   const ignored = checkBrokerConfigs(stored.configs).filter(({ severity }) => severity === 'warning');
   const kept = extra(stored.configs, options.configs).filter((name) => !ignored.some((each) => each.name === name));
   const settings = kept.filter((name) => name !== 'authorizer.class.name');

@@ -1,5 +1,5 @@
-// Applies a project to a running cluster: its ACLs, topics, schemas and seeds. Each step compares the file with the
-// cluster, so a start that was interrupted anywhere can simply be repeated.
+// Applies a project to a running cluster: its ACLs, topics, schemas and seed records. Each step changes only what
+// differs from the project file, so the whole run can safely be repeated after an interruption.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -51,7 +51,8 @@ export class ProjectRun {
       clock: runtime.clock,
       report: this.#report,
       isStopped: () => this.#isStopped,
-      // After a stop, the directory may be deleted or belong to another process.
+      // Reject writes of the seeding progress after `stop`, because the data directory may by then have been deleted or
+      // locked by another process.
       store: {
         ...store,
         set: (...entry: Parameters<typeof store.set>) => this.#unlessStopped(() => store.set(...entry)),
@@ -73,7 +74,7 @@ export class ProjectRun {
     return this.#report;
   }
 
-  /** Stops seeding. The next start continues it. */
+  /** Stops writing seed records. Seeding resumes at the cluster's next start. */
   stop(): void {
     this.#isStopped = true;
     this.#client.close();
@@ -124,7 +125,7 @@ export class ProjectRun {
       );
       return 'incompatible';
     }
-    // Registering a known schema changes nothing, and returns its id.
+    // Register the schema even if the registry already has it, to obtain its id. That does not create a new version.
     const { id, version } = await handlers['schemas.register'](sent);
     if (known === null) this.#report.changes.push(`registered ${subject} version ${version}`);
     return { ...schema, id };

@@ -1,5 +1,6 @@
-// Decides which of a project's topics need their seed, and writes the seeds: before the cluster is reported as ready,
-// or at a given rate afterwards.
+// Writes the seed records (the initial data) of a project's topics that have not been seeded yet. A seed is written
+// before the cluster is reported as ready, unless it has a rate, in which case it is written afterwards in the
+// background.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { errorMessage } from '../../core/error-message.ts';
@@ -23,15 +24,17 @@ export type SeedingContext = SeedConnection & {
   readonly onProblem: (message: string) => void;
 };
 
-/** Writes records at a rate, and resolves with whether all were written. It never rejects. */
+/**
+ * Writes a topic's seed records at the configured rate, and resolves with whether all were written. It never rejects.
+ */
 export type BackgroundSeedTask = () => Promise<boolean>;
 
 const batchRecordsMax = 2000;
 const pacedBatchesPerSecond = 2;
 
 /**
- * Seeds a topic if it needs it, or returns the work for a seed that has a rate. `schemas` is null if the registry
- * rejected one of the topic's schemas. Throws ClusterError.
+ * Writes a topic's seed records unless it is already seeded. If the seed has a rate, returns a function that writes
+ * them instead. `schemas` is null if the registry rejected one of the topic's schemas. Throws ClusterError.
  */
 export async function seedTopic(
   context: SeedingContext,
@@ -94,7 +97,10 @@ export async function seedTopic(
   };
 }
 
-/** A slow cluster delays the following batches. It is not flooded to make up for the delay. */
+/**
+ * Limits seeding to `perSecond` records per second. If the cluster is slow, later batches are delayed too, and are not
+ * sent faster to catch up.
+ */
 function pacing(
   perSecond: number,
   { clock, isStopped }: SeedingContext,

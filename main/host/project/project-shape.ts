@@ -1,4 +1,5 @@
-// Finds the mistakes in a project file that its schema would accept or explain badly. Pure.
+// Finds structural mistakes in a project file that schema validation would either accept or report with a confusing
+// message. Pure.
 
 import type { YamlPath } from '../../serde/yaml/yaml-documents.ts';
 

@@ -109,7 +109,10 @@ async function applyConfigs(context: ApplyTopicsContext, { name, configs }: Proj
   report.warnings.push(project.locate(['topics', name, 'configs'], message));
 }
 
-/** Reports a change, or adds the line to the controller's error if it rejects the change. */
+/**
+ * Runs `apply` and adds `change` to the report. If the cluster rejects the change, rethrows the error with the location
+ * of the setting in the project file.
+ */
 async function attemptChange(
   { project, report }: ApplyTopicsContext,
   [name, key]: readonly [topic: string, key: string],

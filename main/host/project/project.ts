@@ -42,7 +42,10 @@ export type Project = {
   readonly acls: readonly AclView[];
   /** Likely mistakes that do not prevent a start. */
   readonly warnings: readonly string[];
-  /** Prefixes a message with the file and the line of a setting. A section that the file lacks has no line. */
+  /**
+   * Prefixes a message with the project file's name and the line number of a setting. The line number is omitted if the
+   * file does not have that section.
+   */
   readonly locate: (path: YamlPath, message: string) => string;
 };
 

@@ -1,5 +1,5 @@
-// Stores how far the seeding of each topic has come, in `DIR/highwater/seeds.json`. Entries are keyed by topic id, so a
-// topic that was deleted and created again counts as a new one.
+// Stores the seeding progress of each topic in `DIR/highwater/seeds.json`. Entries are keyed by topic id, so a topic
+// that was deleted and recreated is seeded again.
 
 import * as v from 'valibot';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
@@ -7,14 +7,14 @@ import type { ClusterDirectory } from '../../cluster/supervisor/cluster-director
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 const progressSchema = v.variant('state', [
-  /** Saved before each batch is sent. */
+  /** The checkpoint that is saved before each batch of seed records is sent. */
   v.object({
     state: v.literal('writing'),
-    /** The number of records before the batch. All of them were acknowledged. */
+    /** The number of seed records that precede the current batch. All of them were acknowledged. */
     written: count,
-    /** The checksum of those records. */
+    /** The checksum of the seed records that precede the current batch. */
     checksum: v.number(),
-    /** The number of records up to the end of the batch. */
+    /** The number of seed records up to and including the current batch. */
     sent: count,
     /** The registry's ids of the key and value schemas, which are part of the records' bytes. */
     schemaIds: v.string(),
@@ -29,7 +29,7 @@ export type SeedProgress = v.InferOutput<typeof progressSchema>;
 
 export type SeedProgressStore = {
   get(topicId: string): SeedProgress | null;
-  /** Returns when the progress is durable. */
+  /** Saves a topic's seeding progress, and returns once it is durable on disk. */
   set(topicId: string, progress: SeedProgress): void;
 };
 

@@ -1,5 +1,5 @@
-// Produces the records of a topic's seed, from a file or from the generator, encoded with the topic's schemas. The same
-// seed always yields the same records in the same order, which an interrupted seeding relies on.
+// Yields the seed records of a topic, read from a file or generated, and encoded with the topic's schemas. The same
+// seed always yields the same records in the same order, which makes it possible to resume interrupted seeding.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { decodeUtf8 } from '../../core/bytes.ts';
@@ -27,16 +27,21 @@ export type SeedRecord = PackedRecord & {
   readonly origin: string;
 };
 
-/** Each call iterates over all records from the start. */
+/** Returns a topic's seed records. Each call iterates over all of them from the start. */
 export type SeedRecords = () => AsyncIterable<SeedRecord> | Iterable<SeedRecord>;
 
-/** Returns the error for a seed that can't be written, with the line of the project file. */
+/**
+ * Builds the error for a topic that cannot be seeded. The message includes the line of the seed in the project file.
+ */
 export function createSeedError({ locate }: Project, { name, seed }: ProjectTopic, message: string): ClusterError {
   const path = ['topics', name, seed?.kind === 'generate' ? 'generate' : 'seed'];
   return new ClusterError('BAD_SEED', locate(path, `topic ${name} can't be seeded: ${message}`));
 }
 
-/** Checks every record of a seed file first, so that a mistake leaves no partial seed. Throws ClusterError. */
+/**
+ * Returns the seed records of a topic. Every record of a seed file is validated first, so that an invalid record cannot
+ * leave the topic partly seeded. Throws ClusterError.
+ */
 export async function openSeedRecords(
   project: Project,
   topic: ProjectTopic,
@@ -77,7 +82,8 @@ function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: Gener
     },
     seededRandom,
   );
-  // A schema for which no value can be generated fails here, before the cluster is reported as ready.
+  // Generate one record now, so that a schema for which no value can be generated fails before the cluster is reported
+  // as ready.
   make(0);
   return function* (): Iterable<SeedRecord> {
     for (let index = 0; index < count; index++) {
@@ -86,7 +92,10 @@ function generatedRecords({ count, keys = 1000, keyField, skew = 'even' }: Gener
   };
 }
 
-/** Detects the file's format as the import dialog does. The project file must answer the dialog's questions. */
+/**
+ * Detects a seed file's format as the import dialog does. Where the dialog would ask the user (whether the first line
+ * is a header, and the order of day and month), the project file must specify the choice.
+ */
 async function inspect({ path, choices }: FileSeed, source: ImportSource): Promise<InspectedFile> {
   let view: InspectedFile | null = null;
   for await (const scanned of scanFile(source, choices)) view = scanned.view;
@@ -116,7 +125,8 @@ async function* fileRecords(source: ImportSource, view: InspectedFile, schemas: 
       yield { ...record, key: encodeKey(record.key, origin), value: encodeValue(record.value, origin), origin };
     }
   }
-  // The name `key` is also guessed for JSON files in which no record has a key.
+  // Fail if no record has the configured key field. The name `key` is exempt, because it is also the default for JSON
+  // files whose records have no key.
   if (keyColumn !== null && keyColumn !== 'key' && !hasKeyColumn) {
     throw new UnreadableFile(`no record of ${source.fileName} has the field "${keyColumn}" for the key`);
   }
@@ -139,11 +149,12 @@ function createEncoder(schema: RegisteredSchema | null, isTable: boolean) {
 }
 
 /**
- * The import removes the quotes of a JSON string, so text that is not JSON for this schema is written as a string.
- * `fieldNames` lists the schema's fields if the text is the row of a table, and is null otherwise.
+ * Encodes the text of a key or value with a schema. The text is first parsed as JSON. If that fails or the result does
+ * not match the schema, it is encoded as a plain string, because the file reader strips the quotes from JSON strings.
+ * `fieldNames` lists the schema's fields if the text is a table row, and is null otherwise.
  */
 function writeText(writer: ValueWriter, text: string | null, fieldNames: readonly string[] | null): Uint8Array {
-  // A zero byte starts a value that already has the framing of some registry.
+  // Reject a value that starts with a zero byte, because it is already encoded in a schema registry's wire format.
   if (text === null || text.startsWith('\0')) throw new ValueProblem([], 'it is binary; give the value as JSON');
   try {
     const value = parseJson(text);
@@ -155,7 +166,10 @@ function writeText(writer: ValueWriter, text: string | null, fieldNames: readonl
   }
 }
 
-/** Renames the columns that differ from exactly one field only in letter case. */
+/**
+ * Renames a row's columns to the schema's field names where they differ only in letter case. A column that matches
+ * several fields keeps its name.
+ */
 function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
   if (!isObject(row)) return row;
   const renamed = new Map(
@@ -167,7 +181,10 @@ function withFieldNames(row: Json, fieldNames: readonly string[]): Json {
   return renamed.size === row.size ? renamed : row;
 }
 
-/** The cells of a table have no type, so a cell that the schema rejects is tried again in its other reading. */
+/**
+ * Encodes a table row with a schema. Table cells have no type, so if the schema rejects a cell, the row is retried with
+ * that cell converted: from a number or null to a string, or from a string to a JSON value.
+ */
 function writeRow(writer: ValueWriter, row: Json, retried: ReadonlySet<string>): Uint8Array {
   try {
     return writer.write(row);

@@ -1,4 +1,5 @@
-// The topic that is being seeded: writes batches with the import operation, and reads back what a batch left behind.
+// Gives access to the topic that is being seeded: writes batches through the `messages.import` endpoint, and reads back
+// the records of an interrupted batch.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets } from '../../cluster/client/partition-leaders.ts';
@@ -16,11 +17,17 @@ export type StoredRecord = Pick<RawMessageView, 'key' | 'value'>;
 
 export type SeedTarget = {
   readonly topicId: string;
-  /** Returns each partition's high watermark, once it covers everything that an earlier run wrote. */
+  /**
+   * Returns each partition's high watermark. Waits until the high watermarks include all records that were written
+   * before the cluster restarted.
+   */
   endOffsets(): Promise<number[]>;
   /** Returns the records between two lists of offsets, or null if some offsets no longer have a record. */
   readBetween(from: readonly number[], until: readonly number[]): Promise<readonly StoredRecord[] | null>;
-  /** Returns the first record that was not acknowledged, or null if all were. */
+  /**
+   * Writes a batch of records. Returns the index and error of the first record that was not acknowledged, or null if
+   * all were.
+   */
   write(records: readonly PackedRecord[]): Promise<{ readonly index: number; readonly reason: string } | null>;
 };
 
@@ -55,8 +62,8 @@ export async function openSeedTarget(connection: SeedConnection, topic: string):
 }
 
 /**
- * A new leader starts with an old high watermark, which would hide records that were written before a crash. It rejects
- * ListOffsets until the high watermark has caught up (KIP-207).
+ * Returns the high watermarks, retrying while a leader rejects ListOffsets. A new leader does so until its high
+ * watermark has caught up (KIP-207), so the result includes the records that were written before a crash.
  */
 async function currentEndOffsets({ client, clock }: SeedConnection, topic: string, topicId: string): Promise<number[]> {
   const offsets: number[] = [];

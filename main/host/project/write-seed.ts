@@ -16,7 +16,7 @@ export type WriteSeedOptions = {
   readonly store: SeedProgressStore;
   readonly records: SeedRecords;
   readonly schemaIds: string;
-  /** Identifies the seed's content. */
+  /** Identifies the seed's content. It is saved on completion, so that a later change to the seed can be detected. */
   readonly source: string;
   readonly batchRecordsMax: number;
   /** Called before each batch. It can delay the batch, or return false to stop. */
@@ -26,7 +26,7 @@ export type WriteSeedOptions = {
 export type SeedOutcome =
   | { readonly kind: 'complete'; readonly total: number; readonly wasResumed: boolean }
   | { readonly kind: 'stopped' }
-  /** An interrupted seeding can't be continued without the risk of duplicates. */
+  /** Seeding was interrupted earlier and cannot be resumed without the risk of duplicates. */
   | { readonly kind: 'abandoned'; readonly reason: string }
   | { readonly kind: 'rejected'; readonly reason: string };
 
@@ -45,7 +45,7 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
   const present = new PresentRecords(found);
   const [written, inDoubt] = [resumed?.written ?? 0, resumed?.sent ?? 0];
   let [total, checksum] = [0, 0];
-  /** The position before the current batch. */
+  /** The number and checksum of the seed records that precede the current batch. */
   let start = { written: 0, checksum: 0 };
   let batch: SeedRecord[] = [];
   let batchBytes = 0;
@@ -55,7 +55,8 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
     const missing = isInDoubt ? batch.filter((record) => !present.take(record)) : batch;
     if (!(await write.beforeBatch(missing.length))) return { kind: 'stopped' };
     if (missing.length > 0) {
-      // The interrupted batch keeps its checkpoint, because a second crash must find the records of both attempts.
+      // Save a new checkpoint, except when resending the batch that a crash interrupted. That batch keeps its old
+      // checkpoint, so that after a second crash the records of both attempts are found.
       if (!isInDoubt) {
         const before = await target.endOffsets();
         store.set(target.topicId, { state: 'writing', ...start, sent: total, schemaIds, endOffsets: before });
@@ -75,7 +76,8 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
       start = { written: total, checksum };
       continue;
     }
-    // Records without a key are spread over the partitions. The producer would send a whole batch to one partition.
+    // Assign records without a key to the partitions round-robin. Otherwise the producer would send the whole batch to
+    // one partition.
     batch.push(record.key === null ? { ...record, partition: (total - 1) % endOffsets.length } : record);
     batchBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0);
     const isFull = total === inDoubt || batch.length >= write.batchRecordsMax || batchBytes >= batchBytesMax;
@@ -89,7 +91,7 @@ export async function writeSeed(write: WriteSeedOptions): Promise<SeedOutcome> {
   return { kind: 'complete', total, wasResumed: resumed !== null };
 }
 
-/** A multiset of the records that were found after a checkpoint. */
+/** A multiset of the records that were found in the topic after the last checkpoint's offsets. */
 class PresentRecords {
   readonly #counts = new Map<string, number>();
 

@@ -1,15 +1,19 @@
-// Applies the actions of suggested fixes to a copy of a cluster's shape. Pure.
+// Applies the actions of suggested fixes to a copy of a ClusterShape (a cluster's brokers, topics and settings),
+// without changing any real cluster. Pure.
 
 import type { ClusterShape, ConfigValues, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Finding, FixAction } from '../../contract/findings.ts';
 
-/** Whether the fix changes placement or topic settings, which are the parts of a cluster that a clone has. */
+/**
+ * Whether a finding's fix can be applied to a clone. That is the case if it only changes replica placement or topic
+ * settings. A fix that aborts a transaction is not applicable.
+ */
 export function isFixApplicable({ fix }: Finding): boolean {
   return fix.actions.length > 0 && fix.actions.every(({ kind }) => kind !== 'abort-transaction');
 }
 
 /**
- * Returns the shape as it is once the actions have finished. If two actions change the same partition or setting, the
+ * Returns the cluster shape that results from the fix actions. If two actions change the same partition or setting, the
  * later one wins.
  */
 export function applyFixActions(shape: ClusterShape, actions: readonly FixAction[]): ClusterShape {
@@ -49,9 +53,10 @@ function withReplicas(
   replicas: readonly number[] | undefined,
   fenced: ReadonlySet<number>,
 ): ShapePartition {
-  // A new replica copies from the leader, so an offline partition cannot be moved.
+  // Leave an offline partition unchanged, because its new replicas would have no leader to copy from.
   if (replicas === undefined || partition.leader < 0) return partition;
-  // A move brings the new replicas in sync. It does nothing for a replica that was already behind.
+  // After a reassignment, the added replicas are in sync unless their broker is fenced. An existing replica that was
+  // out of sync stays out of sync.
   const inSyncReplicas = replicas.filter(
     (id) => partition.inSyncReplicas.includes(id) || (!partition.replicas.includes(id) && !fenced.has(id)),
   );

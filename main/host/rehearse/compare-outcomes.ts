@@ -1,4 +1,4 @@
-// Builds a rehearsal's result from its plan and from what was observed on the clone. Pure.
+// Builds an outage rehearsal's result by comparing the predicted outcome with what was observed on the clone. Pure.
 
 import type {
   OutageOutcome,
@@ -12,7 +12,10 @@ import type { RehearsalPlan } from './plan-rehearsal.ts';
 const sorted = (names: Iterable<string>): string[] =>
   [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 
-/** `observation` is null if the run ended before the measurement. */
+/**
+ * Compares the predicted and the observed outcome of an outage. `observation` is null if the rehearsal ended before the
+ * outcome was measured.
+ */
 export function compareOutcomes(plan: RehearsalPlan, observation: Observation | null): RehearsalResult {
   const { prediction, clone } = plan;
   const untestable = clone.topics.map(({ name }) => name).filter((name) => !canProbeWrites(name));

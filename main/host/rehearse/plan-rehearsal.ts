@@ -1,4 +1,5 @@
-// Decides what a rehearsal clones, which brokers it stops, and what the prediction for them is. Pure.
+// Plans an outage rehearsal: which topics to clone, which brokers to stop on the clone, and what outcome is predicted.
+// Pure.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { CloneNote, ClonePlan } from '../../contract/clone-views.ts';
@@ -17,27 +18,36 @@ import { planSourceStateReproduction } from './reproduce-state.ts';
 export type RehearsalPlan = {
   readonly without: readonly string[];
   readonly clone: ClonePlan;
-  /** The clone's nodes that are stopped first, to match the source's present state. */
+  /**
+   * The clone's nodes that are stopped before the outage, so that the clone matches the current state of the source
+   * cluster.
+   */
   readonly downIds: readonly number[];
-  /** The clone's nodes that the outage stops. */
+  /** The clone's nodes that are stopped to simulate the outage. */
   readonly stoppedIds: readonly number[];
   /** The groups to test, with the partitions of the clone that each reads. */
   readonly groups: readonly OutageGroup[];
-  /** The prediction for the source, limited to the clone's partitions and to `groups`. */
+  /** The predicted effect of the outage on the source cluster, limited to the cloned partitions and to `groups`. */
   readonly prediction: OutagePrediction;
-  /** The topics that the subject is about, which get the drill's producers first. */
+  /**
+   * The topics that the rehearsed finding or outage affects. They are preferred when topics are chosen for the
+   * rehearsal's producers.
+   */
   readonly affectedTopics: readonly string[];
   readonly appliedFixes: readonly string[];
   readonly availableFixes: readonly string[];
   readonly notes: readonly CloneNote[];
 };
 
-/** These limits keep a rehearsal at about a minute on a laptop. */
+/** Limits on the size of the clone, which keep a rehearsal to about a minute on a laptop. */
 const replicasMax = 600;
 const groupsMax = 64;
 const nodesMax = 24;
 
-/** Throws ClusterError if the subject does not exist, cannot be rehearsed, or has no fix although one is requested. */
+/**
+ * Plans the rehearsal of a finding or an outage (`subject`). Throws ClusterError if the finding, broker or rack does
+ * not exist or cannot be rehearsed, or if `appliesFix` is true and there is no applicable fix.
+ */
 export function planRehearsal(report: CheckReport, subject: RehearsalSubject, appliesFix: boolean): RehearsalPlan {
   if (report.shape.isQuorumUnreachable === true) {
     const message = 'the cluster has no active controller, so its metadata may be outdated and cannot be rehearsed';
@@ -111,15 +121,15 @@ function listHarmedTopics({ offline, writesRefused }: OutagePrediction): string[
   return [...new Set([...offline, ...writesRefused].map((name) => name.slice(0, name.lastIndexOf('-'))))];
 }
 
-/** Returns the findings about outages that concern any of the topics. */
+/** Returns the findings that describe an outage and affect at least one of the given topics. */
 function findRelatedFindings({ findings }: CheckReport, topics: readonly string[]): Finding[] {
   const harmed = new Set(topics);
   return findings.filter(({ outage, affected }) => outage !== null && affected.topics.some((name) => harmed.has(name)));
 }
 
 /**
- * Clones every topic if they fit, because only then can the rehearsal find a failure that was not predicted. Otherwise
- * it clones the affected topics.
+ * Plans a clone within the size limits. It includes all topics if they fit, because the rehearsal can then also reveal
+ * failures that were not predicted. Otherwise it includes only the affected topics.
  */
 function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[], affected: readonly string[]) {
   const replicas = shape.topics
@@ -128,7 +138,8 @@ function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[],
   const wanted = new Set(affected);
   const includesAll =
     replicas <= replicasMax || !shape.topics.some((each) => !each.isInternal && wanted.has(each.name));
-  // The rehearsal runs groups of its own, so the clone needs none of the source's offsets.
+  // Plan the clone without the source's consumer groups. The rehearsal runs its own consumers, so it needs no committed
+  // offsets.
   const clone = planClone(
     { ...shape, groups: [] },
     { includesTopic: (name) => includesAll || wanted.has(name), replicasMax, keptBrokerIds, addsControllers: true },
@@ -138,7 +149,10 @@ function planFittingClone(shape: ClusterShape, keptBrokerIds: readonly number[],
   throw new ClusterError('CLONE_TOO_LARGE', message, 'name fewer brokers, or name their rack');
 }
 
-/** Removes the topics and partitions that the clone lacks. The others keep their state in the source. */
+/**
+ * Returns the source cluster's shape without the topics and partitions that were not cloned. The remaining partitions
+ * keep the leaders and ISRs that they have in the source.
+ */
 function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
   const counts = new Map(clone.topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));
   const topics = shape.topics
@@ -148,8 +162,9 @@ function limitToClone(shape: ClusterShape, clone: ClonePlan): ClusterShape {
 }
 
 /**
- * Chooses the groups to test, taking turns among the predicted outcomes so that each is represented. Share groups are
- * left out, because they also depend on `__share_group_state`, which no client can write to directly.
+ * Chooses up to `groupsMax` groups to test, round-robin across the predicted outcomes, so that each outcome is
+ * represented. Share groups are left out, because they also depend on `__share_group_state`, which no client can write
+ * to directly.
  */
 function chooseGroups(shape: ClusterShape, targets: readonly OutageTarget[]): ShapeGroup[] {
   if (!shape.topics.some(({ name }) => name === '__consumer_offsets')) return [];

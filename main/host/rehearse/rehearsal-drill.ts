@@ -9,7 +9,7 @@ import { stepText } from '../../rehearsal/drills/step-text.ts';
 import { describeTargets } from '../../rehearsal/timeline/rehearsal-words.ts';
 import type { RehearsalPlan } from './plan-rehearsal.ts';
 
-/** The steps that need the running clone. Each resolves with a description of what it saw. */
+/** The rehearsal steps that measure the running clone. Each resolves with a description of its result. */
 export type RehearsalMeasurements = {
   checkBaseline(): Promise<string>;
   waitForReaction(downIds: readonly number[]): Promise<string>;
@@ -18,7 +18,10 @@ export type RehearsalMeasurements = {
 
 type RehearsalLoad = Pick<DrillPlan, 'topics' | 'producers' | 'groups'>;
 
-/** The stage shows continuous traffic for this many topics and groups. All the others are probed. */
+/**
+ * The maximum numbers of topics and groups that get continuous traffic, which the UI animates. All other topics and
+ * groups are tested with individual requests.
+ */
 const topicsMax = 4;
 const groupsMax = 4;
 const recordsPerSecond = 50;
@@ -31,7 +34,8 @@ export function planRehearsalLoad({ clone, affectedTopics, groups, prediction }:
     clone.topics.filter(({ name }) => !isInternalOrSchemasTopic(name)).map((each) => [each.name, each]),
   );
   const topicsOf = ({ partitions }: (typeof groups)[number]) => (partitions ?? []).map(({ topic }) => topic);
-  // One place is kept for a topic of the first group, which may be affected only through its coordinator.
+  // Use at most `topicsMax - 1` affected topics. The last slot is left for a topic of the first group, because the
+  // outage may affect that group's coordinator and none of its topics.
   const affected = affectedTopics.filter((name) => ordinary.has(name)).slice(0, topicsMax - 1);
   const preferred = [...affected, ...ordered.flatMap(topicsOf), ...affectedTopics, ...ordinary.keys()];
   const shown = [...new Set(preferred)].flatMap((name) => ordinary.get(name) ?? []).slice(0, topicsMax);
@@ -109,10 +113,12 @@ function planProducer(name: string, topic: string): ProducerPlan {
     name,
     topic,
     preset,
-    // The producers keep retrying until the brokers are back, so that the verdict can account for every record.
+    // The long delivery timeout keeps the producers retrying until the brokers are back, so that the final check knows
+    // the outcome of every record.
     settings: { ...settings, requestTimeoutMs: 3000, deliveryTimeoutMs: 600_000 },
     rate: recordsPerSecond,
-    // Keys practically never repeat, so compaction removes no record that the verdict would count as lost.
+    // Use so many keys that they practically never repeat. Otherwise compaction could remove a record, which would be
+    // counted as lost.
     keys: 2 ** 31,
     valueBytes: 0,
     atStart: true,

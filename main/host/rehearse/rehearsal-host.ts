@@ -1,4 +1,5 @@
-// Implements the rehearsal endpoints of one cluster, local or external. The cluster itself is only read.
+// Implements the outage rehearsal endpoints for one local or external cluster. The outage is run on a temporary clone,
+// and the cluster itself is only read.
 //
 // Every command loads this file, so the code that plans, runs and reports a rehearsal is loaded on demand.
 
@@ -12,7 +13,7 @@ import { mergeDrillProgress } from '../../rehearsal/drills/drill-progress.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { CloneStarter } from './run-rehearsal.ts';
 
-/** What a rehearsal needs from the installation. */
+/** The dependencies of a rehearsal: a function that starts the clone, and the location of the built-in drill files. */
 export type RehearsalServices = {
   readonly startClone: CloneStarter;
   /** The directory of the built-in drills, which also holds the script that replays a run in a report. */
@@ -25,7 +26,10 @@ export type RehearsalHostOptions = RehearsalServices & {
   push(progress: RehearsalProgress): void;
 };
 
-/** Every update carries the whole progress, so its history is limited. The finished run has all of it. */
+/**
+ * Each progress update contains the full state, so it includes only this many of the latest samples and timeline
+ * events. The record of the finished run has all of them.
+ */
 const liveSamplesMax = 20;
 const liveMarksMax = 100;
 
@@ -96,7 +100,10 @@ export class RehearsalHost {
     publish({ drill: null, isOver: true });
   }
 
-  /** A cancellation does not wait for the source, which may take long to respond. */
+  /**
+   * Runs the health check on the source cluster. If the rehearsal is cancelled, throws immediately instead of waiting
+   * for the check, which can be slow.
+   */
   async #check(signal: AbortSignal): Promise<CheckReport> {
     const cancelled = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null)));
     const report = signal.aborted ? null : await Promise.race([this.#options.check(), cancelled]);

@@ -1,8 +1,8 @@
-// Prepares a shape so that its clone can be put into the source's present state. Pure.
+// Adjusts a cluster shape so that a clone built from it can be put into the source cluster's current state. Pure.
 //
-// A new clone has every broker up, every replica in sync and every preferred leader leading. The outcome of an outage
-// depends on all three, so a rehearsal first stops the nodes that are down in the source. A replica that is out of sync
-// although its broker is up moves to an additional placeholder broker, which is stopped as well.
+// In a new clone, all brokers are up, all replicas are in sync and the preferred replicas are the leaders. The outcome
+// of an outage depends on all three, so a rehearsal first stops the nodes that are down in the source. A replica that
+// is out of sync although its broker is up is assigned to an additional placeholder broker, which is stopped as well.
 
 import type { CloneNote } from '../../contract/clone-views.ts';
 import type { ClusterShape, ShapeBroker, ShapePartition } from '../../contract/cluster-shape.ts';
@@ -25,7 +25,8 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
   const placeReplicas = (topic: string, partition: ShapePartition): ShapePartition => {
     const { leader, inSyncReplicas } = partition;
     let nextId = controllerId + 1;
-    // The first replica leads in the clone. Without a quorum no leader changes, so the present leader matters.
+    // List the source's current leader first, so that it becomes the leader in the clone. This matters if the outage
+    // takes down the quorum, because no other leader can then be elected.
     const ordered = partition.replicas.toSorted((a, b) => Number(b === leader) - Number(a === leader));
     const replicas = ordered.map((id) => {
       if (fenced.includes(id) || (leader >= 0 && inSyncReplicas.includes(id))) return id;
@@ -45,7 +46,8 @@ export function planSourceStateReproduction(source: ClusterShape): SourceStateRe
       return { id, rack: null, isRackKnown: true, isFenced: false, settings: null, logDirs: null };
     }),
   ];
-  // The prediction assumes that an unknown quorum survives, so the clone gets a controller that no outage stops.
+  // If the source's quorum is unknown, the prediction assumes that it survives the outage. To match, give the clone a
+  // dedicated controller that is never stopped.
   const quorum = source.quorum ?? { leaderId: controllerId, voters: [{ id: controllerId, isCaughtUp: true }] };
   const notes: CloneNote[] = [];
   if (source.quorum === null) {

@@ -24,9 +24,9 @@ export type CloneStarter = (launch: ReturnType<typeof cloneLaunchOptions>) => Pr
 export type RehearsalOptions = {
   readonly runtime: Runtime;
   readonly startClone: CloneStarter;
-  /** Aborting it cancels the rehearsal. */
+  /** Aborting this signal cancels the rehearsal. */
   readonly signal: AbortSignal;
-  /** Receives a sentence for each phase before the drill. */
+  /** Receives a progress message for each preparation phase, such as starting the clone or creating its topics. */
   readonly onActivity: (text: string) => void;
   readonly onProgress: (progress: DrillProgress) => void;
 };
@@ -120,7 +120,10 @@ function summarize({ observed }: RehearsalResult): string {
   return (observed === null ? [] : describeOutcome(observed)).map(({ text }) => text).join(', ');
 }
 
-/** A rehearsal passes if the drill finished and the observation agrees with the prediction. */
+/**
+ * Adds the rehearsal's result to the drill's record. The rehearsal passes if the drill passed and the observed outcome
+ * matches the prediction.
+ */
 function withResult(record: DrillRunRecord, rehearsal: RehearsalResult): DrillRunRecord {
   if (record.verdict === null) return record;
   const { teaches: _, ...verdict } = record.verdict;

@@ -27,7 +27,10 @@ type Build = Pick<BuildOptions, 'source' | 'prepared' | 'records'>;
 
 type Job = {
   view: CloneJobView;
-  /** Null once the job cannot run again, so that the secret is released. */
+  /**
+   * The inputs of the build. Set to null once the job cannot be resumed, so that the masking secret does not stay in
+   * memory.
+   */
   build: Build | null;
   readonly cancellation: AbortController;
   ended: Promise<void>;
@@ -75,7 +78,10 @@ export class CloneJobs {
     };
   }
 
-  /** Returns undefined unless the workspace is a clone that is not complete. */
+  /**
+   * Returns whether the workspace is a clone that is being built or was left incomplete. Returns undefined for any
+   * other workspace.
+   */
   stateOf(id: string): WorkspaceView['clone'] {
     if (this.#jobs.get(id)?.view.state === 'running') return 'building';
     return this.#directoryOf(id).isUnfinishedClone ? 'incomplete' : undefined;
@@ -114,7 +120,7 @@ export class CloneJobs {
     const [{ prepareClone }, source] = await Promise.all([loadReader(), this.#readerOf(sourceId), loadBuilder()]);
     const prepared = await prepareClone(source, { topics, withSchemas, withRecords: records !== null });
     if (this.#isClosed) throw new ClusterError('WORKSPACE_BUSY', 'the app is shutting down');
-    // The build replaces these settings with those of the plan.
+    // Create the workspace with placeholder settings. The build replaces them with the settings from the clone plan.
     const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} } as const;
     const id = await this.#options.store.create({ name, settings });
     this.#run(id, { source, prepared, records: records && toRecordsRequest(records) }, false);

@@ -37,7 +37,8 @@ export class ConnectSettingsStore {
     const { path } = this.#store.get(id);
     if (settings === null) return this.write(id, null);
     const access = resolveConnectAccess(settings, secrets, this.#read(path));
-    // The constructor rejects invalid addresses, logins and certificates.
+    // Construct a client only to validate the settings: the constructor throws for an invalid address, login or
+    // certificate.
     void new ConnectClient({ ...access, clusterTls: null, clock: this.#runtime.clock });
     this.write(id, access);
   }
@@ -50,7 +51,10 @@ export class ConnectSettingsStore {
     return testConnectWorkers({ ...access, clusterTls, clock: this.#runtime.clock });
   }
 
-  /** Returns the settings for an export or a duplicate. Throws ClusterError if they are damaged. */
+  /**
+   * Returns a workspace's Kafka Connect settings, for exporting or duplicating the workspace. Throws ClusterError if
+   * their file is damaged.
+   */
   export(id: string, withSecrets: boolean): ConnectAccess | undefined {
     const saved = readConnectAccess(this.#runtime.disk, this.#store.get(id).path);
     if (saved === null) return undefined;
@@ -61,7 +65,10 @@ export class ConnectSettingsStore {
     writeConnectAccess(this.#runtime.disk, this.#store.get(id).path, access);
   }
 
-  /** A damaged file is read as empty settings. The Connectors screen then reports it, and saving replaces it. */
+  /**
+   * Reads the Kafka Connect settings. If their file is damaged, returns empty settings, so that the user can save new
+   * ones. The Connectors screen reports the damage.
+   */
   #read(path: string): ConnectAccess | null {
     try {
       return readConnectAccess(this.#runtime.disk, path);

@@ -79,8 +79,8 @@ export function resolveConnectionSecrets(
 }
 
 /**
- * Returns the registry secrets that an edited connection may use. Saved ones are bound to the registry's URL,
- * regardless of the cluster's address.
+ * Returns the registry secrets that an edited connection may use. Saved secrets are reused only if the registry's URL
+ * is unchanged. A change of the cluster's address does not affect them.
  */
 function registrySecrets(
   { registry }: ExternalSettings,

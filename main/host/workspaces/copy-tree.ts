@@ -46,7 +46,8 @@ async function copyFile(
     source.close();
     target.close();
   }
-  // Preserve the modification time, which retention and the handling of the newest segment depend on.
+  // Preserve the file's modification time, because time-based retention and the rolling of the active segment can
+  // depend on it.
   disk.setModifiedMs(to, disk.modifiedMs(from));
 }
 

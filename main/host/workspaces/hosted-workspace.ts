@@ -79,7 +79,8 @@ export class HostedWorkspace {
     if (this.#isClosed || this.#opening !== opening) return cluster.stop();
     this.#opening = null;
     this.attach(cluster, 'starting');
-    // Do not wait for the start, which may outlast this request. A later failure is shown in the workspace list.
+    // Do not wait for the cluster to start, which can take longer than this request may last. If the start fails, the
+    // error is shown in the workspace list.
     this.run(cluster).catch(() => undefined);
   }
 

@@ -9,7 +9,10 @@ import type { Disk } from '../../runtime/runtime.ts';
 
 export const preferencesFileName = 'preferences.json';
 
-/** The preferences of an ephemeral location are never written to disk. */
+/**
+ * The directory of a preferences file. If `isEphemeral` is true, the preferences are kept in memory and never written
+ * to disk.
+ */
 export type PreferenceLocation = { readonly directory: string; readonly isEphemeral: boolean };
 
 type Entries = Map<string, string>;
@@ -27,7 +30,10 @@ export class PreferenceFiles {
     return { entries: [...this.#entries(location)], isPersistent: !location.isEphemeral };
   }
 
-  /** A null `value` removes the entry. Throws ClusterError, and changes nothing, if a limit would be exceeded. */
+  /**
+   * Sets a preference, or removes it if `value` is null. If a size limit would be exceeded, throws ClusterError and
+   * changes nothing.
+   */
   write(location: PreferenceLocation, name: string, value: string | null): void {
     const entries = this.#entries(location);
     if ((entries.get(name) ?? null) === value) return;

@@ -18,9 +18,10 @@ export class SharedRegistries {
   }
 
   /**
-   * Returns the saved registry settings and secrets that apply to a connection. They are its own, or those of another
-   * connection if it is joining that connection's shared registry. `id` is null for a new connection. Throws
-   * ClusterError if the registry name is already used with different settings.
+   * Returns the saved registry settings and secrets that apply to a connection. Normally these are the connection's
+   * own. If the connection is starting to use a shared registry, they are taken from another connection that already
+   * uses it. `id` is null for a new connection. Throws ClusterError if another connection uses the same registry name
+   * with different settings.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#savedRegistryOf(id);
@@ -51,9 +52,9 @@ export class SharedRegistries {
   }
 
   /**
-   * An imported connection joins a shared registry only if its registry settings and secrets are identical to the
-   * shared ones. Otherwise its registry name is removed, so that an import can neither change nor obtain the secrets of
-   * other connections.
+   * Prepares an imported connection. It keeps its registry name, and so shares that registry with existing connections,
+   * only if its registry settings and secrets are identical to theirs. Otherwise the name is removed, so that an import
+   * can neither change nor obtain the secrets of other connections.
    */
   imported(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;

@@ -15,7 +15,10 @@ export type WorkspaceFile = {
   readonly name: string;
   readonly settings: WorkspaceSettings;
   readonly secrets?: ConnectionSecrets | undefined;
-  /** Only in exports. A workspace's directory has a separate file for it. */
+  /**
+   * The Kafka Connect settings. They are included only in exports, because a workspace's directory stores them in a
+   * separate file.
+   */
   readonly connect?: ConnectAccess | undefined;
 };
 

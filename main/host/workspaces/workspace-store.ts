@@ -41,7 +41,10 @@ export type StoredWorkspace = Omit<WorkspaceFile, 'secrets' | 'connect'> & {
   readonly path: string;
   /** The names of the secrets saved for a connection. */
   readonly secrets: readonly (keyof ConnectionSecrets)[];
-  /** Absent for a connection, and for a directory that has no cluster yet. */
+  /**
+   * The ids of a local cluster's brokers. Absent for an external connection, and for a directory that has no cluster
+   * yet.
+   */
   readonly brokerIds?: readonly number[] | undefined;
   /** Pid of another Highwater process that is running this workspace. */
   readonly runBy: number | null;
@@ -56,7 +59,10 @@ export class WorkspaceStore {
   readonly root: string;
   readonly #runtime: Runtime;
   readonly #processes: Processes;
-  /** The directory that the app was started with, if it is outside the root. */
+  /**
+   * The data directory that the app was started with, and the workspace id given to it. Null if that directory is
+   * inside the workspace root.
+   */
   readonly #adopted: { readonly id: string; readonly path: string } | null;
 
   /** Copies in progress. `ids` lists the workspaces whose data must not change meanwhile. */
@@ -75,7 +81,7 @@ export class WorkspaceStore {
     runtime: Runtime;
     processes: Processes;
     home: string | null;
-    /** If null, the directory's name is used. */
+    /** The display name of the startup workspace. If null, its directory name is used. */
     homeName?: string | null;
   }) {
     this.root = options.root;
@@ -239,8 +245,9 @@ export class WorkspaceStore {
   }
 
   /**
-   * Moves a cluster that has never run to a free port range, because another program may have taken its ports in the
-   * meantime. Does nothing and returns false if the user chose the ports or clients may already know them.
+   * Assigns a new free port range to a cluster that has never run, because another program may have taken its ports
+   * since it was created. Returns false and changes nothing if the user chose the ports, or if the cluster has run
+   * before, since clients may then know its ports.
    */
   reassignUnusedPorts(id: string): Promise<boolean> {
     return this.#runSerially(() => this.#reassignUnusedPorts(id));

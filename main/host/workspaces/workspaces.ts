@@ -36,7 +36,7 @@ export type WorkspacesOptions = {
   readonly root: string;
   /** If true, the root is deleted when the app exits. */
   readonly isRootEphemeral: boolean;
-  /** The program of the brokers that run while a clone is built. */
+  /** The path of the broker bundle, which is used to run brokers while a clone is built. */
   readonly brokerScript: string;
   /** The already prepared cluster that the app was started with. */
   readonly home: {
@@ -59,7 +59,10 @@ const loadProjects = () => import('../project/dropped-project.ts');
 const metricsIntervalMs = 1000;
 /** Changes to the workspace list that occur within this time are published together. */
 const coalesceMs = 50;
-/** The app preference that marks a workspace as running. Quitting leaves it set, so that the next start resumes it. */
+/**
+ * Returns the name of the app preference that marks a workspace as running. The preference stays set when the app
+ * quits, so that the workspace is started again with the app.
+ */
 const runningEntry = (id: string): string => `running:${id}`;
 /** The status of a workspace that has not been started since the app opened. */
 const notHosted = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
@@ -124,8 +127,8 @@ export class Workspaces implements AppApi {
     const results = await Promise.allSettled(resumed.map(start));
     const unreachable = resumed.filter((_, index) => isUnreachable(results[index]));
     if (unreachable.length === 0) return;
-    // A connection may point to one of the app's own clusters, so try it again once those have started. A connection
-    // that the user has started or stopped in the meantime is left alone.
+    // An unreachable external connection may point to one of the app's own local clusters, so retry it once those have
+    // started. Skip connections that the user has started or stopped in the meantime.
     await Promise.allSettled([...this.#hosted.values()].map(({ lastStart }) => lastStart));
     await Promise.allSettled(unreachable.filter(({ id }) => this.#hosted.get(id)?.state === 'failed').map(start));
   }
@@ -137,7 +140,8 @@ export class Workspaces implements AppApi {
   }
 
   #rememberRunning(id: string, isRunning: boolean): void {
-    // The home cluster is started by the command that opens the app.
+    // Do not mark the cluster that the app was started with as running. The command that opens the app starts that
+    // cluster, so it never has to be resumed.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
     ignorePreferenceErrors(() => this.#preferences.write(location, runningEntry(id), isRunning ? 'true' : null));
@@ -226,7 +230,8 @@ export class Workspaces implements AppApi {
       },
       'workspaces.stop': async ({ id }) => {
         store.get(id);
-        // A stop that had to kill a broker rejects, but the cluster has stopped all the same.
+        // Clear the "running" mark even if `stop` rejects. It rejects if a broker had to be killed, but the cluster has
+        // stopped in that case too.
         await this.#workspace(id)
           .stop()
           .finally(() => this.#rememberRunning(id, false));
@@ -235,7 +240,8 @@ export class Workspaces implements AppApi {
       'workspaces.duplicate': async ({ id, name, withData }) => {
         if (withData) this.#requireStopped(id, 'is copied with its data');
         this.#requireFinishedClone(id);
-        // A copy of a local cluster is another Kafka cluster, which the original's workers do not use.
+        // Copy the Kafka Connect settings only for an external connection. The duplicate of a local cluster is a
+        // different Kafka cluster, to which the original's Connect workers are not connected.
         const connect = store.get(id).settings.kind === 'external' ? this.#connect.export(id, true) : undefined;
         const copy = await store.duplicate(id, name, withData);
         if (connect !== undefined) this.#connect.write(copy, connect);
@@ -482,8 +488,8 @@ function isUnreachable(result: PromiseSettledResult<unknown> | undefined): boole
 }
 
 /**
- * Returns null if the preferences are damaged, full or inaccessible. The page reports that problem itself, and it must
- * not keep a cluster from starting or stopping.
+ * Runs `access`, and returns null if the preferences file is damaged, full or inaccessible. The UI reports that problem
+ * separately, and it must not prevent a cluster from starting or stopping.
  */
 function ignorePreferenceErrors<Result>(access: () => Result): Result | null {
   try {

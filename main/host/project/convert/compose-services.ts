@@ -28,7 +28,9 @@ export type ComposeService = {
   /** The text of the entrypoint, the command and the hooks. */
   readonly script: string;
   readonly fields: YamlMapping;
-  /** Returns a function that reports an item under one of the service's keys. */
+  /**
+   * Returns a function that reports an item as not converted, with the line number of the given key of this service.
+   */
   readonly skipAt: (...path: YamlPath) => SkipReporter;
 };
 
@@ -63,7 +65,7 @@ export function readComposeServices(
   });
 }
 
-/** Whether the document has services with an image or a build. */
+/** Whether the document looks like a compose file: it has a `services` key, or a top-level entry with an `image`. */
 export function isComposeFile(value: unknown): boolean {
   const root = asMapping(value);
   return 'services' in root || Object.values(root).some((service) => 'image' in asMapping(service));
@@ -94,12 +96,14 @@ function roleOf(
     return 'registry';
   const roles = valueOf('PROCESS_ROLES') ?? environment.get('NODE_ROLE')?.value;
   if (roles === 'controller') return 'controller';
-  // Tool containers set these variables to a placeholder such as "ignored", because Confluent's images require them.
+  // Ignore a broker variable whose value is a placeholder such as "ignored". Containers that only run Kafka's tools set
+  // such values, because Confluent's images require the variables.
   const isBrokerVariable = ([name, { value }]: [string, ComposeVariable]) =>
     brokerVariable.test(name) && !/^(?:ignored?|unused|none)$/i.test(value ?? '');
   if ([...environment].some(isBrokerVariable)) return 'broker';
   if (/\bredpanda\s+start\b|kafka-server-start/.test(command)) return 'broker';
-  // The brokers' images also serve as containers for tools, which have a command of their own.
+  // A service with a broker image is a broker only if it has no command or a command that starts a broker, because
+  // these images are also used to run Kafka's tools.
   return brokerImage.test(image) && (command === '' || brokerCommand.test(command)) ? 'broker' : 'other';
 }
 

@@ -1,5 +1,5 @@
-// Converts the `KAFKA_*` variables of a compose file's brokers into broker settings, and reports those that Highwater
-// can't take.
+// Converts the `KAFKA_*` variables of a compose file's brokers into broker settings, and reports the variables that
+// Highwater does not support.
 
 import { findBrokerConfig } from '../../../broker/metadata/configs/config-schema.ts';
 import { isSecretSetting } from '../../../core/secret-settings.ts';
@@ -11,7 +11,10 @@ import { parseNonNegativeInteger } from './conversion.ts';
 
 export type BrokerSetting = ComposeVariable & { readonly variable: string };
 
-/** Settings that become other keys of the project file, or that only connect the containers to each other. */
+/**
+ * Matches the broker settings that are dropped without a warning: those that are converted to other keys of the project
+ * file, and those that only connect the containers to each other.
+ */
 const replacedSetting =
   /^(?:(?:broker|node)\.id|broker\.rack|process\.roles|listeners|port|host\.name|advertised\..*|listener\.security\.protocol\.map|controller\.(?:listener\.names|quorum\.(?:voters|bootstrap\.servers))|inter\.broker\.listener\.name|zookeeper\..*|create\.topics.*|log\.dirs?|metadata\.log\.dir|(?:kraft\.)?cluster\.id|enable\.kraft)$/;
 
@@ -29,7 +32,7 @@ const skippedSettings: readonly (readonly [pattern: RegExp, reason: string])[] =
   ],
 ];
 
-/** Returns a broker's settings by Kafka's names, from its variables and its `--override` options. */
+/** Returns a broker's settings, keyed by Kafka config name, from its environment variables and `--override` options. */
 export function brokerSettingsOf({ environment, script, skipAt }: ComposeService): Map<string, BrokerSetting> {
   const settings = new Map<string, BrokerSetting>();
   for (const [variable, entry] of environment) {

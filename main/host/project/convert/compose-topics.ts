@@ -30,7 +30,8 @@ function topicsOfScript({ script, fields, skipAt }: ComposeService): SourceTopic
   const text = script.replaceAll(/^\s*#.*$/gm, '').replaceAll(/\\\s/g, ' ');
   const starts = [...text.matchAll(creationCommand)];
   return starts.flatMap(({ index, 0: command }, position) => {
-    // A folded YAML string joins a script's lines, so the next command also ends this one.
+    // End this command's arguments at the next topic command at the latest, because a folded YAML string joins all
+    // lines of a script into one.
     const [line = ''] = text.slice(index + command.length, starts[position + 1]?.index).split(/[\n;&|>]|\s#/);
     const words = line
       .split(/\s+/)

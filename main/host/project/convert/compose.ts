@@ -50,7 +50,10 @@ export function convertCompose(document: YamlDocument, skipAtLine: (line: number
   return { cluster: brokers.length === 0 ? null : convertCluster(brokers, services), topics, serviceNames };
 }
 
-/** Reports the services that are left out, and the files and scripts that could hold more settings or topics. */
+/**
+ * Reports the parts of a service that are not converted: the whole service if it is neither a broker nor a registry,
+ * and any files or scripts that could contain more settings or topics.
+ */
 function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
   const reasons = {
     zookeeper: 'Highwater uses KRaft',
@@ -97,7 +100,10 @@ function convertCluster(brokers: readonly Broker[], services: readonly ComposeSe
   };
 }
 
-/** Returns the first broker's port. The other brokers get the following ports, and differences are reported. */
+/**
+ * Returns the first broker's client port. The other brokers get consecutive ports, and a warning is reported for each
+ * broker whose port in the compose file differs.
+ */
 function convertPorts(brokers: readonly Broker[]): number | undefined {
   const ports = brokers.map(clientPortOf);
   const first = ports.find((port) => port !== undefined && port >= 1024 && port <= highestFirstPort);

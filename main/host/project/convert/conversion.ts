@@ -5,10 +5,13 @@ import { plural } from '../../../rehearsal/timeline/format.ts';
 import { findTopicConfigProblem } from '../load-project.ts';
 import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
 
-/** Records that an item is left out, and why. It is bound to the item's file and line. */
+/**
+ * Reports that an item of the source file is not converted, and why. Each such function is already bound to the item's
+ * file and line.
+ */
 export type SkipReporter = (message: string) => void;
 
-/** A topic as its source gives it. Every value is text and still unchecked. */
+/** A topic as it is defined in a compose or Strimzi file. Its values are unvalidated strings. */
 export type SourceTopic = {
   readonly name: string;
   readonly partitions: string | undefined;
@@ -38,7 +41,10 @@ export function parseNonNegativeInteger(text: string | undefined): number | unde
   return text !== undefined && /^\d{1,9}$/.test(text) ? Number(text) : undefined;
 }
 
-/** Returns settings with numbers and booleans as such, so that they are written without quotes. */
+/**
+ * Converts config values that spell a number or a boolean to that type, so that they are written to YAML without
+ * quotes.
+ */
 export function parseConfigValues(
   configs: Iterable<readonly [string, string]>,
 ): Record<string, string | number | boolean> {

@@ -5,7 +5,7 @@ import type { ProjectFile } from '../project-file.ts';
 
 export type ProjectConversionResult = {
   readonly file: ProjectFile;
-  /** The items of the source that the file does not have, each with its line and the reason. */
+  /** The items of the source files that were not converted, each with its line number and the reason. */
   readonly skipped: readonly string[];
 };
 
