@@ -1,5 +1,5 @@
-// kafkajs sets timers with negative delays. Node 24 and later print a warning for this, which clutters the app's output
-// and which the user cannot act on.
+// The warning that Node 24 and later print when kafkajs sets a timer with a negative delay. It is silenced because it
+// clutters the output and the user cannot act on it.
 
 const silenced = 'TimeoutNegativeWarning';
 

@@ -12,7 +12,7 @@ import type { AppApi } from '../../main/contract/host.ts';
 import { startUiServer, type UiServer } from './server.ts';
 
 const rendererDir = mkdtempSync(join(tmpdir(), 'highwater-ui-'));
-/** The current subscribers to the engine's channels. */
+/** The listeners that are currently subscribed to the engine's push channels. */
 const pushes = new Set<(payload: unknown) => void>();
 let server: UiServer;
 let url: URL;
@@ -180,7 +180,7 @@ test.each([
   '\u0000\u0001',
   'POST / HTTP/1.1\r\nHost: x\r\nContent-Length: -1\r\n\r\n',
   `GET / HTTP/1.1\r\nX: ${'a'.repeat(100_000)}\r\n\r\n`,
-])('survives malformed HTTP (%#)', async (text) => {
+])('survives malformed HTTP requests (case %#)', async (text) => {
   void raw(text, { reset: text === 'GET' });
   expect((await get('/')).status).toBe(200);
 });

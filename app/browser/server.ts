@@ -103,7 +103,10 @@ export async function startUiServer(app: AppApi, options: { port: number; render
   };
 }
 
-/** DNS rebinding: a foreign page may point its own name at 127.0.0.1, but it can't change the Host header. */
+/**
+ * Checks the Host header to prevent DNS rebinding: a foreign site can point its own name at 127.0.0.1, but the browser
+ * still sends that name as the Host.
+ */
 function isLocalHost(request: IncomingMessage, port: number): boolean {
   return request.headers.host === `127.0.0.1:${port}` || request.headers.host === `localhost:${port}`;
 }

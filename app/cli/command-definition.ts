@@ -1,4 +1,4 @@
-// The shape of an entry in the command table, and the parser for commands that have subcommands.
+// Defines the type of a command table entry, and parses the arguments of commands that have subcommands.
 
 import { parseArguments, type OptionDefinitions, type ParsedArguments } from './parse-options.ts';
 import { unknownSubcommandError, UsageError } from './usage.ts';
@@ -16,7 +16,7 @@ export type CommandDefinition = {
   readonly task: keyof typeof helpHeadings;
   /** The command's line in `highwater help`, at most 26 characters. */
   readonly summary: string;
-  /** Each form of the command: the words after its name, and their description. */
+  /** The command's usage lines. Each has the arguments that follow the command name, and a description. */
   readonly forms: readonly (readonly [synopsis: string, description: string])[];
   readonly options: OptionDefinitions;
   /** Whether the command accepts positional arguments. */
@@ -30,7 +30,10 @@ type Subcommand = {
   /** The positional arguments, such as `TOPIC`, `[GROUP]` or `TOPIC…`. They determine how many are accepted. */
   readonly operands?: string;
   readonly description: string;
-  /** The options that only some subcommands accept. An option that no subcommand lists is accepted by all. */
+  /**
+   * The options that are specific to this subcommand. An option that no subcommand lists here is accepted by every
+   * subcommand.
+   */
   readonly options?: readonly string[];
 };
 

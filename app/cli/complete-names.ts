@@ -12,7 +12,10 @@ import { listSubjects } from '../../main/contract/schema-id-check.ts';
 import { listSavedClusters } from './target/saved-clusters.ts';
 import { selectTarget } from './target/select-target.ts';
 
-/** The shell is blocked meanwhile, so an unreachable cluster gets no longer than this. */
+/**
+ * The time limit for fetching names from the cluster. It is short because the user's shell is blocked during
+ * completion.
+ */
 const timeoutMs = 3000;
 
 export async function run(words: string[], io = processConsole()): Promise<number> {
@@ -21,7 +24,7 @@ export async function run(words: string[], io = processConsole()): Promise<numbe
   return 0;
 }
 
-/** Bash splits words at colons and equals signs, as in `localhost : 9092`. */
+/** Rejoins the words that Bash split at colons and equals signs, such as `localhost : 9092`. */
 function rejoin(words: readonly string[]): string[] {
   const isJoint = (word: string | undefined): boolean => word === ':' || word === '=';
   const joined: string[] = [];
@@ -31,7 +34,10 @@ function rejoin(words: readonly string[]): string[] {
   return joined;
 }
 
-/** Bash passes words as they were typed, with their quotes, backslashes and `~`. */
+/**
+ * Removes shell quoting from a word, because Bash passes words as they were typed, with their quotes, backslashes and
+ * `~`.
+ */
 function unquote(word: string): string {
   return word.replaceAll(
     /'([^']*)'|"([^"]*)"|\\(.)|^~(?=\/)/g,

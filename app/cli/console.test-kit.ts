@@ -6,7 +6,10 @@ import { isClusterError, UsageError } from './usage.ts';
 
 export type CapturedRun = { code: number; stdout: string; bytes: Buffer; stderr: string };
 
-/** `stdin` is the command's input. The other options replace parts of the console, such as `ask`. */
+/**
+ * Runs a command and returns its exit code and output. The `stdin` option is the command's input, and the other options
+ * override methods of the console, such as `ask`.
+ */
 export async function runCaptured(
   run: (args: string[], io: CommandConsole) => Promise<number>,
   args: readonly string[],

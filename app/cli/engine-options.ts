@@ -26,7 +26,8 @@ import { UsageError } from './usage.ts';
 
 /**
  * Builds the engine options from the command line and its project file. The data directory is `keptDir`, or a new
- * temporary directory if --ephemeral is given without --data. A named project replaces the default directory.
+ * temporary directory if --ephemeral is given without --data. A project file that sets a name uses that project's
+ * directory instead of the default one.
  */
 export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;

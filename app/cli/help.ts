@@ -14,7 +14,7 @@ const overviewColumnWidth = 39;
 
 const table: readonly (readonly [string, CommandDefinition])[] = Object.entries(commands);
 
-/** The help of one command, or the list of all commands if `name` is not one. */
+/** Returns the help of the named command, or the list of all commands if there is no such command. */
 export function formatHelp(name: string | undefined): string {
   if (!isCommandName(name)) return formatOverview();
   const command: CommandDefinition = commands[name];
@@ -69,7 +69,10 @@ function wrap(text: string, indent: number): string[] {
   return lines.map((line) => ' '.repeat(indent) + line);
 }
 
-/** The subcommands and options of a command. Subcommands are the lower-case words of its synopses. */
+/**
+ * Returns the words that shell completion offers for a command: its options, and its subcommands, which are the
+ * lower-case words in its usage lines.
+ */
 function completionWords({ forms, options }: CommandDefinition): string {
   const subcommands = forms.flatMap(([synopsis]) => synopsis.split(/[ |]/)).filter((word) => /^[a-z]/.test(word));
   return [...subcommands, ...Object.keys(options).map((name) => `--${name}`)].join(' ');
@@ -103,7 +106,8 @@ export function generateCompletionScript(shell: string | undefined): string {
     '_highwater() {',
     `  local words="${names}" current="\${COMP_WORDS[COMP_CWORD]}" name`,
     '  COMPREPLY=()',
-    // Names come from the cluster. `compgen -W` would expand them, and so run any command that a name contains.
+    // Never pass names from the cluster to `compgen -W`, because it would expand them and run any shell command that a
+    // name contains.
     `  [ "$COMP_CWORD" -gt 1 ] && [ "\${current:0:1}" != - ] && case "\${COMP_WORDS[1]}" in ${withNames.join('|')})`,
     '    while IFS= read -r name; do',
     '      case "$name" in *[!A-Za-z0-9._-]*) name=$(printf %q "$name") ;; esac',

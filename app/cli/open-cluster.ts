@@ -21,9 +21,14 @@ export type CliClusterConnection = {
 };
 
 type OpenOptions = {
-  /** Rejects every change. A saved connection that is read-only rejects changes regardless. */
+  /**
+   * If true, the connection rejects every request that would change the cluster. A saved read-only connection rejects
+   * such requests even if this is false.
+   */
   readonly readOnly: boolean;
-  /** Pass false if `cluster.snapshot` is not needed. It saves polling every topic and group of the cluster. */
+  /**
+   * Pass false if the command never calls `cluster.snapshot`, to avoid polling every topic and group of the cluster.
+   */
   readonly needsView?: boolean;
 };
 
@@ -54,7 +59,8 @@ export async function openTarget(
   { readOnly, needsView }: OpenOptions,
 ): Promise<CliClusterConnection> {
   const { settings, secrets, privateSockets } = await resolveTargetConnection(target);
-  // When the plaintext port is closed, the registry's only address needs a login. The control port does not.
+  // With `--plaintext closed`, a local cluster's schema registry requires a login. Send schema requests through the
+  // cluster's control port instead, which needs no registry login.
   const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
   const cluster = await ExternalCluster.open({
     needsView,
@@ -77,7 +83,10 @@ function schemasOfRunningCluster(dataDir: string): SchemaHandlers {
   return Object.fromEntries(handlers) as SchemaHandlers;
 }
 
-/** Replaces the advice of an unreachable-cluster error, which refers to the app's connection settings. */
+/**
+ * Gives a CLUSTER_UNREACHABLE error advice for the command line, because its default advice refers to the app's
+ * connection settings. Other errors are returned unchanged.
+ */
 function forTerminal(error: unknown, target: ClusterTarget): unknown {
   if (!(error instanceof ClusterError) || error.code !== 'CLUSTER_UNREACHABLE') return error;
   const advice =

@@ -69,7 +69,7 @@ export function resolveWorkspacesDir(otherwise = join(homedir(), '.highwater')):
   return resolve(readEnvironmentVariable('HIGHWATER_HOME') ?? otherwise);
 }
 
-/** Treats an empty variable as unset. */
+/** Returns the value of an environment variable, or undefined if it is unset or empty. */
 export function readEnvironmentVariable(name: string): string | undefined {
   const value = process.env[name];
   return value === '' ? undefined : value;

@@ -21,7 +21,8 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (link.length > linkCharactersMax || !URL.canParse(link)) return null;
   const url = new URL(link);
   if (url.protocol !== `${deepLinkScheme}:` || url.hostname !== 'cluster') return null;
-  // The dialog for a project file does not show its text, so only a file that the user opened may reach it.
+  // Reject links that carry a project file. The project dialog does not show the file's text, so it may only receive
+  // files that the user opened.
   if (url.searchParams.has('projectFile')) return null;
   const segments = decodedSegments(url.pathname);
   if (segments === null || !segments.every((segment) => segmentPattern.test(segment))) return null;

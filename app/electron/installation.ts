@@ -15,7 +15,10 @@ const updateSourceSchema = v.variant('provider', [
   v.object({ provider: v.literal('generic'), url: v.string() }),
 ]);
 
-/** Returns the download page for the text of an `app-update.yml`, or null if its provider has none. */
+/**
+ * Returns the URL of the download page, given the text of `app-update.yml`. Returns null if the file names no supported
+ * update provider.
+ */
 export function downloadPageUrl(updateConfig: string): string | null {
   const { success, output: source } = v.safeParse(updateSourceSchema, parse(updateConfig));
   if (!success) return null;

@@ -11,7 +11,7 @@ import { needsLoginShell, readLoginShellEnvironment } from './login-shell.ts';
  * once, and shown to the user the first time that a request is affected. That request then runs without the variables.
  */
 export function loadUserEnvironment(): () => Promise<void> {
-  // A checkout is started by `npm start`, so it already has a shell's environment.
+  // An unpackaged app is started with `npm start`, so it has already inherited a shell's environment.
   if (!app.isPackaged || !needsLoginShell(process.platform, process.env)) return () => Promise.resolve();
   let unreportedFailure: string | null = null;
   const loaded = readLoginShellEnvironment(process.env).then(

@@ -56,8 +56,8 @@ export class WorkspaceAlerts {
     const endGroupAlerts = this.#source.subscribe('groups.alert', id, ({ groupId, title, body }) =>
       this.#raise(id, [{ title, body, hash: `#/groups/${encodeURIComponent(groupId)}` }]),
     );
-    // An external cluster has no local processes that could die, and a subscriber would make the app poll it more
-    // often.
+    // For an external cluster, subscribe only to group alerts. It has no local broker processes that could die, and
+    // subscribing to its deltas would make the app poll it more often.
     if (settings.kind === 'external') return endGroupAlerts;
     const ends = [
       endGroupAlerts,

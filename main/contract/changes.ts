@@ -175,8 +175,8 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
 };
 
 /**
- * Returns the effect of a request, or null for an unknown endpoint. The inputs `validateOnly` and `unclean` override
- * the table.
+ * Returns the effect of a request, or null for an unknown endpoint. Whatever the endpoint, an input with `validateOnly`
+ * has the effect `none`, and otherwise an input with `unclean` has the effect `loss`.
  */
 export function endpointEffect(endpoint: string, input: unknown): EndpointEffect | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };

@@ -1,4 +1,4 @@
-// The wording of clones and comparisons, which the page and the command line share. Pure.
+// Formats the summaries of cluster clones and cluster comparisons for both the page and the command line. Pure.
 
 import type { CloneNote, CloneSummary } from './clone-views.ts';
 import type { ClusterComparison } from './comparison-views.ts';
@@ -22,7 +22,7 @@ export function describeCloneContents({ brokers, topics, partitions, groups, sub
   ].join(', ');
 }
 
-/** Returns the text of a note with its first `subjectsMax` subjects. */
+/** Formats a clone note, followed by up to `subjectsMax` of the topics, groups or brokers that it concerns. */
 export function describeNote({ text, subjects }: Pick<CloneNote, 'text' | 'subjects'>, subjectsMax = 8): string {
   if (subjects.length === 0) return text;
   const hidden = subjects.length - subjectsMax;

@@ -1,8 +1,9 @@
-// The plan of a clone: the local cluster that is built from another cluster's shape. A plan is plain JSON.
+// Types for cloning a cluster. A clone is a local cluster that is built from another cluster's brokers, topics and
+// groups. Its plan is plain JSON.
 
 import type { ConfigValues } from './cluster-shape.ts';
 
-/** The default limit on reading records, which keeps a clone from loading the source's brokers. */
+/** The default rate limit for reading records, which keeps a clone from overloading the source cluster's brokers. */
 export const defaultCloneMegabytesPerSecond = 10;
 
 export type ClonePlan = {
@@ -47,7 +48,7 @@ export type CloneNote = {
 /** The contents of a clone, before or after it is built. */
 export type CloneSummary = Pick<ClonePlan, 'isReduced' | 'notes'> & {
   readonly brokers: readonly CloneBroker[];
-  /** Excludes the internal topics, as does `partitions`. */
+  /** The names of the topics. Internal topics are excluded from this list and from the `partitions` count. */
   readonly topics: readonly string[];
   readonly partitions: number;
   readonly groups: number;
@@ -62,11 +63,11 @@ export type CloneReport = CloneSummary & {
   readonly records: { readonly copied: number; readonly skipped: number; readonly warnings: readonly string[] } | null;
 };
 
-/** `done` and `total` measure the current step only. */
+/** The progress of building a clone. `done` and `total` refer to the current step, not to the whole clone. */
 export type CloneProgress = { readonly text: string; readonly done: number; readonly total: number };
 
 export type CloneJobView =
   | { readonly state: 'running'; readonly progress: CloneProgress }
   | { readonly state: 'complete'; readonly report: CloneReport }
-  /** A clone that can't be resumed has been deleted. */
+  /** Cloning was cancelled or failed. If `canResume` is false, the incomplete clone has been deleted. */
   | { readonly state: 'stopped'; readonly problem: string; readonly canResume: boolean };

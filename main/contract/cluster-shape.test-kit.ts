@@ -1,4 +1,5 @@
-// Builds cluster shapes for tests. Without arguments, every builder returns a healthy and well-configured part.
+// Builds cluster shapes for tests. By default, each builder returns a broker, topic, group or cluster that is healthy
+// and well configured.
 
 import { coordinatorPartition } from '../wire/protocol/partitioning.ts';
 import type {
@@ -35,10 +36,15 @@ export function brokerShape(id: number, rack: string | null, overrides: Partial<
   };
 }
 
-/** A partition is given as its replicas, which are then all in sync, or as its replicas with other fields. */
+/**
+ * A partition in a test: either a list of replicas that are all in sync, or an object with `replicas` and any other
+ * fields to override.
+ */
 type PartitionInput = readonly number[] | (Partial<ShapePartition> & Pick<ShapePartition, 'replicas'>);
 
-/** `settings` are the topic's explicit settings. The inherited `min.insync.replicas` is 2. */
+/**
+ * Builds a topic with the given explicit settings. The `min.insync.replicas` that it inherits from the cluster is 2.
+ */
 export function topicShape(
   name: string,
   partitions: readonly PartitionInput[] = rotations,

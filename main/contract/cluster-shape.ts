@@ -1,7 +1,7 @@
-// A cluster as a client can read it at one moment: brokers, quorum, topics and groups. A shape is plain JSON. It is the
-// input of the health check, the outage prediction, cloning and comparing.
+// A cluster's "shape" is a snapshot of what a Kafka client can read about it: brokers, quorum, topics and groups. A
+// shape is plain JSON. It is the input of the health check, the outage prediction, cloning and comparing.
 //
-// Null always means "not known", never "none", unless a field documents otherwise. `gaps` gives the reasons.
+// Null always means "not known", never "none", unless a field documents otherwise. `gaps` explains why data is missing.
 
 export type ClusterShape = {
   readonly clusterId: string | null;
@@ -30,7 +30,7 @@ export type ShapeBroker = {
   readonly id: number;
   /** Null if the broker has no rack, or if `isRackKnown` is false. */
   readonly rack: string | null;
-  /** False for a broker that is down on a cluster that does not list fenced brokers. */
+  /** False if the rack cannot be read, because the broker is down and the cluster does not list fenced brokers. */
   readonly isRackKnown: boolean;
   /** True if the broker is down or fenced, and therefore missing from Metadata. */
   readonly isFenced: boolean;
@@ -39,7 +39,7 @@ export type ShapeBroker = {
   readonly logDirs: readonly ShapeLogDir[] | null;
 };
 
-/** The broker settings that a shape holds. None of them is a secret, an address or a path. */
+/** The broker settings that are included in a ClusterShape. None of them is a secret, an address or a path. */
 export const shapeBrokerSettings = [
   'auto.create.topics.enable',
   'default.replication.factor',
@@ -68,13 +68,16 @@ export type ShapeLogDir = {
 
 export type ShapeQuorum = {
   readonly leaderId: number;
-  /** A voter whose id is not among the brokers is a dedicated controller, whose rack no client can read. */
+  /**
+   * The quorum's voters. A voter whose id is not a broker id is a dedicated controller, and Kafka does not report its
+   * rack to clients.
+   */
   readonly voters: readonly { readonly id: number; readonly isCaughtUp: boolean }[];
 };
 
 export type ShapeTopic = {
   readonly name: string;
-  /** Kafka before 2.8 has no topic ids, and reports the id that is all zeros. */
+  /** The topic id. It is all zeros for Kafka versions before 2.8, which have no topic ids. */
   readonly topicId?: string;
   /** True for Kafka's own topics, such as `__consumer_offsets`. False for `_schemas`. */
   readonly isInternal: boolean;
@@ -131,7 +134,10 @@ export type ShapeGroup = {
 
 export type ShapeOffset = { readonly topic: string; readonly partition: number; readonly offset: number };
 
-/** The parts of a cluster that are read separately, and that can therefore be missing separately. */
+/**
+ * The kinds of cluster data that are fetched separately. Any of them can be missing from a ClusterShape while the
+ * others are present.
+ */
 export type ShapePart =
   /** Topics that are missing from the shape altogether. */
   | 'topics'
@@ -148,7 +154,10 @@ export type ShapePart =
   | 'group-members'
   | 'group-offsets';
 
-/** Something that could not be read. There is one gap for each combination of part and reason. */
+/**
+ * A kind of cluster data that could not be read, with the reason. There is one entry for each combination of `part` and
+ * reason.
+ */
 export type ShapeGap<Part extends string = ShapePart> = {
   readonly part: Part;
   readonly reason: string;

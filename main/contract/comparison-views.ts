@@ -19,8 +19,8 @@ export type ComparisonGap = {
 export type ClusterComparison = {
   readonly differences: readonly ClusterDifference[];
   readonly notCompared: readonly ComparisonGap[];
-  /** The number of different topic names in the two clusters. */
+  /** The number of distinct topic names across both clusters. */
   readonly topics: number;
-  /** The number of different subject names, or null unless both clusters have a schema registry. */
+  /** The number of distinct subject names across both clusters, or null unless both have a schema registry. */
   readonly subjects: number | null;
 };

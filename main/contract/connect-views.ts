@@ -89,7 +89,7 @@ export type ConnectorDetails = Omit<ConnectOverview, 'connectors'> & {
   readonly connector: ConnectorView;
   /** Null until Connect reports the connector's status. */
   readonly config: ConnectorConfig | null;
-  /** Why more than the passwords is masked, or null. */
+  /** Explains why config values other than passwords had to be masked, or null if only passwords are masked. */
   readonly maskingNote: string | null;
   readonly traces: readonly { readonly task: number | null; readonly trace: string }[];
   /** The topics that the connector has used so far. Null if Connect did not report them. */
@@ -120,10 +120,16 @@ export type ConfigValidation = {
   readonly unknownKeys: readonly { readonly name: string; readonly suggestion: string | null }[];
 };
 
-/** Both parts are JSON text, because a source's offsets can have numbers above 2^53. A null offset removes it. */
+/**
+ * One offset of a connector. `partition` and `offset` are JSON text, because a source connector's offsets can contain
+ * numbers above 2^53. In an update, a null `offset` deletes the stored offset.
+ */
 export type ConnectorOffset = { readonly partition: string; readonly offset: string | null };
 
-/** Returns why Connect could create a connector of this name but never address it again, or null. */
+/**
+ * Returns an error message if the connector name is invalid, or null. Connect accepts some names, such as "..", that
+ * cannot be used in a REST path afterwards, so those are invalid too.
+ */
 export function validateConnectorName(name: string): string | null {
   if (name.trim() === '') return 'a connector needs a name';
   if (/[/\\%\p{Cc}]/u.test(name)) return 'a connector name cannot contain /, \\, % or control characters';

@@ -6,8 +6,9 @@ import type { ConnectorConfig } from './connect-views.ts';
 export type ParsedConnectorConfig = { readonly config: ConnectorConfig } | { readonly problem: string };
 
 /**
- * Accepts both forms of Connect's REST API: a flat object, and `{"name": …, "config": {…}}`. Numbers and booleans become
- * strings, as they do in Connect. A problem never quotes a value, which could be a password.
+ * Parses a connector config in either form of Connect's REST API: a flat object, or `{"name": …, "config": {…}}`.
+ * Numbers and booleans become strings, as they do in Connect. Error messages never quote a value, which could be a
+ * password.
  */
 export function parseConnectorConfig(text: string): ParsedConnectorConfig {
   const outer = jsonMembers(text);
@@ -27,7 +28,10 @@ export function parseConnectorConfig(text: string): ParsedConnectorConfig {
 
 const leadingKeys = ['name', 'connector.class'];
 
-/** Connect returns keys in the order of a hash table, so sort them, with the name and class first. */
+/**
+ * Sorts a config by key, with the connector's name and class first, because Connect returns the keys in hash table
+ * order.
+ */
 export function sortConnectorConfig(config: ConnectorConfig): ConnectorConfig {
   const rank = (key: string): number => (leadingKeys.includes(key) ? leadingKeys.indexOf(key) : leadingKeys.length);
   return Object.fromEntries(

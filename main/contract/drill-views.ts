@@ -84,9 +84,12 @@ export type ProducerSample = {
   readonly latencyP99Ms: number | null;
   /** Age of the oldest record that is awaiting a response, or 0 if there is none. */
   readonly unansweredMs: number;
-  /** The number of records awaiting a response. This and the following are absent in runs saved by earlier versions. */
+  /**
+   * The number of records awaiting a response. This field and the following ones are absent in runs saved by earlier
+   * Highwater versions.
+   */
   readonly pending?: number;
-  /** The topic's name in the cluster. */
+  /** The name of the producer's topic in the cluster. */
   readonly topic?: string;
   readonly acks?: string;
 };
@@ -249,7 +252,10 @@ export type LedgerRecord = {
   readonly readBy: readonly { readonly reader: string; readonly atMs: number; readonly offset: number }[];
 };
 
-/** Each record is counted in exactly one bucket, so sent = once + twice + lost + unknown. */
+/**
+ * The number of sent records with each outcome. Each record has exactly one outcome, so sent = once + twice + lost +
+ * unknown.
+ */
 export type LedgerCounts = {
   readonly client: string;
   readonly sent: number;
@@ -261,7 +267,7 @@ export type LedgerCounts = {
   readonly unknown: number;
 };
 
-/** The ledger's counts, plus the full history of the first few records with each outcome. */
+/** The number of records with each outcome, plus the full history of the first few records with each outcome. */
 export type Ledger = LedgerCounts & { readonly records: readonly LedgerRecord[] };
 
 export type ExpectationResult = {
@@ -361,9 +367,12 @@ export type DrillProgress = {
    * cause.
    */
   readonly onCall: OnCallView | null;
-  /** True if the drill runs on a dedicated cluster instead of the one that the page shows. */
+  /** True if the drill runs on a dedicated temporary cluster instead of the cluster that the page shows. */
   readonly isOnOwnCluster?: boolean;
-  /** The dedicated cluster, limited to the drill's topics. Absent on the page's cluster and during an incident. */
+  /**
+   * The view of the drill's dedicated cluster, limited to the drill's topics. Absent if the drill has no dedicated
+   * cluster, and during an incident.
+   */
   readonly ownCluster?: ClusterView;
   readonly isOver: boolean;
 };
@@ -378,7 +387,7 @@ export type DrillRunRecord = DrillRunView & {
   readonly events: readonly (JournalEvent & { readonly atMs: number })[];
 };
 
-/** The part of a finished run that the stage replays. HTML reports embed it. */
+/** The fields of a finished run that are needed to replay its animation. HTML reports embed them. */
 export type ReplayRecord = Pick<
   DrillRunRecord,
   'topics' | 'originMs' | 'elapsedMs' | 'samples' | 'marks' | 'snapshot' | 'deltas' | 'events'

@@ -2,7 +2,7 @@
 
 import type { ClusterShape, ConfigValues } from './cluster-shape.ts';
 
-/** The checks and their names, in descending order of harm. */
+/** The display name of each health check by id, starting with the checks that find the most harmful problems. */
 export const checkNames = {
   'unsafe-to-stop': 'Brokers that are not safe to stop',
   'single-replica': 'Topics with one replica',
@@ -31,9 +31,12 @@ export type CheckId = keyof typeof checkNames;
 export const findingLevels = ['critical', 'warning', 'info'] as const;
 export type FindingLevel = (typeof findingLevels)[number];
 
-/** One cause, with everything that it affects. */
+/** A risk that the health check found: one cause, with all the topics, groups and brokers that it affects. */
 export type Finding = {
-  /** Unique in a report and stable between reports, such as `single-replica` or `rack-loss:offline:a`. */
+  /**
+   * An id such as `single-replica` or `rack-loss:offline:a`. It is unique within a report, and the same finding has the
+   * same id in every report.
+   */
   readonly id: string;
   readonly check: CheckId;
   readonly level: FindingLevel;
@@ -62,21 +65,21 @@ export type Fix = {
   /** Shell commands that apply the fix, in order. They read the cluster's address from `$BOOTSTRAP`. */
   readonly commands: readonly string[];
   /**
-   * The same fix for a program, in order. A move must finish before the next action starts. Empty if the fix needs a
-   * decision or a change outside the cluster.
+   * The same fix as `commands`, as a list of actions that a program applies in order. A reassignment must finish before
+   * the next action starts. Empty if the fix needs a decision or a change outside the cluster.
    */
   readonly actions: readonly FixAction[];
 };
 
 export type ReplicaMove = { readonly topic: string; readonly partition: number; readonly replicas: readonly number[] };
 
-/** The comment on each action names the endpoint that applies it. */
+/** One step of a fix that a program can apply. */
 export type FixAction =
-  /** `partitions.move` */
+  /** Applied with the `partitions.move` endpoint. */
   | { readonly kind: 'move-replicas'; readonly moves: readonly ReplicaMove[] }
-  /** `topic.alterConfigs` */
+  /** Applied with the `topic.alterConfigs` endpoint. */
   | { readonly kind: 'set-topic-settings'; readonly topic: string; readonly settings: ConfigValues }
-  /** `transactions.abortHanging` */
+  /** Applied with the `transactions.abortHanging` endpoint. */
   | {
       readonly kind: 'abort-transaction';
       readonly topic: string;
@@ -88,7 +91,9 @@ export type FixAction =
 
 /** Data that could not be read, and the checks that are incomplete as a result. */
 export type NotChecked = {
-  /** The kind of data, such as `topic-settings`. Entries with different reasons share it. */
+  /**
+   * The kind of missing data, such as `topic-settings`. Several entries can have the same id if their reasons differ.
+   */
   readonly id: string;
   readonly checks: readonly CheckId[];
   /** The missing data, such as "Topic settings". */

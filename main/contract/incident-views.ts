@@ -155,7 +155,10 @@ export type IncidentReport = {
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly IncidentSymptom[];
-  /** Null if no user was on call and the drill file's own steps applied the fix. */
+  /**
+   * The actions of the user on call. Null if the incident ran without a user, in which case the drill file's scripted
+   * steps applied the fix.
+   */
   readonly onCall:
     | (Omit<OnCallView, 'level' | 'places' | 'isClosed'> & {
         /** When the final diagnosis was given, or null if it was not correct. */

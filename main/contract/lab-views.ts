@@ -74,7 +74,7 @@ export type MeasuredMember = {
   readonly lag: number;
 };
 
-/** Samples are taken twice per second. */
+/** One measurement of the key-skew lab. Samples are taken twice per second. */
 export type KeyLabSample = {
   readonly atMs: number;
   readonly lag: number;

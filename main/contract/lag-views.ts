@@ -1,4 +1,5 @@
-// Lag figures beyond the offsets in the cluster view, and the rules that the page, the CLI and MCP share to read them.
+// Types for time-based consumer lag and lag history, and the functions with which the page, the CLI and MCP interpret a
+// group's lag.
 
 import type { GroupPartitionView, GroupStatus, GroupView } from './views.ts';
 
@@ -16,18 +17,20 @@ export type PartitionLagTimes = {
   readonly expiresInMs: number | 'never' | null;
   /** True if `retention.bytes` may delete the unread records sooner. */
   readonly hasSizeLimit: boolean;
-  /** Why a figure is unknown, or null if both are known. */
+  /** Why `timeBehindMs` or `expiresInMs` is unknown, or null if both are known. */
   readonly problem: string | null;
 };
 
 export type GroupLagTimes = {
   /** The view of the group that these figures were computed from. */
   readonly group: GroupView;
-  /** The maximum of the partitions whose time behind is known, or null if there are none. */
+  /** The largest known `timeBehindMs` among the group's partitions, or null if none is known. */
   readonly timeBehindMs: number | null;
-  /** True if the time behind of some partition is unknown, which makes `timeBehindMs` a lower bound. */
+  /** True if `timeBehindMs` is unknown for some partition, which makes the group's value a lower bound. */
   readonly isPartial: boolean;
-  /** The minimum of the partitions. It is `never` only if that holds for every partition. */
+  /**
+   * The smallest `expiresInMs` among the group's partitions. It is `never` only if every partition's value is `never`.
+   */
   readonly expiresInMs: number | 'never' | null;
   readonly partitions: readonly PartitionLagTimes[];
 };
@@ -58,7 +61,10 @@ export function groupReadOffset(partition: GroupPartitionView): number | null {
   return partition.committedOffset ?? partition.startOffset ?? null;
 }
 
-/** Whether the partition leaves the group's total unknown. An empty log has no lag, even without a commit. */
+/**
+ * Whether this partition's lag is unknown and therefore makes the group's total lag unknown. An empty partition without
+ * a committed offset does not, because it can have no lag.
+ */
 export function isLagMissing(partition: GroupPartitionView): boolean {
   if (partition.lag !== null) return false;
   const isEmpty = partition.logEndOffset !== null && partition.logEndOffset === (partition.logStartOffset ?? 0);
@@ -72,7 +78,7 @@ export function sumKnownLag({ partitions }: Pick<GroupView, 'partitions'>): numb
 
 const namesMax = 3;
 
-/** Returns a sentence for each reason why the group's lag cannot be taken at face value. */
+/** Returns one warning for each reason why the group's reported lag is incomplete or misleading. */
 export function listLagWarnings(group: Pick<GroupView, 'partitions' | 'uncommittedPartitions'>): readonly string[] {
   const { partitions, uncommittedPartitions = 0 } = group;
   const warnings: string[] = [];

@@ -1,6 +1,9 @@
 // The page's content security policy. It is embedded in built pages, and the shells also send it as a header. Pure.
 
-/** `connect` lists the origins that the page may connect to in addition to its own. */
+/**
+ * Builds the page's content security policy. `connect` lists the origins that the page may connect to in addition to
+ * its own.
+ */
 export function buildContentSecurityPolicy(connect: readonly string[]): string {
   return [
     "default-src 'none'",

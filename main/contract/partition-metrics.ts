@@ -19,7 +19,8 @@ export function packPartitionMetrics(view: PartitionView): PackedPartitionMetric
 /** Returns a copy of the view with updated numbers. The leader and ISR are unchanged. */
 export function applyPartitionMetrics(view: PartitionView, metrics: PackedPartitionMetrics): PartitionView {
   const at = (index: number): number | null => metrics[index] ?? null;
-  // The engine has already capped the followers, except in drill runs saved by earlier Highwater versions.
+  // Cap the follower offsets for the sake of drill runs saved by earlier Highwater versions. In live data, the engine
+  // has already capped them.
   return capInSyncFollowerOffsets({
     ...view,
     logStartOffset: at(0),

@@ -64,7 +64,7 @@ export type LostRecordStory = {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number | null;
-  /** The number of results that the record has despite the loss. */
+  /** The number of results that the program did produce for this record, although the record counts as lost. */
   readonly copies: number;
   /** Null if no commit past the record was observed. */
   readonly committedAfterMs: number | null;
@@ -101,7 +101,7 @@ export type ProbeMomentResult = {
   readonly lastWords: string | null;
   /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordOutcome[];
-  /** The story of one lost record. Absent if none was lost, and in older reports. */
+  /** The history of one lost record. Absent if no record was lost, and in older reports. */
   readonly story?: LostRecordStory;
   /** Identifies the finding that explains this result, by that finding's `cause` field. */
   readonly cause: string | null;
@@ -135,7 +135,10 @@ export type ProbeReport = {
   readonly outcome?: ProbeOutcome;
   /** Why the outcome is undecided although the probe did not fail. */
   readonly undecided?: string;
-  /** The text that selected the moments. Absent if the probe was not limited to a selection. */
+  /**
+   * The text of `--only`, which limited the probe to the trials with matching names. Absent if all trials were
+   * selected.
+   */
   readonly only?: string;
   /** Why the probe could not start or finish, or null if it finished. */
   readonly failure: string | null;

@@ -5,8 +5,13 @@ import * as v from 'valibot';
 export const portSchema = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535));
 
 /**
- * The forms of input record ids: `record-` followed by a positive 32-bit integer, a UUID, or that integer alone. These
- * differ from run to run. Sequential ids count from `record-00001` in every run.
+ * The formats of the ids of input records:
+ * - text: `record-` followed by a positive 32-bit integer
+ * - uuid: a UUID
+ * - integer: a positive 32-bit integer
+ * - sequential: `record-00001`, `record-00002` and so on
+ *
+ * Only sequential ids are the same in every run.
  */
 export const recordIdKinds = ['text', 'uuid', 'integer', 'sequential'] as const;
 export type RecordIdKind = (typeof recordIdKinds)[number];

@@ -14,7 +14,10 @@ export const projectTextEntries = {
 
 export const projectUploadSchema = v.object({
   ...projectTextEntries,
-  /** The files that the project file names, each under the path that it gives. */
+  /**
+   * The contents of the schema and seed files that the project file refers to. `path` is as written in the project
+   * file.
+   */
   files: v.array(v.object({ path: v.string(), base64: v.string() })),
 });
 

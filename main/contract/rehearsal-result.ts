@@ -2,12 +2,15 @@
 
 import type { CloneNote } from './clone-views.ts';
 
-/** What an outage stops. Partitions are named `topic-partition`, and every list is sorted. */
+/**
+ * The partitions and groups that an outage makes unavailable. Partitions are named `topic-partition`, and every list is
+ * sorted.
+ */
 export type OutageOutcome = {
   readonly offline: readonly string[];
   readonly writesRefused: readonly string[];
   readonly groupsStopped: readonly string[];
-  /** Null if the prediction could not tell. */
+  /** Whether the quorum loses its majority, or null if that could not be predicted. */
   readonly quorumLost: boolean | null;
 };
 
@@ -30,7 +33,10 @@ export type RehearsalResult = {
   readonly observed: OutageOutcome | null;
   /** The reason that the clone gave for each observed failure, such as NOT_ENOUGH_REPLICAS. */
   readonly responses: Readonly<Record<OutcomeList, Readonly<Record<string, string>>>>;
-  /** Where the observation contradicts the prediction. An outcome that was predicted as unknown contradicts nothing. */
+  /**
+   * The cases in which the observed outcome differs from the prediction. An outcome that was predicted as unknown never
+   * counts as a difference.
+   */
   readonly differences: readonly RehearsalDifference[];
   /** The numbers of partitions and groups that were tested. */
   readonly tested: { readonly partitions: number; readonly groups: number };

@@ -3,26 +3,34 @@
 import type { DrillProgress, DrillRunRecord } from './drill-views.ts';
 import type { Finding } from './findings.ts';
 
-/** A finding of the health check, or a what-if with targets such as `broker:2` and `rack:a`. */
+/**
+ * The outage to rehearse: either that of a health check finding, or a list of brokers and racks such as `broker:2` and
+ * `rack:a`.
+ */
 export type RehearsalSubject = { readonly findingId: string } | { readonly without: readonly string[] };
 
-/** Each update is complete, so a page that connects during a rehearsal needs no history. */
+/**
+ * The progress of a rehearsal. Each push contains the full state, so a page that connects during a rehearsal needs no
+ * earlier pushes.
+ */
 export type RehearsalProgress = {
   readonly subject: RehearsalSubject;
   readonly appliesFix: boolean;
-  /** A sentence that says what is being done before the drill starts. */
+  /** Describes the current preparation step, before the drill starts. */
   readonly activity: string;
   /** Null until the clone is ready. */
   readonly drill: DrillProgress | null;
   readonly isOver: boolean;
 };
 
-/** The latest subject's runs. The verdict of each run has a `rehearsal`. */
+/**
+ * The runs of the most recent rehearsal, without the fix and with it. Each run's `verdict.rehearsal` holds its result.
+ */
 export type RehearsalView = {
   readonly progress: RehearsalProgress;
   readonly original: DrillRunRecord | null;
   readonly fixed: DrillRunRecord | null;
-  /** Why the latest attempt has no run, for example because it was cancelled. */
+  /** Why the most recent attempt produced no run, for example because it was cancelled. */
   readonly problem: { readonly code: string; readonly message: string; readonly advice: string | null } | null;
 };
 

@@ -26,7 +26,7 @@ export type GroupSample = {
   readonly partitionLags: Readonly<Record<string, number | null>>;
 };
 
-/** Pushed once per second while there is a subscriber. */
+/** The broker and group metrics at one point in time. One is pushed per second while there is a subscriber. */
 export type ClusterSample = {
   readonly wallMs: number;
   readonly brokers: Readonly<Record<string, BrokerSample>>;

@@ -35,7 +35,7 @@ export class SchemaIdCheck {
   readonly #subjects: ReadonlySet<string>;
   readonly #schemas = new Map<string, SchemaForReading | null>();
 
-  /** `subjects` is the result of `listSubjects`. */
+  /** `subjects` lists all subjects of the registry, as returned by `listSubjects`. */
   constructor(request: Bridge['request'], topic: string, subjects: readonly string[]) {
     this.#request = request;
     this.#topic = topic;

@@ -29,7 +29,10 @@ type TranslatorOptions = {
   readonly registers: boolean;
 };
 
-/** The id in the target's registry, null to keep the reference, or the reason why the record cannot be copied. */
+/**
+ * The result of translating a schema id: a number is the id in the target registry, null means that the record keeps
+ * its id, and a string is the reason why the record cannot be copied.
+ */
 type Translation = number | string | null;
 type Registered = { readonly id: number; readonly version: number };
 
@@ -55,7 +58,8 @@ export class SchemaTranslator {
       if (bytes === null || reference === null) continue;
       const { source } = this.#options;
       const key = `${part} ${reference}`;
-      // The source's registry is not needed for a target without one, so it may be unavailable then.
+      // Check whether the target has a registry before contacting the source's registry. If it has none, records are
+      // copied unchanged, so the copy works even while the source's registry is down.
       if (this.#hasTargetRegistry && this.#sourceSchemas.size === 0) {
         this.#hasTargetRegistry = (await resolve(this.#options.target, part, reference)) !== noRegistry;
       }
@@ -103,7 +107,10 @@ export class SchemaTranslator {
       : registered.id;
   }
 
-  /** Returns the schema as the target would register it, or null if the target lacks a schema that it refers to. */
+  /**
+   * Returns a registration request for the schema, with its references pointing at their versions in the target
+   * registry. Returns null if the target lacks a referenced schema.
+   */
   async #withTargetReferences(
     schema: Pick<SchemaForReading, 'subject' | 'version'> & Partial<SchemaForReading>,
   ): Promise<InputOf<'schemas.register'> | null> {
@@ -116,7 +123,8 @@ export class SchemaTranslator {
     const listedVersion = listed?.versions.find(
       (each) => each.version === version && (schema.id ?? each.id) === each.id,
     );
-    // A deleted version is not listed, but its id still resolves to a text that includes its references.
+    // A soft-deleted version is not listed under its subject. Use the text from the lookup by id, which already
+    // includes the referenced schemas.
     if (listedVersion === undefined) return kind && text !== undefined ? { subject, kind, text, references: [] } : null;
     const references: SchemaReferenceView[] = [];
     for (const reference of listedVersion.references) {
@@ -129,7 +137,10 @@ export class SchemaTranslator {
     return { subject, kind: listedVersion.kind, text: listedVersion.text, references };
   }
 
-  /** Lets the target's registry compare the schemas, because registries format the same schema differently. */
+  /**
+   * Finds the schema in the target registry, or returns null. The registry does the comparison, because different
+   * registries format the same schema differently.
+   */
   async #find(sent: InputOf<'schemas.check'>): Promise<Registered | null> {
     const { request } = this.#options.target;
     const { known: version } = await request('schemas.check', sent);
@@ -141,7 +152,10 @@ export class SchemaTranslator {
 
 const codeOf = (error: unknown): unknown => (error instanceof Error && 'code' in error ? error.code : null);
 
-/** Returns the message of a registry's refusal. An outage is thrown again, because it must not skip records. */
+/**
+ * Returns the error's message if the registry rejected the request. Rethrows any other error, because records must not
+ * be skipped just because a registry is unavailable.
+ */
 function asReason(error: unknown): string {
   if (!/^(?:INVALID_SCHEMA|READ_ONLY|REGISTRY_(?:403|404|409|422))/.test(String(codeOf(error)))) throw error;
   return errorMessage(error);
@@ -169,7 +183,10 @@ async function remembered<Value>(known: Map<string, Value>, key: string, load: (
   return value;
 }
 
-/** Replaces the id where the record has it: in its schema header, or else in the framing. */
+/**
+ * Replaces the schema id of a key or value. The id is in the record's schema header if it has one, and otherwise in the
+ * payload prefix.
+ */
 function withSchemaId(record: PackedRecord, part: RecordPart, id: number): PackedRecord {
   const reframe = (framed: Uint8Array): Uint8Array =>
     addConfluentFraming(id, null, framed.subarray(confluentFramingBytes));

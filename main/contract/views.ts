@@ -20,7 +20,7 @@ export type {
 export type { JournalEvent, JournalEntry, JournalKind } from '../core/journal.ts';
 
 /**
- * A partition's frequently changing numbers: log start offset, high watermark, log end offset and messages per second,
+ * A partition's frequently changing metrics: log start offset, high watermark, log end offset and messages per second,
  * followed by each replica's log end offset, high watermark and size.
  */
 export type PackedPartitionMetrics = readonly (number | null)[];
@@ -158,7 +158,10 @@ export type GroupPartitionView = {
   /** As in Kafka's tools, the lag counts offsets, including transaction markers and deleted records. */
   readonly lag: number | null;
   readonly memberId: string | null;
-  /** The number of offsets between the group's position and the log start. Absent if there are none. */
+  /**
+   * The number of offsets that were deleted before the group read them: the log start offset minus the group's
+   * position. Absent if there are none.
+   */
   readonly deletedUnread?: number;
   /** True if the committed offset is beyond the log end. The lag is then null. */
   readonly isBeyondEnd?: boolean;
@@ -297,7 +300,8 @@ export type BrokerChangeProgress = {
   readonly brokerId: number;
   readonly isLeaving: boolean;
   /**
-   * `done` partitions have been moved, out of a total of `of`. Both are 0 while the reassignments are being planned.
+   * The number of partitions moved so far. The field `of` is the total. Both are 0 while the reassignments are being
+   * planned.
    */
   readonly done: number;
   readonly of: number;

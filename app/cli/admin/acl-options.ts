@@ -16,7 +16,10 @@ function resourcesOf(parsed: ParsedArguments): readonly Resource[] {
   return 'cluster-resource' in parsed.values ? [...named, { type: 'cluster', name: clusterResourceName }] : named;
 }
 
-/** Rejects an empty value, which an unset shell variable would produce. */
+/**
+ * Returns the value of an option that holds a name. Rejects an empty value, which an unset shell variable would
+ * produce.
+ */
 function nameOption(parsed: ParsedArguments, option: string): string | undefined {
   const name = stringOption(parsed, option);
   if (name?.trim() === '') throw new UsageError(`--${option} needs a name, but the value is empty`);
@@ -34,7 +37,10 @@ function operationsOf(parsed: ParsedArguments): readonly AclView['operation'][] 
     });
 }
 
-/** Returns the ACLs that the options describe completely. Throws UsageError. */
+/**
+ * Builds the exact ACL entries that the command-line options specify. Throws UsageError if they do not specify a
+ * complete ACL.
+ */
 export function parseAclOptions(parsed: ParsedArguments): readonly AclView[] {
   const principal = nameOption(parsed, 'principal');
   if (principal === undefined) throw new UsageError('--principal NAME is required');
@@ -85,8 +91,9 @@ export function formatAclCells(acl: AclView): readonly string[] {
 }
 
 /**
- * Returns a filter that accepts the ACLs matching every given option. For a removal, the absence of --deny and --prefix
- * counts too, as in kafka-acls: removing a user's permissions must not remove the ACLs that restrict the user.
+ * Returns a filter that accepts the ACLs matching every given option. As in kafka-acls, a removal matches deny ACLs
+ * only with --deny and prefixed ACLs only with --prefix, so that removing a user's permissions does not also remove the
+ * ACLs that restrict the user.
  */
 export function createAclFilter(parsed: ParsedArguments, isRemoval: boolean): (acl: AclView) => boolean {
   if ('producer' in parsed.values || 'consumer' in parsed.values) {

@@ -29,7 +29,8 @@ export async function alterTopic(
     if (partitions !== null)
       await client.request('topic.addPartitions', { topic, count: partitions.after, validateOnly });
   };
-  // Validate both changes first, so that a mistake in one does not leave the other applied.
+  // Validate the config change and the partition increase before applying either, so that an error in one does not
+  // leave the other applied.
   await apply(true);
   const { configs } = names.length === 0 ? { configs: [] } : await client.request('topic.configs', { topic });
   const changes = names.map((name): SettingChange => {
@@ -62,7 +63,8 @@ export async function alterTopic(
 /** Returns the value that applies without the topic's override, or null if the cluster does not report it. */
 function inheritedValue(config: ConfigView | undefined): string | null {
   if (config?.source !== 'topic') return config?.value ?? null;
-  // A broker setting in another unit, such as log.retention.hours, is not the value of the topic setting.
+  // Compare the units at the end of the setting names, because the value of a broker setting such as
+  // log.retention.hours cannot be shown as the value of retention.ms.
   const unitOf = (name: string): string | undefined => name.split('.').at(-1);
   const inherited = config.synonyms.find(({ source }) => source !== 'topic');
   return inherited !== undefined && unitOf(inherited.name) === unitOf(config.name) ? inherited.value : null;

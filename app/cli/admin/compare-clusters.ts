@@ -46,7 +46,10 @@ function namedTarget(name: string, registryUrl: string | undefined): ClusterTarg
   return { ...selectTarget({ values: { [optionFor(name)]: name }, positionals: [] }), registryUrl };
 }
 
-/** Returns the option that selects the same cluster as an operand. */
+/**
+ * Decides whether a CLUSTER argument is a saved name, an address, a data directory or a configuration file, and returns
+ * the matching option name, such as `bootstrap`.
+ */
 function optionFor(name: string): keyof typeof targetOptions {
   if (listSavedClusters().clusters.some((cluster) => cluster.name === name)) return 'cluster';
   if (/:\d+$/.test(name)) return 'bootstrap';

@@ -1,4 +1,4 @@
-// The description of a group, for `group describe` and for MCP.
+// Builds the description of a consumer group for `highwater group describe` and for the MCP server.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
@@ -9,7 +9,10 @@ import { didYouMean } from '../usage.ts';
 
 export type GroupDescription = Awaited<ReturnType<typeof describeGroup>>;
 
-/** `partitions` is null if the group's offsets are unknown. Throws ClusterError if the group does not exist. */
+/**
+ * Returns a group's members, offsets and lag. The result's `partitions` is null if the group's offsets are unknown.
+ * Throws ClusterError if the group does not exist.
+ */
 export async function describeGroup(request: Bridge['request'], { groups }: ClusterView, groupId: string) {
   const detail = await request('groups.describe', { groupId }).catch((error: unknown) => {
     if (error instanceof ClusterError && error.code === 'GROUP_ID_NOT_FOUND') return null;
@@ -35,7 +38,10 @@ const unknownLag = {
   partitions: null,
 };
 
-/** Returns the group's lag with its time behind and time until retention. Figures that are unknown are null. */
+/**
+ * Returns the group's lag, the age of its oldest unread record, and the time until retention may delete unread records.
+ * Unknown values are null.
+ */
 export async function measureLag(request: Bridge['request'], polled: GroupView) {
   const failures: string[] = [];
   const [times] = await request('groups.lagTimes', { groupIds: [polled.groupId] }).catch((error: unknown) => {

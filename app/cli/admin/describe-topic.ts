@@ -1,4 +1,4 @@
-// The description of a topic, for `topic describe` and for MCP.
+// Builds the description of a topic for `highwater topic describe` and for the MCP server.
 
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
@@ -6,7 +6,7 @@ import type { ClusterView, TopicView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { didYouMean } from '../usage.ts';
 
-/** Throws ClusterError if the topic does not exist. */
+/** Returns the named topic from the cluster view. Throws ClusterError if the topic does not exist. */
 export function requireTopic({ topics }: ClusterView, name: string): TopicView {
   const found = topics.find(({ topic }) => topic === name);
   if (found !== undefined) return found;
@@ -18,7 +18,10 @@ export function requireTopic({ topics }: ClusterView, name: string): TopicView {
   );
 }
 
-/** `configs` has the topic's own settings, or all with `withDefaults`. It is null if they cannot be read. */
+/**
+ * Returns a topic's partitions and configs. The result's `configs` holds only the topic's overrides unless
+ * `withDefaults` is set, and is null if the configs cannot be read.
+ */
 export async function describeTopic(
   request: Bridge['request'],
   view: ClusterView,

@@ -1,4 +1,5 @@
-// Table cells for a group's time behind and time until deletion.
+// Formats the table cells that show how far a group is behind in time, and how soon retention may delete its unread
+// records.
 
 import type { PartitionLagTimes } from '../../../main/contract/lag-views.ts';
 import { formatDuration } from '../../../main/rehearsal/timeline/format.ts';

@@ -3,7 +3,10 @@
 import type { ClusterView } from '../../../main/contract/views.ts';
 import type { CommandConsole } from '../console.ts';
 
-/** Prints the gaps that concern the result, and returns the exit code: 1 if there are any. */
+/**
+ * Prints a note for each item that the last poll could not fetch and that `isRelevant` accepts. Returns exit code 1 if
+ * it printed any, and 0 otherwise.
+ */
 export function reportMissingData(
   io: CommandConsole,
   view: ClusterView,

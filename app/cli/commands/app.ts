@@ -76,7 +76,8 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
           ? formatReadyJson(engine, readyMs, ui.url)
           : formatReadyText(engine, readyMs, ui.url, isEphemeral(parsed)),
       );
-      // The demo would add its own topics to a project's cluster.
+      // Skip the demo workload if a project file was applied, because the demo would add its own topics to the
+      // project's cluster.
       if (parsed.values['no-demo'] !== true && engine.projectReport === null) {
         await engine
           .startWorkload(demoMessagesPerSecond)

@@ -28,7 +28,7 @@ import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { didYouMean, UsageError } from '../usage.ts';
 
-/** Exit code 2 is taken by usage errors. */
+/** The exit code for each verdict. Code 2 is skipped because it means a usage error. */
 const exitCodes: Readonly<Record<GuardVerdict, number>> = { passed: 0, failed: 1, incomplete: 3 };
 const incompleteNote = 'highwater: --fail-on cannot pass, because some data could not be read';
 
@@ -62,7 +62,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
   });
 }
 
-/** Returns null without `--rehearse`. */
+/** Returns the finding or outage to rehearse, or null if `--rehearse` was not given. */
 function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarget[]): RehearsalSubject | null {
   if (parsed.values['rehearse'] !== true) {
     const stray = ['finding', 'with-fix'].find((name) => name in parsed.values);
@@ -78,7 +78,7 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
 }
 
 async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  // The connection to the source is closed before the clone starts.
+  // Run the check first, and close the connection to the source cluster before the clone starts.
   const { name, report } = await withCluster(
     selectTarget(parsed),
     { readOnly: true, needsView: false },

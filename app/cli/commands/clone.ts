@@ -58,7 +58,8 @@ export async function run(args: string[], io = processConsole()): Promise<number
     const replaces = directory?.isUnfinishedClone === true && !resumed ? ', replacing the incomplete clone there' : '';
     const heading = `${action} ${target.name} to ${to ?? save ?? ''}${replaces}`;
     const text = [heading, ...clonePreviewLines(summary, records)].join('\n');
-    // As for a destructive change, the name of a production cluster must be typed before its records leave it unmasked.
+    // Copying unmasked records from a production cluster requires the same confirmation as a destructive change: the
+    // user must type the cluster's name.
     const isProduction = target.isProduction === true && records !== null && records.masking === null;
     const preview = { text, json: summary, question: 'Create the clone?' };
     const needsConsent = directory !== null || 'dry-run' in parsed.values;
@@ -93,7 +94,10 @@ function parseCloneOptions(parsed: ParsedArguments) {
   return { to, save, port, records, selection };
 }
 
-/** Returns the clone to resume, with the plan of its first run, or null if the clone starts from the beginning. */
+/**
+ * If the directory holds an interrupted clone that can be resumed, returns that clone with its original plan. Returns
+ * null if cloning must start from the beginning.
+ */
 function resumedClone(
   directory: ClusterDirectory,
   read: PreparedClone,
@@ -114,14 +118,17 @@ function resumedClone(
 function toProjectFile(path: string, prepared: PreparedClone) {
   const conversion = convertCloneToProject(prepared);
   const text = renderConvertedProject(buildProjectHeader(path), conversion);
-  // Loading the text proves that "up --file" accepts it.
+  // Parse the generated project file to verify that "up --file" accepts it.
   loadProject({ where: path, text, read: (file) => nodeRuntime().disk.readFile(file) });
   const { skipped } = conversion;
   const notes = skipped.length === 0 ? [] : ['Not in the file:', ...skipped.map((each) => `  ${each}`)];
   return { path, text, skipped, lines: [`Wrote ${path}. Start it with: highwater up --file ${path}`, ...notes] };
 }
 
-/** After a failure or Ctrl-C, this keeps a clone that can be resumed, and deletes any other. */
+/**
+ * Builds the clone until it completes, fails or is cancelled with Ctrl-C. An incomplete clone is kept if it can be
+ * resumed, and deleted otherwise.
+ */
 async function buildInterruptibly(
   io: CommandConsole,
   directory: ClusterDirectory,
@@ -129,7 +136,7 @@ async function buildInterruptibly(
   port: number | undefined,
 ): Promise<CloneReport> {
   const runtime = nodeRuntime();
-  // The directory may have been filled while the user was reading the preview.
+  // Check the destination again, because files may have been added to it while the user was reading the preview.
   requireCloneDestination(runtime.disk, directory);
   const existed = runtime.disk.exists(directory.path);
   const cancellation = new AbortController();

@@ -75,7 +75,7 @@ test('delete needs confirmation', async () => {
   expect(worker.connectors.has('db')).toBe(false);
 });
 
-test('a saved production connection uses its login, and asks before a pause', async () => {
+test('a saved production connection uses its saved login and requires confirmation to pause a connector', async () => {
   const saved = saveConnection({ environment: 'production' });
   expect((await saved('pause fw')).code).toBe(2);
   expect(worker.changes).toEqual([]);

@@ -84,7 +84,10 @@ async function print(client: Bridge, query: RecordLinesQuery, range: ReadRange, 
   return report.finish();
 }
 
-/** The share of the range's offsets that have been read. A response omits the partitions that are complete. */
+/**
+ * Returns the fraction of the range's offsets that have been read. A response lists positions only for the partitions
+ * that are not finished.
+ */
 function shareRead({ positions, until }: ReadRange, read: RecordLinesResponse): number {
   const ends = offsetsByPartition(until);
   const [all = 0, left = 0] = [positions, read.positions].map((each) =>
@@ -93,7 +96,10 @@ function shareRead({ positions, until }: ReadRange, read: RecordLinesResponse): 
   return 1 - left / Math.max(1, all);
 }
 
-/** Reports what the output does not show. With --follow there is no end, so each kind of warning is printed at once. */
+/**
+ * Collects warnings about records that the output omits or shows undecoded. With --follow the read never ends, so each
+ * kind of warning is printed when it first occurs.
+ */
 class ReadReport {
   count = 0;
   readonly #query: RecordLinesQuery;
@@ -127,7 +133,10 @@ class ReadReport {
     this.finish();
   }
 
-  /** Prints the warnings, and returns the exit code: 1 if records are missing or could have been decoded but were not. */
+  /**
+   * Prints the warnings and returns the exit code. The code is 1 if offsets were lost during the read, the filter
+   * failed on a record, or a schema lookup failed.
+   */
   finish(): number {
     for (const { reason, count } of this.#undecoded)
       this.#warn(reason, `${plural(count, 'record')} not decoded. ${reason}`);

@@ -137,7 +137,7 @@ async function keyPart(
   io: CommandConsole,
 ): Promise<Plan['key'] | null> {
   if ('key-subject' in parsed.values) return registryPart(parsed, topic, 'key', opened);
-  // Plain keys do not depend on the registry, so an unreachable registry only costs this hint.
+  // Check for a key schema only to print a hint. Plain keys do not need the registry, so registry errors are ignored.
   const unused = await registryPart(parsed, topic, 'key', opened).catch(() => null);
   if (unused !== null)
     io.note(`highwater: keys are plain text; --key-subject ${topic}-key encodes them by their schema`);

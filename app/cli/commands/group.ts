@@ -32,7 +32,10 @@ export async function run(args: string[], io = processConsole()): Promise<number
 
 const isGroupGap = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
 
-/** A status needs several observations. The command polls only once, but a local cluster's engine has made them. */
+/**
+ * Returns the cluster view with each group's status, such as `stalled`. Computing a status takes several polls and this
+ * command polls only once, so for a local cluster the statuses are fetched from its running engine.
+ */
 async function viewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});
   if (target.kind !== 'local') return view;
@@ -177,7 +180,8 @@ async function reset(
     if (error !== null) io.note(`highwater: ${name}-${partition} was not reset: ${error}`);
   }
   const done = rows.filter(({ error }) => error === null);
-  // A target such as "latest" may have moved since the preview.
+  // Print the table again if the applied offsets differ from the preview, which can happen with a moving target such as
+  // "latest".
   const table = resetTable(done) === resetTable(plan.rows) ? '' : `\n${resetTable(done)}`;
   const text = `Reset ${plural(done.length, 'partition')} of ${groupId} on ${target.name}.${table}`;
   printResult(io, parsed, { cluster: target.name, groupId, partitions: rows }, text);

@@ -23,7 +23,8 @@ export function run(args: string[]): Promise<number> {
     throw new UsageError(`unexpected argument "${unexpected}"; to convert it, write --from ${unexpected}`);
   }
   const out = stringOption(parsed, 'out') ?? 'highwater.yaml';
-  // The shell expands `--from topics/*.yaml` into one option and further arguments.
+  // Treat positional arguments as further files to convert, because the shell expands `--from topics/*.yaml` into one
+  // option value followed by positional arguments.
   const sourcePaths = [...from, ...parsed.positionals];
   if (sourcePaths.some((path) => isSameFile(path, out))) {
     throw new UsageError(`${out} is a file to convert, and would be overwritten; choose another --out`);

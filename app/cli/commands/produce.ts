@@ -123,7 +123,10 @@ async function writeRows(
   }
 }
 
-/** Returns the columns whose data reaches no part of the record, except for metadata such as the offset. */
+/**
+ * Returns the input columns that are not mapped to any part of the record. Metadata columns such as `offset` are not
+ * included.
+ */
 function omittedColumns({ columns, mapping }: FileAnalysis): readonly string[] {
   const pseudoColumns = [wholeLineColumn, wholeRowColumn];
   if (mapping.value !== null && pseudoColumns.includes(mapping.value)) return [];
@@ -142,7 +145,10 @@ function requireUnambiguous({ questions, firstLine, unclearDate }: FileAnalysis)
   }
 }
 
-/** A missing column reads as null, so a misspelled name would silently write records without keys. */
+/**
+ * Rejects an option that names a column which the input lacks. A missing column reads as null, so a misspelled name
+ * would otherwise silently write records without keys.
+ */
 function requireColumns(parsed: ParsedArguments, columns: ReadonlySet<string>): void {
   const named = {
     'key-column': stringOption(parsed, 'key-column'),

@@ -33,7 +33,10 @@ export async function run(args: string[], io = processConsole()): Promise<number
 const viewOf = async ({ client }: CliClusterConnection): Promise<ClusterView> =>
   (await client.request('cluster.snapshot', {})).view;
 
-/** `offsets` is the distance between log start and high watermark, which is an upper bound for the number of records. */
+/**
+ * Summarizes each topic for `topic list`. Its `offsets` field is the high watermark minus the log start offset, summed
+ * over the partitions, which is an upper bound for the number of records.
+ */
 function summarize({ topics, partitions }: ClusterView) {
   const byTopic = groupBy(partitions, ({ topic }) => topic);
   return topics
@@ -67,7 +70,7 @@ async function list(opened: CliClusterConnection, parsed: ParsedArguments, io: C
     return [topic, partitions, replicationFactor, offsets, problem].map(formatCell);
   });
   printResult(io, parsed, topics, formatTable(['topic', 'partitions', 'replicas', 'offsets', 'health'], rows));
-  // The list of topics is complete even if some offsets are unknown.
+  // Report unknown offsets but still exit with 0, because the list of topics is complete without them.
   reportMissingData(io, view, (what) => /^offsets of (?!group )/.test(what));
   return 0;
 }

@@ -95,7 +95,7 @@ export async function prepareClusters(
 ): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
-    // Print only warnings here. Errors are reported when they fail the start.
+    // Print only the warnings about broker configs here. An invalid config fails the start and is reported then.
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;

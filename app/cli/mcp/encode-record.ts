@@ -14,10 +14,15 @@ type TextRecord = {
   readonly withoutSchema: boolean;
 };
 
-/** `key` and `value` are Base64. `subjects` lists the schemas that were used. */
+/**
+ * An encoded record. `key` and `value` are Base64, and `subjects` lists the registry subjects whose schemas were used.
+ */
 type EncodedRecord = { readonly key: string | null; readonly value: string; readonly subjects: readonly string[] };
 
-/** Throws if the topic has a schema that cannot be used or that the text does not match. */
+/**
+ * Encodes a record's key and value with the topic's schemas, or as plain text where the topic has none. Throws if a
+ * schema cannot be used or the text does not match it.
+ */
 export async function encodeRecord(request: Bridge['request'], record: TextRecord): Promise<EncodedRecord> {
   const { topic, key, value, message, withoutSchema } = record;
   const known = withoutSchema ? [] : await subjectsOf(request);

@@ -55,7 +55,10 @@ const valueBytesMax = 4096;
 const scanMax = 100_000;
 const searchMsMax = 15_000;
 
-/** Returns the newest records of a topic. With a filter expression or a start, returns the oldest matches instead. */
+/**
+ * Returns the newest records of a topic. If the query has a filter expression, a start offset or a start time, returns
+ * the oldest matching records instead.
+ */
 export async function findRecords(
   request: Bridge['request'],
   query: RecordQuery,
@@ -88,7 +91,8 @@ export async function findRecords(
       text: '',
       expression,
       timeZone,
-      // The start positions can cover more than `count` records, so read them all and keep the newest.
+      // When reading the newest records, the start offsets can cover more than `count` records. Read them all, and keep
+      // the newest afterwards.
       limit: isSearch ? count - messages.length : messagesLimitMax,
       control: false,
       previewBytes,

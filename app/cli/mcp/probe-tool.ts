@@ -9,7 +9,10 @@ import { choosePartitionCount, runProbeOnFreshCluster } from '../../../main/host
 import { createProgramPlan, findPlanProblems } from '../../../main/rehearsal/program/program-plan.ts';
 import { brokerScript } from '../options.ts';
 
-/** Many clients cancel a request after a minute without progress, and one moment can take longer than that. */
+/**
+ * The interval between progress notifications. Many MCP clients cancel a request after a minute without one, and a
+ * single trial of the probe can take longer than that.
+ */
 const progressEveryMs = 10_000;
 
 const text = (description: string) => z.string().optional().describe(description);
@@ -63,7 +66,8 @@ export function addProbeTool(server: McpServer, log: (line: string) => void): vo
       }
       const progressToken = _meta?.progressToken;
       let [progress, message] = [0, 'starting the cluster'];
-      // The protocol requires `progress` to increase with every notification, so the moments are counted in the message.
+      // MCP requires `progress` to increase with every notification, so it counts notifications. The number of finished
+      // trials goes in the message text.
       const notify = (): void => {
         if (progressToken === undefined || signal.aborted) return;
         const params = { progressToken, progress: ++progress, message };

@@ -1,4 +1,5 @@
-// Formats the results of `highwater check` for a terminal. Long lists are shortened; the JSON and the report have all.
+// Formats the results of `highwater check` for a terminal. Long lists are shortened here, and are complete in the
+// output of `--json` and `--report`.
 
 import type { Finding, NotChecked } from '../../../main/contract/findings.ts';
 import type { CheckSummary, OutageSummary } from '../../../main/host/risks/check-summary.ts';

@@ -38,7 +38,10 @@ function recordLines({ slice: { count, sinceMs, expression }, masking, isSecretT
   ];
 }
 
-/** The report repeats the preview's notes, because the preview goes to standard error. */
+/**
+ * Formats the result of a finished clone. It repeats the preview's notes, because the preview is printed to standard
+ * error and the result to standard output.
+ */
 export function cloneReportLines(report: CloneReport, dataDir: string): string[] {
   const { records } = report;
   const counts = records && `${plural(records.copied, 'record')} copied, ${formatCount(records.skipped)} skipped`;

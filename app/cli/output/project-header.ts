@@ -1,4 +1,4 @@
-// Decides the first lines of a project file that a command writes.
+// Chooses the project name and the editor schema reference at the top of a generated project file.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -9,7 +9,10 @@ import { resolveWorkspacesDir } from '../options.ts';
 
 const installedSchemaPath = 'node_modules/highwater/docs/highwater.schema.json';
 
-/** Names the project after its directory. The name differs from those of the user's clusters, whose data it would share. */
+/**
+ * Builds the header of the project file `out`. The project is named after the file's directory. The name is made unique
+ * among the user's saved clusters, because a project shares the data of a cluster with the same name.
+ */
 export function buildProjectHeader(out: string): ProjectHeader {
   const directory = dirname(resolve(out));
   const { disk } = nodeRuntime();

@@ -26,7 +26,10 @@ export type InputRows = {
 type UseRows = (input: InputRows) => Promise<void>;
 
 const sampleBytes = 64 * 1024;
-/** The format is detected from less than `sampleBytes` if they have not arrived this long after the first line. */
+/**
+ * How long to wait for more input after the first line of a stream. After this time, the format is detected from the
+ * bytes received so far, even if there are fewer than `sampleBytes`.
+ */
 const sampleWaitMs = 1000;
 const lineFeed = 0x0a;
 
@@ -62,7 +65,8 @@ async function useFile(
   const source = { blob: await openAsBlob(path), fileName };
   const sizeBytes = source.blob.size;
   if (sizeBytes === 0) return;
-  // The first pass settles the encoding, and finds a damaged archive before any record is written.
+  // Scan the whole file first, to determine its encoding and to detect a corrupted archive before any record is
+  // written.
   for await (const { view, readBytes, isComplete } of scanFile(source, choices)) {
     io.progress(`Checking the input: ${formatPercent(readBytes / sizeBytes)}`);
     if (!isComplete) continue;
@@ -112,7 +116,10 @@ async function useStream(
   return use({ plan, chunks: splitRows(texts(), plan, () => isDamaged), sizeBytes: null });
 }
 
-/** Reads the beginning of a stream, including at least one whole line. `all` yields the stream from its start. */
+/**
+ * Reads a sample from the start of a stream, including at least one whole line. The result's `all` yields the entire
+ * stream, including the sampled bytes.
+ */
 async function takeSample(
   input: AsyncIterable<Uint8Array>,
   waitMs: number,

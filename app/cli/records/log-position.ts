@@ -36,6 +36,6 @@ export function parseTime(text: string, nowMs: number): number | null {
   const [, amount, unit = ''] = /^-?(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];
   const age = amount === undefined ? null : Math.round(nowMs - Number(amount) * (unitMs[unit] ?? 0));
   const wallMs = age ?? (/^\d{4}-/.test(text) ? parseImportTime(text, null) : null);
-  // ListOffsets gives negative timestamps special meanings, such as "latest".
+  // Clamp the timestamp to 0, because ListOffsets gives negative timestamps special meanings, such as "latest".
   return typeof wallMs === 'number' ? Math.max(0, wallMs) : null;
 }

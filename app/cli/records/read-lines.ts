@@ -67,7 +67,7 @@ export async function* readRecordLines(
     await nextIteration();
     const pausedMs = performance.now();
     yield read;
-    // Waiting for a slow reader of the output is not a stall.
+    // Do not count the time that the caller spent writing its output towards the stall timeout.
     movedMs += performance.now() - pausedMs;
   }
 }

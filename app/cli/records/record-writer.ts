@@ -14,7 +14,10 @@ export type WriteResult = {
   unconfirmed: number;
   /** The position of the first record, if it was written. */
   first: PartitionOffset | null;
-  /** The first problems. `line` is null for a record that was given on the command line. */
+  /**
+   * The first few errors, each with its input line number. `line` is null for a record that was given on the command
+   * line.
+   */
   readonly problems: { readonly line: number | null; readonly message: string }[];
   /** The error that ended the writing early. The rest of the input was not sent. */
   stoppedBy: string | null;
@@ -34,7 +37,7 @@ export class RecordWriter {
   #inFlight: Promise<void> | null = null;
   #isFirst = true;
 
-  /** `report` receives the first problems as they occur. */
+  /** `report` is called with the text of each of the first few errors as it occurs. */
   constructor(client: Bridge, topic: string, report: (text: string) => void) {
     this.#client = client;
     this.#topic = topic;
@@ -95,7 +98,8 @@ export class RecordWriter {
         }
       }
     } catch (error) {
-      // The request fails as a whole only before it has sent anything, for example if no broker is reachable.
+      // Count every record as failed. The whole request throws only before it has produced anything, for example if no
+      // broker is reachable.
       result.failed += lines.length;
       this.#stop(errorMessage(error));
     }

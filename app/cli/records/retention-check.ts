@@ -5,7 +5,10 @@ import { exceededRetentionMs } from '../../../main/contract/retention-configs.ts
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatPeriod } from '../../../main/rehearsal/timeline/format.ts';
 
-/** Returns the warning for the oldest timestamp that was sent, or null if the topic keeps such a record. */
+/**
+ * Returns a warning if the oldest timestamp that was produced is already past the topic's retention, or if the
+ * retention is unknown. Returns null otherwise.
+ */
 export async function checkTimestampRetention(
   client: Bridge,
   topic: string,

@@ -19,7 +19,10 @@ import { createMessageWriter, encodeJsonText } from '../../../main/serde/schemas
 
 type SchemaEncoder = (text: string) => Uint8Array;
 
-/** `message` is the Protobuf message type, or null for the first. The encoder throws if the text does not match. */
+/**
+ * Returns a function that encodes text with the subject's latest schema, and that throws if the text does not match it.
+ * `message` is the Protobuf message type, or null for the first one.
+ */
 export async function loadSchemaEncoder(
   request: Bridge['request'],
   subject: string,
@@ -37,7 +40,10 @@ export async function loadSchemaEncoder(
 type EncodeOptions = {
   /** The Protobuf message type of values, or null for the first. */
   readonly message: string | null;
-  /** Encodes the `decoded` form of a part instead of keeping its bytes. */
+  /**
+   * If true, an exported key or value is encoded again from its `decoded` JSON with the topic's schema, instead of
+   * keeping its original bytes.
+   */
   readonly reencodes: boolean;
 };
 
@@ -64,7 +70,10 @@ export class TopicSchemas {
     this.#reencodes = reencodes;
   }
 
-  /** Returns null if the cluster has no schemas. Throws ClusterError if they are unknown or cannot be used. */
+  /**
+   * Loads the topic's key and value schemas from the registry. Returns null if the cluster has no schemas. Throws
+   * ClusterError if the schemas cannot be loaded or used.
+   */
   static async load(request: Bridge['request'], topic: string, options: EncodeOptions): Promise<TopicSchemas | null> {
     const encoders = new Map<RecordPart, SchemaEncoder>();
     let subjects: readonly string[];
@@ -91,7 +100,10 @@ export class TopicSchemas {
     return [...this.#encoders.keys()].map((part) => `${this.#topic}-${part}`);
   }
 
-  /** Returns the encoded record, or the reason why it does not fit. */
+  /**
+   * Encodes the record's key and value with the topic's schemas. Returns the encoded record, or an error message if the
+   * record does not match them.
+   */
   async encode(record: PackedRecord, decoded: DecodedJson): Promise<PackedRecord | string> {
     let result = record;
     for (const part of recordParts) {
@@ -111,7 +123,8 @@ export class TopicSchemas {
       if (reference !== null && json === null) return `its ${part} has no "decoded" form, which --reencode needs`;
       const text = isReencoded && json !== null ? json : decodeUtf8(bytes);
       if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
-      // A schema header takes precedence over the framing, so it would still select the original schema.
+      // Drop the record's schema header when encoding it again. The header takes precedence over the new schema id
+      // prefix, so consumers would still use the original schema.
       const headers = result.headers.filter(({ key }) => reference === null || key !== schemaHeaders[part]);
       try {
         result = { ...result, headers, [part]: encode(text) };

@@ -98,7 +98,10 @@ function registrySettings(config: RegistryConfig, certificates: Certificates | n
   };
 }
 
-/** An MSK configuration rarely contains keys. Like AWS's library, take them from the environment or a profile. */
+/**
+ * Chooses the source of the AWS credentials. An MSK configuration rarely contains access keys, so they usually come
+ * from the environment or an AWS profile, as in AWS's own library.
+ */
 function awsLoginSource({ mechanism, user, awsProfile }: ClientConfig): LoginSource | undefined {
   if (mechanism !== 'AWS_MSK_IAM' || user !== null) return undefined;
   if (awsProfile === null && readEnvironmentVariable('AWS_ACCESS_KEY_ID') !== undefined) {
@@ -109,7 +112,8 @@ function awsLoginSource({ mechanism, user, awsProfile }: ClientConfig): LoginSou
 }
 
 function loadCertificates(config: ConfiguredCertificates, file: string): Certificates {
-  // Clients resolve a relative path against the working directory. Providers ship the stores next to the file.
+  // Try a relative path in the working directory first, as Kafka clients do. Then try the directory of the
+  // configuration file, where cloud providers put the key stores.
   const read = (path: string): Uint8Array =>
     readBytes(existsSync(path) ? path : resolve(dirname(file), expandHome(path)));
   const open = (store: StoreFile | null) =>

@@ -27,7 +27,7 @@ export type ConnectTarget = {
 
 const workerLoginOptions = ['user', 'password-file', 'token-file', 'ca', 'cert', 'key'];
 
-/** Throws UsageError or ClusterError. */
+/** Returns the Kafka Connect workers that the command line selects. Throws UsageError or ClusterError. */
 export function selectConnectTarget(parsed: ParsedArguments): ConnectTarget {
   const { clock, disk } = nodeRuntime();
   const address = stringOption(parsed, 'connect');
@@ -78,7 +78,7 @@ function accessFromOptions(parsed: ParsedArguments, address: string): ConnectAcc
   };
 }
 
-/** Throws UsageError if the file cannot be read. */
+/** Returns the text of a file. Throws UsageError if the file cannot be read. */
 export function readTextFile(path: string): string {
   try {
     return decodeTextFile(readFileSync(path));

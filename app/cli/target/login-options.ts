@@ -27,7 +27,10 @@ export function plaintextConnection(bootstrap: string): SavedConnection {
   };
 }
 
-/** `keyOption` is the name of the option for the client certificate's private key. Throws UsageError. */
+/**
+ * Builds a connection to `bootstrap` from the login options. `keyOption` is the name of the option for the client
+ * certificate's private key. Throws UsageError.
+ */
 export function parseLoginOptions(parsed: ParsedArguments, bootstrap: string, keyOption: string): SavedConnection {
   const user = stringOption(parsed, 'user');
   const files = ['ca', 'cert', keyOption].filter((name) => stringOption(parsed, name) !== undefined);

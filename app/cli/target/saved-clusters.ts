@@ -36,7 +36,8 @@ export function findSavedCluster(name: string): SavedCluster {
   const { clusters, damaged } = listSavedClusters();
   const named = clusters.filter((each) => each.name === name);
   const matches = named.length > 0 ? named : clusters.filter(({ id }) => id === name);
-  // The desktop app and `highwater app` each have a cluster named "default". A stopped one cannot be meant.
+  // The desktop app and `highwater app` each have a cluster named "default". If several clusters match the name, prefer
+  // the running clusters and the external connections.
   const usable = matches.filter(({ settings, runBy }) => settings.kind === 'external' || runBy !== null);
   if (usable.length > 1) {
     const options = usable.map(({ path }) => `--data ${path}`).join(' or ');
@@ -56,7 +57,8 @@ export function findSavedCluster(name: string): SavedCluster {
 /** Returns the cluster or connection that the app has saved in a directory, or null if there is none. */
 export function readSavedCluster(directory: string): SavedCluster | null {
   if (!existsSync(join(directory, 'highwater', 'workspace.json'))) return null;
-  // The store adopts a directory outside its root, whatever the directory is named.
+  // Pass the directory as the store's home directory, which the store loads even though it is outside the store's root
+  // and whatever its name is.
   const store = openStore(join(directory, 'highwater'), directory);
   const id = store.idOf(directory);
   return id === null ? null : { ...store.get(id), readSecrets: () => store.secretsOf(id) };

@@ -19,7 +19,7 @@ import { findSavedCluster, readSavedCluster, type SavedCluster } from './saved-c
 export type ClusterTarget = {
   /** The cluster's saved name, address or directory, for previews and results. */
   readonly name: string;
-  /** The options that select the cluster again, for advice. */
+  /** The command-line options that select this cluster, for use in the commands that error messages suggest. */
   readonly selector: string;
   /** True for a saved connection whose environment is `production`. */
   readonly isProduction?: boolean;
@@ -59,7 +59,8 @@ function selectCluster(parsed: ParsedArguments, keyOption: string): ClusterTarge
   if (given.length > 1 && (cluster !== undefined || (data !== undefined && file !== undefined))) {
     throw new UsageError(`--${given.join(' and --')} cannot be used together`);
   }
-  // A login option is meant for the cluster at --bootstrap. Ignoring it could address another cluster by mistake.
+  // Login options are valid only with --bootstrap. Reject them otherwise, because ignoring them could send the command
+  // to a cluster that the user did not intend.
   const login = Object.keys(loginOptions)
     .map((name) => (name === 'key' ? keyOption : name))
     .find((name) => name in parsed.values);
@@ -116,7 +117,8 @@ export type TargetConnection = SavedConnection & {
 export async function resolveTargetConnection(target: ClusterTarget): Promise<TargetConnection> {
   const connection = target.kind === 'local' ? await localConnection(target.dataDir) : target.connection;
   if (target.registryUrl === undefined) return connection;
-  // The saved registry's secrets are not sent to another address, but its read-only setting still applies.
+  // --registry replaces the saved registry. Do not send the saved registry's secrets to the new address, but keep its
+  // read-only setting.
   const { url, user, password } = splitUrlCredentials(target.registryUrl);
   const readOnly = connection.settings.registry?.readOnly ?? false;
   return {

@@ -24,7 +24,7 @@ export const cloneInputs = {
   'clone.start': v.object({ ...selection, name, records: v.nullable(records) }),
   'clone.progress': v.object({ id }),
   'clone.cancel': v.object({ id }),
-  /** Continues a clone that was stopped since the app was opened. */
+  /** Resumes an interrupted clone. It works only for a clone that was interrupted since the app was started. */
   'clone.resume': v.object({ id }),
   'clone.compare': v.object({ first: id, second: id, topics }),
 } as const;

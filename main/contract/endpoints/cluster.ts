@@ -5,7 +5,8 @@ import type { ClusterView } from '../views.ts';
 
 const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minValue(0)) });
 /**
- * If true, the response waits until the replicas have moved. Otherwise the cluster view reports progress and failure.
+ * If true, the response is sent only after the replicas have moved. If false, the response is sent earlier, and
+ * progress and errors appear in the cluster view.
  */
 const waitsForMoves = v.optional(v.boolean());
 const nothing = v.object({});

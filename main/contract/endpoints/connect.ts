@@ -17,7 +17,10 @@ export const connectInputs = {
   'connect.list': v.object({}),
   'connect.describe': named,
   'connect.plugins': v.object({}),
-  /** `existing` names the connector that is being edited. Its stored values replace the masks in `config`. */
+  /**
+   * Validates a connector config. When a connector is being edited, `existing` names it, and its stored secrets replace
+   * the masked values in `config`.
+   */
   'connect.validate': v.object({ config, existing: v.nullable(name) }),
   'connect.create': v.object({ name, config, stopped: v.boolean() }),
   /** Changes only the given keys. Null removes a key. */
@@ -25,7 +28,7 @@ export const connectInputs = {
   'connect.pause': named,
   'connect.resume': named,
   'connect.stop': named,
-  /** Restarts the failed instances, all of them, or the task with the given id. */
+  /** Restarts a connector. `scope` selects the failed connector instance and tasks, all of them, or one task by id. */
   'connect.restart': v.object({
     name,
     scope: v.union([v.picklist(['failed', 'all']), v.pipe(v.number(), v.integer(), v.minValue(0))]),
@@ -49,7 +52,7 @@ export type ConnectOutputs = {
   'connect.pause': null;
   'connect.resume': null;
   'connect.stop': null;
-  /** The number of instances that restart, or null if Connect does not report it. */
+  /** The number of connector and task instances that are being restarted, or null if Connect does not report it. */
   'connect.restart': { readonly restarting: number | null };
   'connect.delete': null;
   'connect.offsets': readonly ConnectorOffset[];

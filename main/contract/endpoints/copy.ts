@@ -34,8 +34,8 @@ export const copyInputs = {
   /** Reads the records at the given offsets. */
   'copy.readSelected': v.object({ topic, places, masking: maskingSchema }),
   /**
-   * Masks a sample with a throwaway secret, and suggests fields to mask. The sample is the records at `places`, or else
-   * the topic's newest records.
+   * Previews masking on a sample with a temporary secret, and suggests fields to mask. The sample consists of the
+   * records at the offsets in `places`, or of the topic's newest records if `places` is null.
    */
   'copy.previewMask': v.object({ topic, places: v.nullable(places), rules: v.nullable(maskRulesSchema) }),
 } as const;
@@ -61,7 +61,7 @@ export type PreviewedRecord = {
 export type MaskPreview = {
   /** The number of records in the sample. `records` has only a few of them. */
   readonly sampled: number;
-  /** `after` is the reason if the record would be skipped. */
+  /** Sample records before and after masking. If a record would be skipped, `after` is a string with the reason. */
   readonly records: readonly (PartitionOffset & {
     readonly before: PreviewedRecord;
     readonly after: PreviewedRecord | string;

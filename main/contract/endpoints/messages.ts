@@ -42,7 +42,10 @@ const decoderChoice = v.object({
   ),
 });
 
-/** The decoder `auto` detects the format, and uses the registry for messages that refer to a schema. */
+/**
+ * The decoders for keys and values. The decoder `auto` detects the format, and uses the registry for messages that
+ * refer to a schema.
+ */
 const decoderChoices = v.object({ key: decoderChoice, value: decoderChoice });
 export type DecoderChoices = v.InferOutput<typeof decoderChoices>;
 
@@ -72,7 +75,7 @@ const partPlan = [
   }),
   v.object({ kind: v.literal('template'), template: schemaFileText }),
 ] as const;
-/** See main/serde/generator/message-generator.ts. */
+/** Describes the messages to generate. See `MessagePlan` in main/serde/generator/message-generator.ts. */
 const messagePlan = v.object({
   value: v.variant('kind', [...partPlan]),
   key: v.variant('kind', [
@@ -132,7 +135,7 @@ export const messageInputs = {
     waitMs: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000)),
     /** Case-insensitive text to find in the key, value or headers. */
     text: v.string(),
-    /** See docs/REFERENCE.md, "Filter expressions". */
+    /** A filter expression. See docs/REFERENCE.md, "Filter expressions". */
     expression: v.string(),
     /**
      * The time zone for dates in the filter expression that do not specify one. Defaults to the zone of the engine's
@@ -262,7 +265,7 @@ export type PartitionBounds = {
 export type ReadGap = {
   readonly partition: number;
   readonly fromOffset: number;
-  /** Exclusive. */
+  /** The first offset after the gap. */
   readonly toOffset: number;
   /** `deleted`: the log start moved past unread offsets. `truncated`: the log end moved back before the position. */
   readonly cause: 'deleted' | 'truncated';
@@ -301,7 +304,10 @@ export type MessageView = RawMessageView & {
      */
     readonly key: DecodedView | null;
     readonly value: DecodedView | null;
-    /** The reason under which the record is counted in `undecoded`, or null if it is not. */
+    /**
+     * Why the key or value could not be decoded, or null if the record does not count as undecoded. The response's
+     * `undecoded` list groups records by this text.
+     */
     readonly failure: string | null;
     /**
      * True if the schema lookup failed, as opposed to finding no schema. A later read may be able to decode the record.

@@ -7,7 +7,7 @@ import type { RehearsalView } from '../rehearsal-views.ts';
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(1024));
 
 export const rehearsalInputs = {
-  /** Returns at once. The `rehearsal.progress` channel reports the rest. */
+  /** Starts a rehearsal and responds immediately. Progress is pushed on the `rehearsal.progress` channel. */
   'rehearsal.start': v.object({
     subject: v.union([
       v.strictObject({ findingId: name }),

@@ -127,7 +127,7 @@ export type SchemaForReading = {
   readonly text: string;
   readonly subject: string;
   readonly version: number;
-  /** Set if the schema was requested by GUID. */
+  /** The schema's GUID. Set only if the schema was looked up by GUID. */
   readonly guid?: string | null;
 };
 

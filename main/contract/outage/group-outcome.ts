@@ -9,7 +9,7 @@ const shareStateTopic = '__share_group_state';
 
 export type TopicOutcome = {
   readonly topic: OutageTopic;
-  /** The outcomes of the partitions that are not simply available, by partition number. */
+  /** The predicted outcomes of the partitions that would not be fully available, by partition number. */
   readonly impaired: ReadonlyMap<number, PartitionOutcome>;
 };
 
@@ -26,7 +26,10 @@ export type StoppedGroup = {
   readonly partitions: readonly string[];
 };
 
-/** A `starved` group keeps running, but a partition that it reads receives no new records that it could see. */
+/**
+ * The predicted state of a group during an outage. A `starved` group keeps running, but receives no new records from at
+ * least one of its partitions.
+ */
 export type GroupOutcome = StoppedGroup | 'running' | 'starved' | 'unknown';
 
 export function predictGroup(group: OutageGroup, topics: ReadonlyMap<string, TopicOutcome>): GroupOutcome {

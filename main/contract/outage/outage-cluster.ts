@@ -58,6 +58,6 @@ export type OutageCluster = {
   /** All topics, including the internal ones. */
   readonly topics: readonly OutageTopic[];
   readonly groups: readonly OutageGroup[];
-  /** The lists that are incomplete, because some or all of their entries could not be read. */
+  /** Names the lists above from which some or all entries are missing, because they could not be read. */
   readonly incomplete?: readonly ('topics' | 'groups')[];
 };

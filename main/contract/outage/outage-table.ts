@@ -5,7 +5,7 @@ import { listOutageTargets, type OutageTarget } from './outage-targets.ts';
 import { acceptsWrites } from './partition-outcome.ts';
 import { hidesOffsetsTopic, predictEffects, resolveOutage, type OutageEffects } from './predict-outage.ts';
 
-/** The counts include only what the outage would add to the problems that the cluster already has. */
+/** The predicted effect of stopping one broker or rack. The counts exclude problems that the cluster already has. */
 export type OutageTableRow = {
   readonly target: OutageTarget;
   /** `down` means that all of the target's brokers are already down. */
@@ -17,8 +17,8 @@ export type OutageTableRow = {
   /** Null if no group is known to stop, but some groups could not be read or predicted. */
   readonly groupsStopped: number | null;
   /**
-   * The number of partitions that are already offline or below their minimum and have a replica on the target. They may
-   * need that replica to recover, so the target is not safe to stop.
+   * The number of partitions that have a replica on the broker or rack and that are already offline or below
+   * `min.insync.replicas`. They may need that replica to recover, so stopping it is not safe.
    */
   readonly recoveriesDelayed: number;
   /** The number of partitions with a replica on the target whose outcome is unknown. */

@@ -11,7 +11,7 @@ export type OutageConditions = {
   readonly canReplicate?: (follower: number, leader: number) => boolean;
 };
 
-/** A fact that could not be read and that decides a partition's outcome. */
+/** A setting or piece of metadata that could not be read, without which a partition's outcome cannot be predicted. */
 export type MissingFact = 'min.insync.replicas' | 'unclean.leader.election.enable' | 'eligible leader replicas';
 
 export type PartitionOutcome =
@@ -22,7 +22,10 @@ export type PartitionOutcome =
   | (Leadership & { readonly state: 'below-minimum' })
   /** A lost replica cannot be removed from the ISR without a controller, so acks=all times out. */
   | (Leadership & { readonly state: 'timing-out' })
-  /** The partition has a leader, but whether it accepts acks=all depends on a minimum that could not be read. */
+  /**
+   * The partition has a leader, but its `min.insync.replicas` could not be read, so it is unknown whether acks=all
+   * succeeds.
+   */
   | (Leadership & { readonly state: 'unknown-minimum' });
 
 type Leadership = {
@@ -78,7 +81,8 @@ function electOutsideIsr(
   const live = partition.replicas.filter((id) => !lostBrokers.has(id) && !partition.offlineReplicas?.includes(id));
   const [firstLive] = live;
   if (firstLive === undefined) return { state: 'offline' };
-  // The controller empties the ELR whenever the ISR has the minimum size, so an unread ELR matters only below it.
+  // If the ELR could not be read but the ISR had at least `min.insync.replicas` members, the ELR is known to be empty,
+  // because the controller clears it in that state.
   const eligible =
     partition.eligibleLeaderReplicas ?? (hasMinimum(topic, partition, partition.inSyncReplicas) === true ? [] : null);
   if (eligible === null) return { state: 'unknown', missing: 'eligible leader replicas' };

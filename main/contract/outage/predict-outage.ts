@@ -44,11 +44,11 @@ export type OutageEffects = {
 };
 
 export type OutagePrediction = OutageEffects & {
-  /** The ids of the brokers that the targets name. */
+  /** The ids of the brokers that the outage stops, with racks resolved to their brokers. */
   readonly stoppedBrokers: readonly number[];
   /** Whether the quorum loses its majority. If this is unknown (null), the other fields assume that it does not. */
   readonly quorumLost: boolean | null;
-  /** The part of the result that is true even without the outage. */
+  /** The partitions and groups that are already unavailable before the outage. */
   readonly already: Pick<OutageEffects, 'offline' | 'writesRefused' | 'groupsStopped'>;
 };
 
@@ -200,7 +200,10 @@ function predictGroups(cluster: OutageCluster, topics: ReadonlyMap<string, Topic
   return { stopped, starved, unknown, reasons };
 }
 
-/** Whether groups exist although the topic that stores them is not listed, which means that the user may not see it. */
+/**
+ * Whether the cluster has groups but does not list `__consumer_offsets`, which means that the user is not authorized to
+ * see that topic.
+ */
 export function hidesOffsetsTopic({ groups, topics }: OutageCluster): boolean {
   return groups.length > 0 && !topics.some(({ name }) => name === offsetsTopic);
 }
