@@ -4,7 +4,10 @@
 export const textEncodings = ['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'] as const;
 export type TextEncoding = (typeof textEncodings)[number];
 
-/** Enough to distinguish UTF-16 without a byte-order mark from text with an occasional zero byte. */
+/**
+ * The number of bytes inspected to detect UTF-16 without a byte-order mark. It is large enough that an occasional zero
+ * byte in other text is not mistaken for UTF-16.
+ */
 const sampleBytes = 4096;
 
 /**

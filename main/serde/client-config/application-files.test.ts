@@ -8,7 +8,7 @@ import { ClientConfigError } from './config-entry.ts';
 
 const fixture = (name: string): string => readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
 
-/** Returns the profiles that the reader asks about, as `name address`. */
+/** Returns the profiles that the user must choose from for this configuration, each as `name address`. */
 function questionOf(text: string): readonly string[] {
   try {
     readClientConfig(text);
@@ -63,7 +63,7 @@ describe.each(Object.entries(savedForms))('saved as %s', (_, save) => {
   });
 });
 
-test('asks which Spring profile, and keeps the production password from the test address', () => {
+test('requires a choice between Spring profiles, and does not use the production password for the test profile', () => {
   const text = fixture('spring-profiles.yml');
   expect(questionOf(text)).toEqual(['prod prod.example:9093', 'test test.example:9092']);
   expect(readClientConfig(text, 'test')).toMatchObject({ ...addressOnly, bootstrap: 'test.example:9092' });
@@ -71,14 +71,14 @@ test('asks which Spring profile, and keeps the production password from the test
   expect(() => readClientConfig(text, 'dev')).toThrow('it has no profile "dev", only prod, test');
 });
 
-test('asks which Quarkus profile', () => {
+test('requires a choice between Quarkus profiles', () => {
   const text = fixture('quarkus.properties');
   expect(questionOf(text)).toEqual(['default dev.example:9092', 'prod prod.example:9093']);
   expect(readClientConfig(text, 'default')).toMatchObject({ bootstrap: 'dev.example:9092', protocol: null });
   expect(readClientConfig(text, 'prod')).toMatchObject({ bootstrap: 'prod.example:9093', protocol: 'SASL_SSL' });
 });
 
-test('evaluates profile expressions, and does not ask about profiles that leave Kafka unchanged', () => {
+test('evaluates profile expressions, and does not offer profiles that leave the Kafka settings unchanged', () => {
   const part = (profile: string, line: string) => `#---\nspring.config.activate.on-profile=${profile}\n${line}\n`;
   const common = `spring.kafka.bootstrap-servers=a.example:1\n${part('debug', 'logging.level.root=debug')}`;
   expect(readClientConfig(common)).toMatchObject({ bootstrap: 'a.example:1', profile: null });
@@ -104,13 +104,13 @@ test.each([
     'kafka:\n  clusters:\n    - name: prod\n      bootstrapServers: a.example:1\n      properties: { sasl.password: p }\n    - name: test\n      bootstrapServers: b.example:1',
     'prod',
   ],
-])('keeps the clusters in %s apart', (_, text, first) => {
+])('does not mix the settings of different clusters in %s', (_, text, first) => {
   expect(questionOf(text)).toEqual([`${first} a.example:1`, 'test b.example:1']);
   expect(readClientConfig(text, first)?.password).toBe('p');
   expect(readClientConfig(text, 'test')?.password).toBeNull();
 });
 
-test('offers the listeners and clients of a Compose file, without the broker’s own key store', () => {
+test('offers each advertised listener and each client of a Compose file, and ignores the broker’s own key store', () => {
   const text = `x-common: &common
   KAFKA_SASL_MECHANISM: PLAIN
 services:
@@ -158,7 +158,7 @@ test('reads Kubernetes variables, Secrets and files in a ConfigMap', () => {
   expect(questionOf(resource('ConfigMap', `data:\n  application.yml: |\n${embedded}`))).toHaveLength(2);
 });
 
-test('does not take the settings of other components, and lists them as unused', () => {
+test('ignores the settings of components other than Kafka, and lists them as unused', () => {
   const text = `version: @project.version@
 server.ssl.key-store-password: web
 aws.access-key-id: for-s3

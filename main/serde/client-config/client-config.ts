@@ -175,10 +175,14 @@ class ConfigReader {
     return { ...connection, ...this.#usage(), unsupported: this.#unsupported, placeholders, profile, profiles };
   }
 
-  /** Call this last, when every setting that matters has been read. */
+  /**
+   * Lists the placeholder defaults that were used and the settings that were not. Call this last, after all settings
+   * have been read.
+   */
   #usage(): Pick<ClientConfig, 'defaults' | 'unused'> {
     const { settings, entries } = this.#selected;
-    // These need no setting: a key store's type is detected, and the client secret is tried in both encodings.
+    // Do not report these settings as unused, because Highwater handles them automatically: it detects a key store's
+    // type, and tries the OAuth client secret in both encodings.
     const isImplied = (name: string): boolean =>
       /store\.type$|^sasl\.oauthbearer\.(?:method|header\.urlencode)$/.test(name);
     const used = [...settings.values()].filter(({ name }) => this.#usedNames.has(name) || isImplied(name));
@@ -228,7 +232,10 @@ class ConfigReader {
     return null;
   }
 
-  /** Returns a comma-separated list, without a list's brackets and quotes, or a comment or setting that follows it. */
+  /**
+   * Returns the bootstrap servers as a comma-separated list. Strips brackets and quotes, and any comment or further
+   * setting on the same line.
+   */
   #bootstrap(): string | null {
     const text = this.#value('bootstrap.servers')?.replace(/\s(?:#|\/\/).*$|[,\s]\s*(?:-\w|--|[\w.-]+=).*$/, '') ?? '';
     const addresses = text.replace(/^\[(?=\s*["'])|(?<=["',]\s*)\][\s,;)]*$/g, '').split(/[\s,"']+/);
@@ -256,7 +263,8 @@ class ConfigReader {
     if (given !== null && known === undefined) this.#unsupported.push(`sasl.mechanism=${given}: choose another login`);
     if (given !== null) return known ?? null;
     if (this.#module !== null) return modules[this.#module.name.split('.').at(-1) ?? ''] ?? null;
-    // Next to any other address, AWS keys are meant for another service. 9098 and 9198 are MSK's ports for IAM.
+    // Infer IAM from AWS keys only if there is no bootstrap address, or if it uses one of MSK's IAM ports, 9098 and
+    // 9198. Otherwise the keys are probably for another AWS service.
     const mayBeMsk = !this.#selected.settings.has('bootstrap.servers') || /:9[01]98\b/.test(bootstrap ?? '');
     return mayBeMsk && this.#selected.settings.has('aws.access.key.id') ? 'AWS_MSK_IAM' : null;
   }
@@ -283,7 +291,10 @@ class ConfigReader {
     return Object.fromEntries([...listed, ...named]);
   }
 
-  /** A login alone, without an address or a protocol, is not reported: it completes a connection that has them. */
+  /**
+   * Warns if the configuration has credentials that its protocol does not use. Credentials without an address or a
+   * protocol get no warning, because they may be meant for an existing connection.
+   */
   #noteIgnoredLogin({
     bootstrap,
     protocol,
@@ -297,7 +308,10 @@ class ConfigReader {
     );
   }
 
-  /** A file that lists one environment after another can leave the first one's login with the last one's address. */
+  /**
+   * Warns about settings that appear more than once. If a file lists several environments in sequence, the first one's
+   * login could otherwise be combined with the last one's address unnoticed.
+   */
   #noteRepeated(): void {
     for (const { name, entry } of this.#selected.settings.values()) {
       if (entry.isRepeated !== true || !this.#usedNames.has(name)) continue;

@@ -4,16 +4,22 @@ export type ConfigEntry = {
   /** The name as it is written, with the enclosing keys or section joined by dots. */
   readonly path: string;
   readonly value: string;
-  /** Set if the syntax rules out placeholders, as a shell's single quotes do. */
+  /** True if the value must not be searched for placeholders, for example because it is in a shell's single quotes. */
   readonly isLiteral?: boolean;
-  /** Set if it overrides a different value of the same name in the same document and profile. */
+  /**
+   * True if this entry overrides an earlier entry with the same name and a different value, in the same document and
+   * profile.
+   */
   readonly isRepeated?: boolean;
 };
 
 /** The entries of one YAML document, or of one part of a properties file that `#---` divides. */
 export type ConfigDocument = readonly ConfigEntry[];
 
-/** The file has a syntax error, or it describes several connections and none of them was chosen. */
+/**
+ * Thrown if a configuration file has a syntax error, or if it describes several connections and none of them was
+ * chosen.
+ */
 export class ClientConfigError extends Error {
   override readonly name = 'ClientConfigError';
   /** The profiles to choose from. Empty for a syntax error. */

@@ -9,13 +9,16 @@ import { isGenericPathWord, recognizeSetting, splitIntoWords, type RecognizedSet
 export type ResolvedSetting = RecognizedSetting & ResolvedValue & { readonly entry: ConfigEntry };
 
 export type ConfiguredConnection = {
-  /** The words that distinguish it from the other connections of its profile. */
+  /** The words of the setting paths that distinguish this connection from the others in the same profile. */
   readonly scope: readonly string[];
   /** Keyed by the name in Kafka's documentation. */
   readonly settings: ReadonlyMap<string, ResolvedSetting>;
 };
 
-/** A file that has settings per client role is read in this order, after the common settings. */
+/**
+ * If a file has settings per client role, the common settings take precedence, followed by those of these roles in
+ * order.
+ */
 const roles = ['admin', 'consumer', 'producer', 'streams'];
 
 export function findConnections(entries: readonly ConfigEntry[]): readonly ConfiguredConnection[] {
@@ -39,7 +42,10 @@ export function findConnections(entries: readonly ConfigEntry[]): readonly Confi
   return withoutDuplicates([...connections, ...advertisedListeners(entries, resolve)]);
 }
 
-/** Returns the settings that each start a connection: the addresses, or else whatever identifies a login. */
+/**
+ * Returns one identifying setting per connection in the file. These are the `bootstrap.servers` settings or, if there
+ * are none, a single security or login setting.
+ */
 function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const named = (name: string): readonly ResolvedSetting[] =>
     settings.filter((each) => each.name === name && each.value !== '');
@@ -55,11 +61,13 @@ function anchorsOf(settings: readonly ResolvedSetting[]): readonly ResolvedSetti
 function ownersOf({ scope }: ResolvedSetting, anchors: readonly ResolvedSetting[]): readonly ResolvedSetting[] {
   const shared = Math.max(...anchors.map((anchor) => commonPrefixLength(scope, anchor.scope)));
   const rest = scope.slice(shared);
-  // Another container's variables never apply, even if its name is as neutral as "kafka" or "producer".
+  // Never use the environment variables of another container, even if that container has a generic name such as "kafka"
+  // or "producer".
   const isOtherContainer = rest.slice(1).some((word) => word === 'environment' || word === 'env');
   if (isOtherContainer || !rest.every(isGenericPathWord)) return [];
   const closest = anchors.filter((anchor) => commonPrefixLength(scope, anchor.scope) === shared);
-  // `kafka.sasl.password` belongs to `kafka.brokers` and not to `kafka.test.brokers`, unless only the latter kind exists.
+  // Assign `kafka.sasl.password` to the address in `kafka.brokers` rather than to the one in `kafka.test.brokers`. Use
+  // the more specific addresses only if there is no generic one.
   const direct = closest.filter((anchor) => anchor.scope.slice(shared).every(isGenericPathWord));
   return direct.length > 0 ? direct : closest;
 }

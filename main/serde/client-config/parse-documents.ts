@@ -4,13 +4,18 @@ import { LineCounter, parseAllDocuments } from 'yaml';
 import { ClientConfigError, type ConfigDocument, type ConfigEntry } from './config-entry.ts';
 import { parseLineBasedConfig } from './parse-lines.ts';
 
-/** Bounds the recursion, because a YAML alias can refer to a mapping that contains it. */
+/**
+ * The maximum nesting depth. It stops endless recursion, because a YAML alias can refer to a mapping that contains it.
+ */
 const depthMax = 32;
 /** Matches the key of a whole file that is embedded in a ConfigMap or a Secret. */
 const embeddedFile = /(?<!\bsasl\.jaas)\.(?:properties|ya?ml|json|conf|config|env)$/;
 const assignment = /^([\w.-]+)=([\s\S]*)$/;
 
-/** Throws ClientConfigError for malformed YAML or JSON. */
+/**
+ * Detects the format of a configuration and parses it into flat lists of entries. Throws ClientConfigError for
+ * malformed YAML or JSON.
+ */
 export function parseConfigDocuments(given: string): readonly ConfigDocument[] {
   const text = normalizeText(given);
   const content = text.replaceAll(/^[ \t]*(?:#|!|\/\/).*$/gm, '').trim();
@@ -106,11 +111,17 @@ function flattenDocument(root: unknown): readonly ConfigDocument[] {
   return [entries, ...embedded];
 }
 
-/** `jaas.config` also ends like a file name, so a JAAS entry must be distinguished from a file's content. */
+/**
+ * Whether a value is the content of an embedded file. The key `jaas.config` looks like a file name, so a value that is
+ * a JAAS entry is excluded.
+ */
 const isFileContent = (text: string): boolean =>
   text.includes('\n') && !/^\s*(?:KafkaClient\s*\{\s*)?[\w.$]+\s+required\b/.test(text);
 
-/** Prefixes an entry of an embedded file, except for the markers that assign it to a profile. */
+/**
+ * Prefixes the path of an entry from an embedded file with `scope`. Spring's profile activation keys stay unchanged,
+ * and a Quarkus `%profile.` prefix stays in front.
+ */
 function withinScope(scope: string, entry: ConfigEntry): ConfigEntry {
   if (/^spring\.(?:profiles$|config\.activate\.)/.test(entry.path)) return entry;
   return { ...entry, path: entry.path.replace(/^(%[^.]+\.)?/, (profile) => `${profile}${scope}.`) };

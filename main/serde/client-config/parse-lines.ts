@@ -11,7 +11,9 @@ const setting =
 const librdkafkaSetting =
   /^\s*(?:sasl\.(?:username|password|mechanisms|oauthbearer\.client\.secret)|ssl\.(?:ca|certificate|key)\.(?:location|pem)|metadata\.broker\.list)\s*=/m;
 const javaSetting = /^\s*(?:sasl\.jaas\.config|ssl\.truststore\.\w+)\s*[=:]/m;
-/** Replaces a value that only running the program or script would give. It is reported like any other placeholder. */
+/**
+ * The placeholder for a value that a program or script computes at run time. It is reported like any other placeholder.
+ */
 const computedValue = '<computed>';
 
 export function parseLineBasedConfig(text: string): readonly ConfigDocument[] {

@@ -6,13 +6,13 @@ import { decodeTextFile } from '../file-text.ts';
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
 const lineLetters = 64;
 
-/** Returns null if the file contains neither PEM nor DER. */
+/** Converts a certificate or key file to PEM text. Returns null if the file contains neither PEM nor DER. */
 export function fileToPem(bytes: Uint8Array): string | null {
   const label = derLabel(bytes);
   return label === null ? normalizePemText(decodeTextFile(bytes)) : pemBlock(label, base64Of(bytes));
 }
 
-/** Returns null if the text contains no certificate or key. */
+/** Returns the certificates and keys in the text as plain PEM, or null if it contains none. */
 export function normalizePemText(text: string): string | null {
   const blocks = Array.from(text.replaceAll(/\\r|\\n/g, '\n').matchAll(block), ([, label = '', body = '']) =>
     // Legacy encrypted keys have header lines (`DEK-Info: …`) that must be preserved.

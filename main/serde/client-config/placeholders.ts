@@ -4,9 +4,12 @@
 import type { ConfigEntry } from './config-entry.ts';
 import { splitIntoWords } from './setting-names.ts';
 
-/** Bounds the work for one value, because references can multiply. */
+/** The maximum number of placeholder substitutions in one value, because nested references can expand exponentially. */
 const substitutionsMax = 100;
-/** In Kafka's `${provider:path:key}`, the text after the colon is not a default. */
+/**
+ * Matches the names of Kafka config providers. In `${provider:path:key}`, the text after the first colon is a path and
+ * not a default value.
+ */
 const configProviders = /^(?:env|file|dir|directory|vault|secrets?|secretsmanager|ssm|securepass|keyvault)$/;
 
 /**

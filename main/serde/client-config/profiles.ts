@@ -2,7 +2,7 @@
 
 import type { ConfigDocument, ConfigEntry } from './config-entry.ts';
 
-/** The name for the common entries alone, as in Spring. */
+/** The name of the profile that has only the common entries, as in Spring. */
 export const defaultProfile = 'default';
 const springMarker = /^spring\.(?:profiles|config\.activate\.on-?profile)$/i;
 
@@ -25,7 +25,10 @@ export function entriesByProfile(documents: readonly ConfigDocument[]): Readonly
   );
 }
 
-/** `prod & eu` is offered as `prod,eu`. `!test` is offered as `test`, because the default profile covers the rest. */
+/**
+ * Returns the profile name to offer for a Spring profile expression. `prod & eu` becomes `prod,eu`. `!test` becomes
+ * `test`, because the default profile already represents the case in which `test` is inactive.
+ */
 function profileNameOf(terms: readonly string[]): string {
   const required = terms.filter((term) => !term.startsWith('!'));
   return required.length > 0 ? required.join(',') : (terms[0]?.slice(1) ?? defaultProfile);

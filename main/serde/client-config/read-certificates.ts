@@ -24,7 +24,10 @@ export type ConfiguredCertificates = {
   readonly keyStore: StoreFile | null;
 };
 
-/** `prefix` selects the schema registry's settings instead of the brokers'. */
+/**
+ * Reads the TLS certificate settings of a client configuration. With the prefix `schema.registry.`, it reads the
+ * registry's settings instead of the brokers'.
+ */
 export function readCertificates(valueOf: SettingLookup, prefix: '' | 'schema.registry.' = ''): ConfiguredCertificates {
   const value: SettingLookup = (...names) => valueOf(...names.map((name) => `${prefix}${name}`));
   const pem: SettingLookup = (...names) => normalizePemText(value(...names) ?? '');

@@ -25,7 +25,10 @@ type BrokerLogin = {
   readonly scope: string | null;
 };
 
-/** Returns null if no registry URL is set. Calls `unsupported` for each setting that is not supported. */
+/**
+ * Reads the schema registry settings, or returns null if no registry URL is set. Calls `unsupported` for each setting
+ * that is not supported.
+ */
 export function readRegistryConfig(
   value: SettingLookup,
   broker: BrokerLogin,

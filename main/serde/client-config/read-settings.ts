@@ -19,9 +19,12 @@ type Choice = ConfiguredConnection & { readonly name: string; readonly entries: 
 /** Kubernetes nests a container's variables under these keys, which say nothing about the cluster. */
 const structuralWords: ReadonlySet<string> = new Set(['services', 'spec', 'template', 'containers']);
 
-/** Returns null if the text has no connection settings. Throws ClientConfigError. */
+/**
+ * Returns the connection settings of the given profile, or null if the text has none. Throws ClientConfigError if the
+ * text is malformed, or if it has several profiles and none was chosen.
+ */
 export function selectConnectionSettings(text: string, profile?: string): SelectedSettings | null {
-  // This also keeps a file that holds only a password from being reported as malformed.
+  // Skip text that has no Kafka-related keyword, so that a file with only a password is not reported as malformed.
   if (!/kafka|bootstrap|broker|advertised|sasl|ssl|security|registry|aws_|^kind:/im.test(text)) return null;
   const all = [...entriesByProfile(parseConfigDocuments(text))].flatMap(([name, entries]) => choicesOf(name, entries));
   const distinct = distinctChoices(all);

@@ -78,7 +78,7 @@ const kafkaNames = [
   'aws.region',
 ];
 
-/** Other names for the same settings. */
+/** Alternative names that clients and frameworks use for Kafka's settings, keyed by the standard name. */
 const aliases: Readonly<Record<string, readonly string[]>> = {
   'bootstrap.servers': ['bootstrap.server', 'bootstrap.address', 'metadata.broker.list', 'broker.list'],
   'sasl.mechanism': ['sasl.mechanisms'],
@@ -90,7 +90,10 @@ const aliases: Readonly<Record<string, readonly string[]>> = {
   'aws.region': ['aws.default.region'],
 };
 
-/** Names that are too general to count unless their path mentions Kafka, as in `KAFKA_BROKERS`. */
+/**
+ * Generic setting names, such as `host` or `user`. They normally count as Kafka settings only if their path mentions
+ * Kafka, as in `KAFKA_BROKERS`.
+ */
 const generalNames: Readonly<Record<string, readonly string[]>> = {
   'bootstrap.servers': ['brokers', 'broker', 'bootstrap', 'servers', 'server', 'hosts', 'host', 'url', 'broker.url'],
   'sasl.username': ['username', 'user', 'api.key'],
@@ -127,13 +130,17 @@ export function splitIntoWords(path: string): readonly string[] {
   return words.split(/[^\p{L}\d]+/u).filter((word) => word !== '');
 }
 
-/** Returns null if the path does not end in the name of a connection setting. The longest name wins. */
+/**
+ * Identifies the connection setting whose name ends the path, preferring the longest name. Returns null if there is
+ * none.
+ */
 export function recognizeSetting(path: string, value: string): RecognizedSetting | null {
   const words = splitIntoWords(path);
   const splits = words.map((_, index) => ({ scope: words.slice(0, index), spelling: words.slice(index).join('') }));
   for (const { scope, spelling } of splits) {
     const name = specific.get(spelling);
-    // `schema.registry.ssl.protocol` and the like configure the registry, even if the rest is a broker setting's name.
+    // Ignore names such as `schema.registry.ssl.protocol`. They end in the name of a broker connection setting, but
+    // configure the registry client.
     if (name !== undefined) return scope.at(-1) === 'registry' && /^s(?:sl|asl)\./.test(name) ? null : { name, scope };
   }
   for (const { scope, spelling } of splits) {
@@ -146,7 +153,10 @@ export function recognizeSetting(path: string, value: string): RecognizedSetting
   return null;
 }
 
-/** Rejects values such as the 3 in `KAFKA_BROKERS=3`, or a host whose port is in another variable. */
+/**
+ * Whether a generically named setting has a plausible value. Rejects the 3 in `KAFKA_BROKERS=3`, for example, or a host
+ * name without a port.
+ */
 function fitsGeneralName(name: string, value: string): boolean {
   if (name === 'bootstrap.servers') return /:\d|\$\{/.test(value) && !/^https?:/.test(value);
   return name !== 'schema.registry.url' || /^https?:|\$\{/.test(value);

@@ -28,8 +28,9 @@ const concatenation = new RegExp(`^(?:${stringLiteral})\\s*(?:[+%]|\\.format\\()
 const nameOrCall = /^(?!(?:true|false)\b)[a-z_$][\w.$]*(?:[([].*[)\]])?[\s,;)}]*(?:(?:#|\/\/).*)?$/i;
 
 /**
- * Whether `value` is computed by the program, such as a variable or a call. Only a member of a dictionary or an argument
- * list is checked for those, because a properties file does not quote its text.
+ * Whether `value` is a source code expression rather than literal text. Variable names, calls and concatenations count
+ * only on a line that looks like a dictionary member or an argument, because unquoted text is normal in a properties
+ * file.
  */
 export function isCodeExpression(line: string, value: string): boolean {
   const isMember = /^\s*["'][^"']+["']\s*(?::|=>)|^\s.*,\s*$/.test(line);

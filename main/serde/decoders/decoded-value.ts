@@ -13,7 +13,10 @@ export type DecodedValue = {
   readonly typed?: () => unknown;
 };
 
-/** Shows the bytes as hex with the reason if `read` cannot decode them. */
+/**
+ * Decodes bytes with `read`. If they do not match the schema or the schema is invalid, returns them as hex with the
+ * error message.
+ */
 export function decodeOrFallBackToHex(
   bytes: Uint8Array,
   isCut: boolean | undefined,

@@ -59,7 +59,7 @@ export type DecodeResult = {
   readonly typed?: (() => string) | undefined;
 };
 
-/** `isCut` means that the bytes are a truncated prefix of the value. */
+/** Decodes bytes with the named built-in decoder. `isCut` means that the bytes are a truncated prefix of the value. */
 export function decodeAs(bytes: Uint8Array, decoder: DecoderName, isCut = false): DecodeResult {
   switch (decoder) {
     case 'auto':
@@ -115,7 +115,7 @@ function json(bytes: Uint8Array, isCut: boolean): DecodeResult {
   }
 }
 
-/** Returns null if the bytes do not start with Confluent's framing. */
+/** Returns the schema id in Confluent's framing, or null if the bytes do not start with that framing. */
 export function schemaIdOf(bytes: Uint8Array): number | null {
   if (bytes[0] !== 0 || bytes.length < confluentFramingBytes) return null;
   let id = 0;
@@ -149,7 +149,10 @@ function failed(bytes: Uint8Array, problem: string): DecodeResult {
 
 export type EncoderName = 'text' | 'hex' | 'base64' | 'int32' | 'int64';
 
-/** Throws an error with the reason if the text is not valid for the encoder. */
+/**
+ * Encodes text as bytes with the named encoder. Throws an error with the reason if the text is not valid for that
+ * encoder.
+ */
 export function encodeAs(text: string, encoder: EncoderName): Uint8Array {
   switch (encoder) {
     case 'text':

@@ -56,7 +56,7 @@ test('reports a repeated CBOR key instead of dropping an entry', () => {
   expect(decoded('a2616101616102', 'cbor').problem).toContain('repeat map key "a"');
 });
 
-test('names the format of the bytes, although the text is JSON', () => {
+test('reports the source format, such as Avro, of bytes that are displayed as JSON', () => {
   const schemaOf = (kind: 'AVRO' | 'PROTOBUF', text: string) => ({ id: 1, kind, text, subject: 's', version: 1 });
   const framed = (hex: string) => Buffer.from(`0000000001${hex}`, 'hex');
   const proto = 'syntax = "proto3"; message A { int32 n = 1; }';

@@ -81,7 +81,7 @@ test('uses the last of several schema headers, as Confluent’s deserializers do
   expect(findSchemaHeader('value', [])).toBeNull();
 });
 
-test('neither a malformed header nor a small long refers to a schema', () => {
+test('schemaReferenceOf returns null for a malformed schema header and for a small 8-byte integer', () => {
   expect(schemaReferenceOf(Buffer.from('0a', 'hex'), Buffer.from('01ff', 'hex'))).toBeNull();
   expect(schemaReferenceOf(Buffer.from('000000000000002a', 'hex'), null)).toBeNull();
 });
@@ -105,7 +105,7 @@ test.each([
   expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
 });
 
-test('8 bytes framed with the topic’s own schema are not marked as a guess, and framed JSON needs no schema', () => {
+test('decodes 8 bytes with the topic’s own schema without marking a guess, and decodes framed JSON without a schema', () => {
   expect(read('0000000001020261').guess).toBeUndefined();
   expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

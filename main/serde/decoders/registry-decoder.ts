@@ -32,12 +32,12 @@ const longBytes = 8;
 const compiledMax = 200;
 
 /**
- * Decodes a key or value with the result of looking up its schema. If the schema is unavailable or does not fit, the
- * result is hex with the reason.
+ * Decodes a key or value with the result of looking up its schema. If the schema is unavailable or does not match the
+ * bytes, the result is hex with the reason.
  *
  * An 8-byte integer of 2^24 or more can look like Confluent's framing with three bytes of payload. Such bytes are read
- * as an integer, marked as a guess, only if they are a key that no key schema accounts for, or if there is no registry
- * to consult.
+ * as an integer, and marked as a guess, in only two cases: the cluster has no registry, or the bytes are a key and no
+ * matching key schema was found.
  */
 export function decodeSchemaFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): DecodeResult {
   const { part, bytes, header } = framed;
@@ -71,7 +71,7 @@ export function isInt64Key(framed: FramedKeyOrValue, lookup: SchemaLookup): bool
   return decodeSchemaFramed(framed, lookup).kind === 'int64';
 }
 
-/** `bytes` must include the framing. */
+/** Decodes a key or value with a registry schema. `bytes` must include Confluent's framing. */
 export function decodeWithSchema(schema: RegisteredSchema & { readonly id: number }, bytes: Uint8Array): DecodeResult {
   const decoded =
     schema.kind === 'JSON' ? decodeAs(bytes.subarray(confluentFramingBytes), 'json') : compile(schema).decode(bytes);

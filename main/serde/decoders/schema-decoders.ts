@@ -70,7 +70,7 @@ export function allDecoders(schemas: readonly SavedSchema[]): readonly Decoder[]
   return [...builtIn, ...schemas.map(decoderOfSchema)];
 }
 
-/** Falls back to the automatic decoder if the id is unknown. */
+/** Returns the decoder with this id, or the automatic decoder if the id is unknown. */
 export function findDecoder(id: string, schemas: readonly SavedSchema[]): Decoder {
   return allDecoders(schemas).find((decoder) => decoder.id === id) ?? automatic;
 }
@@ -89,7 +89,10 @@ export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[
   return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
 }
 
-/** Whether the decoder shows unframed bytes essentially as they are, and can therefore decode a prefix of them. */
+/**
+ * Whether the decoder displays bytes directly as text, JSON, hex or Base64. Such a decoder also works on a truncated
+ * value.
+ */
 export function isPlainDecoder({ id }: Pick<Decoder, 'id'>): boolean {
   return ['auto', 'text', 'json', 'hex', 'base64'].includes(id);
 }

@@ -29,14 +29,17 @@ export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null):
   return named ?? (schemaIdOf(bytes) || null);
 }
 
-/** Returns null if the header does not contain a GUID. */
+/** Returns the schema GUID in a schema header, or null if the header contains none. */
 export function guidOf(header: Uint8Array): string | null {
   if (header[0] !== 1 || header.length <= guidBytes) return null;
   const digits = encodeHex(header.subarray(1, 1 + guidBytes));
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }
 
-/** Prefixes the bytes with the framing that their schema header replaces. Without such a header, they are unchanged. */
+/**
+ * Converts a payload whose schema is identified by a record header to the equivalent bytes with Confluent's framing.
+ * Returns the bytes unchanged if there is no valid schema header.
+ */
 export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
   const indexesAt =
     header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && confluentFramingBytes);

@@ -126,7 +126,7 @@ const timestampNames =
   /\b(?:at|on|date|timestamp|created|updated)(?: millis| ms| seconds?)?$|^time$|\b(?:event|create|update|start|end|order) time$/;
 const ascii = (text: string): string => text.toLowerCase().replaceAll(/[^a-z]/g, '');
 
-/** The first matching pattern wins. */
+/** Text generators, selected by matching the normalized field name. The first matching pattern wins. */
 const texts: readonly (readonly [names: RegExp, make: MakeText])[] = [
   [/\b(?:uuid|guid)$|\b(?:trace|correlation|session|request|event|message|transaction) id$|^id$/, (_, it) => it.uuid()],
   [/\be ?mail\b/, ({ first, last }, it) => `${ascii(first)}.${ascii(last)}@example.${it.pick(['com', 'org', 'net'])}`],

@@ -22,7 +22,7 @@ type GenerationHooks = {
   readonly nowMs: () => number;
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
-  /** Throws if the cluster rejects the batch. */
+  /** Produces one batch of generated messages. Throws if the cluster rejects the batch. */
   readonly ask: (batch: GenerationBatch) => Promise<void>;
   readonly onRefused: (batch: GenerationBatch, error: unknown) => void;
   readonly onPortion: (tookMs: number) => void;

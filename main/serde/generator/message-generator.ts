@@ -42,8 +42,8 @@ type MakePart = (
 ) => { readonly value: Json; readonly bytes: (value: Json) => Uint8Array };
 
 /**
- * `randomOf` must return a deterministic random source for its arguments. Throws InvalidSchema. The returned function
- * throws InvalidSchema or ValueProblem.
+ * Returns a function that generates the message with a given index. `randomOf` must return the same random sequence for
+ * the same arguments. Throws InvalidSchema, and the returned function throws InvalidSchema or ValueProblem.
  */
 export function createMessageGenerator(
   plan: MessagePlan,

@@ -8,7 +8,10 @@ const repeatsMax = 5;
 /** Limits the repetitions in one text, because nested counts like `(a{1000}){1000}` multiply. */
 const totalRepeatsMax = 100_000;
 
-/** Returns null if the pattern uses unsupported syntax, such as a lookahead, or the result does not match. */
+/**
+ * Generates a string that matches a regular expression. Returns null if the pattern uses unsupported syntax, such as a
+ * lookahead, or if the generated string does not match.
+ */
 export function generateMatchingText(pattern: string, random: RandomSource): string | null {
   try {
     const text = new PatternReader(pattern, random).text();
@@ -18,7 +21,10 @@ export function generateMatchingText(pattern: string, random: RandomSource): str
   }
 }
 
-/** Returns false for an invalid pattern, which the validator then reports. */
+/**
+ * Whether the text matches the regular expression. Returns false for an invalid pattern, which the JSON Schema
+ * validator reports later.
+ */
 export function matchesPattern(pattern: string, text: string): boolean {
   try {
     return new RegExp(pattern, 'u').test(text);

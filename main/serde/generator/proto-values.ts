@@ -86,7 +86,10 @@ function connectValue({ kind }: ConnectType, values: FieldValueGenerator, name: 
   return kind === 'date' ? date : time;
 }
 
-/** Returns undefined if the type has no special JSON form and must be generated field by field. */
+/**
+ * Generates the JSON form of a well-known type such as Timestamp. Returns undefined for a type that must be generated
+ * field by field.
+ */
 function wellKnownValue(fullName: string, values: FieldValueGenerator, name: string): Json | undefined {
   const wrapped = scalarOfWrapperType(fullName);
   if (wrapped !== null) return scalarValue(wrapped, values, name);

@@ -6,7 +6,7 @@ import { createMessageWriter, type WriterSchema } from '../schemas/message-write
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { createValueGenerator } from './value-generator.ts';
 
-/** Throws if a value is not valid for the schema. */
+/** Generates `count` values for the schema as JSON text, and throws if one of them is invalid. */
 function generated(kind: WriterSchema['kind'], schema: string | object, count = 20): readonly string[] {
   const text = typeof schema === 'string' ? schema : JSON.stringify(schema);
   const [generate, { write }] = [
@@ -61,7 +61,7 @@ test.each([
   ['JSON', { type: 'array', minItems: 2_000_000_000, items: { const: 1 } }, '100,000 values'],
   ['JSON', { type: 'string', pattern: '^(a{100000}){100000}$' }, 'no valid value'],
   ['JSON', { $ref: '#' }, 'too long or endless'],
-] as const)('refuses a %s schema without a value of a usable size (%#)', (kind, schema, cause) => {
+] as const)('rejects a %s schema whose smallest valid value is too large (%#)', (kind, schema, cause) => {
   expect(() => generated(kind, schema, 1)).toThrow(
     expect.objectContaining({ name: InvalidSchema.name, message: expect.stringContaining(cause) }),
   );

@@ -16,7 +16,10 @@ import { generateWithinBudget } from './size-budget.ts';
 
 export type GenerateValue = (random: RandomSource) => Json;
 
-/** Candidates for a JSON Schema can violate combinations of keywords, so generation is retried. */
+/**
+ * The maximum number of attempts to generate a valid value for a JSON Schema. A generated candidate can violate a
+ * combination of keywords.
+ */
 const attemptsMax = 30;
 /**
  * From attempt `withoutExamplesFrom` on, generation ignores a schema's examples, because some schemas have invalid
@@ -26,8 +29,9 @@ const attemptsMax = 30;
 const [withoutExamplesFrom, minimalFrom] = [20, 25];
 
 /**
- * `message` is the Protobuf message type, or null for the first one. `name` serves as the field name of a top-level
- * primitive. Throws InvalidSchema, as does the returned function if it finds no valid value.
+ * Returns a function that generates valid values for a schema. `message` is the Protobuf message type, or null for the
+ * first one. `name` serves as the field name of a top-level primitive. Throws InvalidSchema, as does the returned
+ * function if it finds no valid value.
  */
 export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): GenerateValue {
   const { kind, text } = schema;

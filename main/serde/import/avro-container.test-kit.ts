@@ -18,7 +18,7 @@ export function avroValues(...values: readonly (number | string | Uint8Array)[])
   return writer.written();
 }
 
-/** Blocks are stored as they are unless the codec is `deflate` or `snappy`. */
+/** Builds an Avro container file. Blocks are compressed only if the codec is `deflate` or `snappy`. */
 export function avroFile(schema: unknown, codec: string, blocks: readonly AvroBlock[]): Buffer {
   const header = avroValues(2, 'avro.schema', JSON.stringify(schema), 'avro.codec', codec, 0);
   const compress = codec === 'deflate' ? deflateRawSync : codec === 'snappy' ? snappyLiterals : null;

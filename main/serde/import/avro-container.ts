@@ -41,7 +41,7 @@ const codecs = new Map<string, Codec>([
   ['snappy', unsnappyBlock],
 ]);
 
-/** Yields UTF-8 text with one line per record. Throws UnreadableFile. */
+/** Converts an Avro container file to UTF-8 text with one JSON line per record. Throws UnreadableFile. */
 export async function* convertAvroToJsonLines(input: ByteQueue): AsyncGenerator<Uint8Array> {
   let location = 'its header';
   try {

@@ -35,13 +35,16 @@ export type TextChunk = { readonly text: string; readonly readBytes: number; rea
 
 const pieceBytes = 1024 * 1024;
 
-/** Throws UnreadableFile if the file is neither text nor a supported container of records. */
+/**
+ * Detects a file's container format and text encoding. Throws UnreadableFile if the file is neither text nor a
+ * supported container.
+ */
 export async function sniffFile(source: Blob): Promise<{ packaging: FileContainerFlags; encoding: FileEncoding }> {
   const { packaging, bytes } = await openFileContents(source);
   return { packaging, encoding: detectUtf16(await bytes.peek(4096)) ?? 'utf-8' };
 }
 
-/** If `encoding` is 'utf-8', throws EncodingError at the first invalid byte. */
+/** Decodes a file to text in chunks. If `encoding` is 'utf-8', throws EncodingError at the first invalid byte. */
 export async function* decodeFile(
   source: Blob,
   encoding: FileEncoding,

@@ -18,8 +18,8 @@ export type FileContents = {
 const gzipMagic = '\x1f\x8b';
 const sliceBytes = 1_048_576;
 /**
- * A gzip file may decompress to `bytes`, or to `factor` times its compressed size if that is more. Real data rarely
- * compresses 50 times.
+ * The limit on a gzip file's decompressed size: the larger of `bytes` and `factor` times the compressed size. Real data
+ * rarely compresses by more than a factor of 50.
  */
 const expansionLimit = { bytes: 256 * 1_048_576, factor: 200 };
 const damagedGzip =

@@ -149,7 +149,7 @@ test('an unclosed quote invalidates only its own line, which is reported', async
   ]);
 });
 
-test('asks whether the first line of a single column is a header, and loses no line', async () => {
+test('requires the user to decide whether the first line of a single column is a header, and loses no line', async () => {
   const source = fixtureSource('one-column.csv');
   expect((await scanToEnd(source)).view).toMatchObject({ questions: ['head'], firstLine: 'value' });
   expect((await importedTextRecords(source, { head: true })).map(({ value }) => value)).toEqual(['hello', 'world']);
@@ -160,7 +160,7 @@ test('asks whether the first line of a single column is a header, and loses no l
   ]);
 });
 
-test('asks about ambiguous dates and reports invalid times', async () => {
+test('requires the user to choose the order of ambiguous dates, and reports invalid times', async () => {
   const source = fixtureSource('times.csv');
   expect((await scanToEnd(source)).view).toMatchObject({ questions: ['dates'], unclearDate: '02.01.2026' });
   const second = new Date(2026, 0, 2).toISOString();
@@ -361,7 +361,7 @@ test('reports a record without a value instead of changing how the others are re
   expect(await invalidRowMessages(source)).toEqual(['2: it has no "value"']);
 });
 
-test('asks whether a first line with years, dates or numbered columns is a header', async () => {
+test('requires the user to decide whether a first line with years, dates or numbered columns is a header', async () => {
   const years = fixtureSource('year-in-head.csv');
   expect((await scanToEnd(years)).view.questions).toEqual(['head']);
   expect((await importedTextRecords(years, { head: true })).map(({ value }) => value)).toEqual([

@@ -52,7 +52,9 @@ const recordWords = new Set([
 ]);
 export const isRecordFieldName = (name: string): boolean => recordWords.has(name.trim().toLowerCase());
 
-/** `isWhole` means that `beginning` is the entire file. */
+/**
+ * Detects a file's format from its first characters and its name. `isWhole` means that `beginning` is the entire file.
+ */
 export function detectFormat(beginning: string, isWhole: boolean, fileName: string | null): ImportFormat {
   const isTable = /\.(csv|tsv)$/i.test(fileName ?? '');
   const declared = separatorLine.exec(beginning)?.[1];
@@ -77,7 +79,8 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
       : { kind: 'lines' };
   }
   const head = headOf(beginning, separator);
-  // Lines of a log file can all have the same number of commas without being a table.
+  // Require stronger evidence of a table in a .log or .txt file, because log lines can all have the same number of
+  // commas by chance.
   const isText = /\.(log|txt)$/i.test(fileName ?? '') && separator !== '\t';
   if (isTable || head === true || (head === null && !isText)) return { kind: 'table', separator, head };
   // Prose can have the same number of commas on each line, so treat the file as plain lines. The exception is two
@@ -139,9 +142,10 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
   if (valid * 2 > lines.length) return { kind: 'json', byLine: true };
   const opening = lines.slice(0, 20).filter((line) => !startsWithComment(line.trimStart()));
   if (!/^\s*[{[]/.test(opening[0] ?? '')) return null;
-  // A JSON key, a tab and a value are one record, not two values.
+  // Lines of the form key, tab, value are not a JSON file, even if both the key and the value are JSON.
   if (lines.every((line) => /^\{.*\}\t\S/.test(line))) return null;
-  // The first object may be invalid, for example because of a NaN.
+  // Treat text that starts like a JSON object as JSON without parsing it, because the first object may be invalid, for
+  // example if it contains NaN.
   if (/^\s*(?:\[\s*)?\{\s*"/.test(opening.join('\n'))) return { kind: 'json', byLine: false };
   const [value] = new JsonRowReader().take(beginning, isWhole);
   // If the first value extends past the sample, decide by its opening characters.

@@ -26,7 +26,7 @@ export type ScanCounts = {
   readonly records: number;
   readonly leftOut: number;
   readonly tombstones: number;
-  /** Whether any key, and any value, is not null and refers to no registry schema. */
+  /** `key` is true if some record has a non-null key without a schema id. `value` is the same for values. */
   readonly unframed: Readonly<Record<RecordPart, boolean>>;
   readonly oldestTimestamp: number | null;
   readonly readBytes: number;
@@ -71,7 +71,8 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
-      // Past the preview, a part's bytes are needed only until the first unframed one is found.
+      // After the preview rows, keys are encoded only to find one without a schema id, so skip encoding them once such
+      // a key is found. The same applies to values.
       const record = isFirst ? rowToRecord(row, view) : rowToRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;

@@ -55,9 +55,9 @@ export function mappableColumns(rows: readonly ImportRow[], form: ImportFormat, 
 }
 
 /**
- * Maps a column to a record part if its name matches. Rows may lack a column, since a key or headers are optional. A
- * `value` column counts only in a file of Kafka records. Next to unrelated fields, as in a sensor reading, the whole
- * row is the value.
+ * Guesses from the column names which columns hold the key, value, headers and timestamp. A column need not appear in
+ * every row, since keys and headers are optional. A column named `value` is used as the value only if the rows look
+ * like Kafka records. If it appears next to unrelated fields, as in a sensor reading, the whole row becomes the value.
  */
 export function guessColumnMapping(rows: readonly ImportRow[], form: ImportFormat, layout: FileLayout): ColumnMapping {
   const validRows = rows.filter(({ problem }) => problem === null);
@@ -110,7 +110,10 @@ export type RowToRecordOptions = {
 /** Placeholder for a non-null key or value whose content is not needed. */
 const placeholder = new Uint8Array();
 
-/** A part that is true in `skipped` is replaced by a placeholder, which saves encoding it when it is only counted. */
+/**
+ * Converts a row to a record. If `skipped.key` or `skipped.value` is true, that part is replaced by a placeholder,
+ * which avoids encoding it when records are only counted.
+ */
 export function rowToRecord(
   row: ImportRow,
   { form, layout, mapping, dateOrder }: RowToRecordOptions,

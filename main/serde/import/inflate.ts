@@ -9,7 +9,10 @@ import { UnreadableFile } from './unreadable-file.ts';
  */
 const inputPieceBytes = 16_384;
 
-/** Throws UnreadableFile with the message `damaged` if the data is invalid. Errors of `input` pass through. */
+/**
+ * Decompresses a stream. Throws UnreadableFile with the text in `damaged` if the data is invalid. Errors from reading
+ * `input` are rethrown unchanged.
+ */
 export async function* inflate(
   input: ByteQueue,
   format: 'gzip' | 'deflate-raw',

@@ -51,7 +51,10 @@ async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Pr
 
 export type RowBatch = { readonly rows: readonly ImportRow[]; readonly readBytes: number; readonly isLast: boolean };
 
-/** Throws EncodingError if a file assumed to be UTF-8 is not, and UnreadableFile if it is damaged. */
+/**
+ * Streams the rows of a file in batches. Throws EncodingError if a file assumed to be UTF-8 is not, and UnreadableFile
+ * if the file is corrupted.
+ */
 export function readRows({ blob }: ImportSource, view: InspectedFile): AsyncGenerator<RowBatch> {
   return splitRows(decodeFile(blob, view.encoding), view, () => view.encoding === 'utf-8-damaged');
 }

@@ -25,7 +25,7 @@ export const rowCharactersMax = 64 * 1024 * 1024;
 
 export const noCells: ReadonlyMap<string, string | null> = new Map();
 
-/** Classic Mac OS ends lines with CR alone. CR counts as a line ending only if the text has no LF. */
+/** The character that ends a line. It is CR, as in classic Mac OS, only if the text contains no LF. */
 export type LineEnd = '\n' | '\r';
 export function detectLineEnd(beginning: string): LineEnd {
   // Ignore quoted cells, which can contain different line endings.

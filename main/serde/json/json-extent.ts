@@ -1,7 +1,10 @@
 // Finds where JSON values and strings end, in a text that may hold several values or only the beginning of one. It does
 // not validate them.
 
-/** `open`: the text ends inside the value. `broken`: a closing bracket does not match the opening one. */
+/**
+ * Where a JSON value ends. `open` means that the text ends inside the value, and `broken` that a closing bracket does
+ * not match the opening one.
+ */
 export type JsonExtent = { readonly end: number } | 'open' | 'broken';
 
 const delimiter = /["{}[\]]/g;

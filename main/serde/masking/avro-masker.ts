@@ -16,7 +16,10 @@ import type { ValueMasks } from './value-masks.ts';
 const depthMax = 400;
 const itemsMax = 1_000_000;
 
-/** `payload` has no framing. Throws SchemaProblem if it does not match the schema. */
+/**
+ * Masks an Avro payload, which must not include Confluent's framing. Throws SchemaProblem if the payload does not match
+ * the schema.
+ */
 export function maskAvro(masks: ValueMasks, type: AvroType, payload: Uint8Array, cursor: FieldCursor): Uint8Array {
   // Confluent's serializers write a value whose whole schema is `bytes` without a length.
   if (type.kind === 'bytes') return maskAvroBytes(masks, type, payload, cursor);
@@ -97,7 +100,7 @@ class AvroMasker {
     }
   }
 
-  /** The keys of a masked map are data, so they are masked too. */
+  /** Masks an array or a map. The keys of a masked map are data, so they are masked too. */
   #collection({ kind, items }: AvroCollectionType, field: FieldCursor, depth: number): void {
     const reader = this.#reader;
     for (;;) {
@@ -143,7 +146,8 @@ class AvroMasker {
       return parseHexText(`0x${maskUuid(this.#masks, uuid).replaceAll('-', '')}`) ?? this.#masks.bytes(bytes);
     }
     if (logical?.kind !== 'decimal') return this.#masks.bytes(bytes);
-    // A mask has as many digits as the original, so it can overflow only a size that is too small for the precision.
+    // The masked decimal has as many digits as the original. It can overflow the fixed size only if that size is too
+    // small for the declared precision, in which case the raw bytes are masked instead.
     const masked = this.#masks.integer(decodeTwosComplement(bytes));
     return encodeFixedTwosComplement(masked, type.size) ?? this.#masks.bytes(bytes);
   }

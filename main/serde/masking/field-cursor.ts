@@ -8,7 +8,10 @@ type PartialMatch = { readonly path: MaskPath; readonly at: number };
 type Shared = {
   readonly mode: MaskRules['mode'];
   readonly matchedPaths: Set<string>;
-  /** Cursors with the same partial matches are shared, which bounds their number whatever the records contain. */
+  /**
+   * Caches cursors by their partially matched paths, so that the number of cursors stays bounded whatever field names
+   * the records contain.
+   */
   readonly cursors: Map<string, FieldCursor>;
 };
 
@@ -40,13 +43,17 @@ export class FieldCursor {
     return new FieldCursor({ mode, matchedPaths, cursors: new Map() }, false, partial);
   }
 
-  /** `alias` is a second name of the field, such as the JSON name of a Protobuf field. */
+  /**
+   * Returns the cursor for a field inside this one. `alias` is a second name of the field, such as the JSON name of a
+   * Protobuf field.
+   */
   child(name: string, alias = name): FieldCursor {
     if (this.#partial.length === 0) return this;
     const key = alias === name ? name : `${name}\n${alias}`;
     const known = this.#children.get(key);
     if (known !== undefined) return known;
-    // A name with dots, which is usual for headers, also matches a path that spells it without quotes.
+    // A field name with dots, which is common for headers, also matches an unquoted path. For example, the header
+    // `trace.id` matches `headers.trace.id`.
     const spellings = [[name], [alias], name.split('.')];
     const next = new Map<string, PartialMatch>();
     const step = (matches: readonly PartialMatch[], each: string) => advance(matches, each, this.#shared.mode);
@@ -100,7 +107,10 @@ function advance(matches: readonly PartialMatch[], name: string, mode: MaskRules
   return next.filter((one, index) => next.findIndex(({ path, at }) => path === one.path && at === one.at) === index);
 }
 
-/** `**` may match no name at all, so a match that has reached it also continues behind it. */
+/**
+ * Returns the match at segment `at`. If that segment is `**`, which can match zero names, also returns the matches at
+ * the following segments.
+ */
 function withWildcardsSkipped(path: MaskPath, at: number): PartialMatch[] {
   return [{ path, at }, ...(path.segments[at]?.kind === 'any' ? withWildcardsSkipped(path, at + 1) : [])];
 }

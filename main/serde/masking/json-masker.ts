@@ -22,7 +22,7 @@ const depthMax = 200;
 const space = /[ \t\r\n]*/y;
 const unquotedScalar = /[^,\]} \t\r\n]+/y;
 
-/** `text` must be valid JSON. */
+/** Masks the selected fields in a JSON text, which must be valid. */
 export function maskJson(masks: ValueMasks, text: string, cursor: FieldCursor, schema?: JsonConstraints): string {
   let [at, copiedTo, result] = [0, 0, ''];
   const skip = (pattern: RegExp): void => {

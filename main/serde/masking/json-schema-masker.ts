@@ -24,7 +24,7 @@ export class JsonSchemaMasker {
   readonly #root: AnySchema;
   readonly #lookup: Record<string, AnySchema>;
 
-  /** Throws InvalidSchema. */
+  /** Throws InvalidSchema if `schemaText` is not a valid JSON Schema. */
   constructor(masks: ValueMasks, schemaText: string) {
     this.#masks = masks;
     this.#root = JSON.parse(printJson(parseJsonSchemaDocument(schemaText))) as AnySchema;
@@ -35,8 +35,8 @@ export class JsonSchemaMasker {
     if (!isJson(text)) throw new Unmaskable('is not valid JSON');
     const original: unknown = JSON.parse(text);
     const masked = maskJson(this.#masks, text, cursor, this.#constraints([this.#root], original));
-    // Scalars are masked one by one, which cannot satisfy every rule that relates several of them. A producer need not
-    // validate, so a record that was invalid before may stay invalid.
+    // Scalars are masked individually, so the result can violate a rule that relates several of them. Reject such a
+    // result only if the original was valid, because producers can write records that do not match the schema.
     if (!this.#accepts(this.#root, JSON.parse(masked)) && this.#accepts(this.#root, original)) {
       throw new Unmaskable('would not match its JSON Schema after masking');
     }
@@ -59,7 +59,10 @@ export class JsonSchemaMasker {
     };
   }
 
-  /** Collects the schema and those that apply with it. For `anyOf` and `oneOf`, that is the original’s branch. */
+  /**
+   * Adds the schema to `schemas`, along with every subschema that also applies to `value`. For `anyOf` and `oneOf`,
+   * this is the first branch that the unmasked value matches.
+   */
   #collect(schema: AnySchema | undefined, value: unknown, schemas: Set<Schema>): void {
     if (typeof schema !== 'object' || schemas.has(schema)) return;
     schemas.add(schema);
@@ -72,7 +75,7 @@ export class JsonSchemaMasker {
   #maskScalar(schemas: readonly Schema[], scalar: string): string {
     const masks = this.#masks;
     const fits = (json: string): boolean => schemas.every((schema) => this.#accepts(schema, JSON.parse(json)));
-    // The schema already reveals a constant, and it may be what selects the branch of a `oneOf`.
+    // Do not mask a `const` value. The schema already reveals it, and it may be the discriminator of a `oneOf`.
     if (schemas.some((schema) => 'const' in schema) && fits(scalar)) return scalar;
     const symbols = schemas
       .find((schema) => schema.enum !== undefined)
@@ -103,7 +106,7 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
 
 /** Yields further masks, as JSON text, for a scalar whose usual mask the schemas reject. */
 function* candidatesFor(masks: ValueMasks, schemas: readonly Schema[], usual: string): Generator<string> {
-  // Masking again until the result is valid keeps different inputs distinct, so it is tried first.
+  // First try masking the masked value again until it is valid, because that keeps different inputs distinct.
   let repeated = usual;
   for (let attempt = 0; attempt < attemptsMax; attempt++) yield (repeated = maskJsonScalar(masks, repeated));
   const random = masks.permutation.random(`schema ${usual}`);

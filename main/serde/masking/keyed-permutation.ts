@@ -10,7 +10,10 @@ import type { RandomSource } from '../generator/field-values.ts';
 export type KeyedHash = (text: string) => Uint8Array;
 
 const feistelRounds = 6;
-/** In a larger range, collisions of a hash are too unlikely to matter, and one hash is faster than a permutation. */
+/**
+ * The largest range that uses a permutation. Larger ranges use a single hash, which is faster, and whose collisions are
+ * too unlikely to matter at that size.
+ */
 const permutedSizeMax = 1n << 72n;
 
 export class KeyedPermutation {

@@ -7,7 +7,10 @@ export type MaskRules = {
   readonly paths: readonly string[];
 };
 
-/** The secret determines the masks. It must never be written to a file or a log. */
+/**
+ * The masking rules, and the secret from which the masked values are derived. The secret must never be written to a
+ * file or a log.
+ */
 export type Masking = { readonly rules: MaskRules; readonly secret: string };
 
 export const maskSecretLengthMin = 12;
@@ -60,7 +63,10 @@ function parseMaskPath(text: string): MaskPath | string {
   };
 }
 
-/** Returns null for `[]`, which is optional because arrays have no segment, and undefined for a malformed name. */
+/**
+ * Converts one regular expression match to a path segment. Returns null for `[]`, which adds no segment because paths
+ * pass through arrays, and undefined for a malformed quoted name.
+ */
 function segmentOf([, quoted, name]: RegExpExecArray): PathSegment | null | undefined {
   if (name === '*') return { kind: 'one' };
   if (name === '**') return { kind: 'any' };

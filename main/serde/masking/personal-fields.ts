@@ -60,7 +60,10 @@ export class PersonalFieldFinder {
     return open.slice(0, suggestionsMax).map(([path, { reason }]) => ({ path, reason }));
   }
 
-  /** `names` is `['key']`, `['value']` or `['headers', name]`, and `text` is the decoded part. */
+  /**
+   * Looks for personal data in the decoded `text` of a key, value or header. `names` is `['key']`, `['value']` or
+   * `['headers', name]`.
+   */
   inspect(names: readonly string[], text: string): void {
     this.#visit(names, text);
   }
@@ -81,7 +84,8 @@ export class PersonalFieldFinder {
       const text = (value instanceof JsonNumber ? value.text : (value ?? '')).slice(0, inspectedLengthMax);
       const byValue = personalValues.find(([matches]) => matches(text))?.[1];
       if (byValue !== undefined) return this.#suggest(names, `contains what looks like ${byValue}`);
-      // The name of an enclosing field counts too, so that all parts of an address are suggested as one path.
+      // Check the names of the enclosing fields too, outermost first, so that an address is suggested as one path
+      // rather than field by field.
       for (let length = 2; length <= names.length; length++) {
         const name = normalizeFieldName(names[length - 1] ?? '');
         const byName = personalNames.find(([pattern]) => pattern.test(name))?.[1];

@@ -38,11 +38,15 @@ export class ProtoMasker {
     this.#types = types;
   }
 
-  /** `payload` has no framing. Throws SchemaProblem if it does not match the type, or else Unmaskable. */
+  /**
+   * Masks a Protobuf payload, which must not include Confluent's framing. Throws SchemaProblem if the payload does not
+   * match the type, and Unmaskable if it cannot be masked safely.
+   */
   mask(payload: Uint8Array, type: MessageType, cursor: FieldCursor, depth = 0): Uint8Array {
     if (depth > depthMax) throw new Unmaskable('is nested too deeply');
     const written = readFields(new ByteReader(payload), null, depth);
-    // A field that the schema does not declare has no name, so it could be the one that a path refers to.
+    // Reject a message with fields that the schema does not declare. Such a field has no name, so it could be one that
+    // should be masked.
     if (written.some(({ number }) => !type.fields.has(number))) {
       throw new Unmaskable('has a field that its schema does not declare');
     }
@@ -55,7 +59,8 @@ export class ProtoMasker {
     for (const field of type.fields.values()) {
       const inner = isTransparent ? cursor : cursor.child(field.name, field.jsonName);
       fields.set(field.number, [field, inner]);
-      // A field without presence is omitted when it is 0. That value needs its mask like any other.
+      // Protobuf omits a field without presence tracking when its value is 0. Add such a field explicitly, so that 0 is
+      // masked like any other value.
       const wire = wireTypeOf(field.type);
       const isOmitted = !present.has(field.number) && !field.hasPresence && !field.isRepeated && field.mapKey === null;
       if (isOmitted && inner.masks && wire !== lengthDelimited) written.push(zeroField(field.number, wire));
@@ -117,7 +122,10 @@ export class ProtoMasker {
     for (const value of values) this.#maskSingle(type, value, entry, out, depth);
   }
 
-  /** Masks a message whose fields cannot be masked one by one. Returns false for any other message. */
+  /**
+   * Masks a well-known type, such as Timestamp, whose fields cannot be masked individually. Returns false for any other
+   * message type.
+   */
   #maskWellKnown(
     type: MessageType,
     written: readonly WireField[],

@@ -62,7 +62,10 @@ export function maskProtoEnum(masks: ValueMasks, type: EnumType, reader: ByteRea
 
 type IntegerFields = readonly bigint[];
 
-/** The masks of messages whose fields are all integers and only valid together. The fields are in number order. */
+/**
+ * Masking functions by message type, for messages whose integer fields are valid only in combination, such as a date.
+ * Each takes and returns the field values in field number order.
+ */
 export const compoundMasks: Readonly<Record<string, (masks: ValueMasks, fields: IntegerFields) => IntegerFields>> = {
   'google.protobuf.Timestamp': (masks, [seconds = 0n, nanos = 0n]) => [
     masks.time(seconds, 'timestamp', 1_000_000_000n),
@@ -76,7 +79,7 @@ export const compoundMasks: Readonly<Record<string, (masks: ValueMasks, fields: 
     const masked = masks.second((((hours * 3600n + minutes * 60n + seconds) % day) + day) % day);
     return [masked / 3600n, (masked / 60n) % 60n, masked % 60n, nanos];
   },
-  // A part that is 0 is unspecified, as is the year of an anniversary, and it stays 0.
+  // A year, month or day of 0 means "unspecified", as for the year of an anniversary, and stays 0.
   'google.type.Date': (masks, fields) => {
     const text = [2000n, 1n, 1n].map((usual, at) => String(fields[at] || usual).padStart(at === 0 ? 4 : 2, '0'));
     const days = (parseDateTime(text.join('-'))?.nanoseconds ?? 0n) / dayNanoseconds;

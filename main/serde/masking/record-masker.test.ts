@@ -291,7 +291,7 @@ test.each([
   ['has a field with malformed JSON', encodeUtf8('{"body":"{\\"email\\":\\"ada@example.com"}'), undefined],
   ['cannot be decoded with its schema', framedText('ada@example.com'), customerAvro],
   ['has a field that its schema does not declare', framedText('\0\x7a\x0fada@example.com'), customerProto],
-])('skips a value that %s', (reason, value, schema) => {
+])('skips a record whose value %s', (reason, value, schema) => {
   expect(tryMask(maskerOf(only('**.email')), { value }, schema)).toBe(`the value ${reason}`);
 });
 

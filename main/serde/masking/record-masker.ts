@@ -52,7 +52,7 @@ export class RecordMasker {
   readonly #record: FieldCursor;
   readonly #compiled = new Map<string, SchemaMasker>();
 
-  /** Throws if a path is invalid. `maskRulesProblem` checks that beforehand. */
+  /** Throws if the rules are invalid. Callers can check them beforehand with `maskRulesProblem`. */
   constructor(topic: string, rules: MaskRules, hash: KeyedHash) {
     const problem = maskRulesProblem(rules);
     if (problem !== null) throw new Error(problem);
@@ -61,7 +61,7 @@ export class RecordMasker {
     this.#record = FieldCursor.ofRecord(rules.mode, maskPathsOfTopic(rules, topic), this.matchedPaths);
   }
 
-  /** `names` starts with `key`, `value` or `headers`. */
+  /** Whether the rules mask the field at the path `names`, which starts with `key`, `value` or `headers`. */
   masksField(names: readonly string[]): boolean {
     return names.reduce((cursor, name) => cursor.child(name), this.#record).masks;
   }
@@ -85,7 +85,7 @@ export class RecordMasker {
     const { key, value } = header;
     const cursor = all.child(key);
     if (value === null || cursor.isUntouched) return header;
-    // Consumers need a schema header to decode the record.
+    // Never mask a valid schema header, because consumers need it to decode the record.
     const isSchemaHeader = key === schemaHeaders.key || key === schemaHeaders.value;
     if (isSchemaHeader && schemaReferenceOf(new Uint8Array(), value) !== null) return header;
     return { key, value: this.#maskUnframed(value, cursor, true) };
@@ -111,7 +111,10 @@ export class RecordMasker {
     return masked;
   }
 
-  /** Keys and headers are often plain binary ids, whereas a binary value has a structure that a mask would destroy. */
+  /**
+   * Masks bytes that have no schema id. Binary data is masked only if `allowsBinary` is set: keys and headers are often
+   * plain binary ids, whereas masking would destroy the structure of a binary value.
+   */
   #maskUnframed(bytes: Uint8Array, cursor: FieldCursor, allowsBinary: boolean): Uint8Array {
     if (bytes.length === 0) return bytes;
     const text = decodeIfReadableText(bytes);
@@ -122,7 +125,8 @@ export class RecordMasker {
         isInteger && encodeFixedTwosComplement(this.#masks.integer(decodeTwosComplement(bytes)), bytes.length);
       return integer || this.#masks.bytes(bytes);
     }
-    // A JSON string has no fields unless it contains JSON itself, and a JSON number is masked like any text.
+    // Only objects, arrays and JSON strings that contain JSON have fields that a path can select. A bare JSON number is
+    // masked as plain text.
     const hasFields = /^\s*(?:[[{]|null\s*$)/.test(text) || startsLikeJson(text);
     if ((hasFields || (cursor.masks && /^\s*["tf]/.test(text))) && isJson(text)) {
       return encodeUtf8(maskJson(this.#masks, text, cursor));

@@ -28,13 +28,14 @@ export function maskText(masks: ValueMasks, text: string): string {
   if (hexPattern.test(text)) return maskHex(masks, text, () => false);
   const [scheme = ''] = /^(?:https?|s?ftp|wss?):\/\/(?=.)/.exec(text) ?? [];
   let masked = text.slice(scheme.length);
-  // Text such as 007 must not become a number, because a number already has that mask.
+  // Mask again while the result is a valid number. Text such as 007 must not be masked to a number, because that number
+  // is already the mask of another number.
   do masked = maskCharacters(masks, masked);
   while (numberPattern.test(masked));
   return scheme + masked;
 }
 
-/** Keeps the digits that hold the UUID's version and variant. */
+/** Masks a UUID, keeping the digits that hold its version and variant. */
 export function maskUuid(masks: ValueMasks, uuid: string): string {
   return maskHex(masks, uuid, (at) => at === 14 || at === 19);
 }
@@ -80,8 +81,9 @@ const alphabetSizeMin = 10;
 const scriptAlphabets = new Map<string, string>();
 
 /**
- * Returns the letters of the same kind from a non-ASCII character's part of Unicode, or else the Latin letters. If all
- * letters were replaced with Latin ones, the many short names of a large script would have to share few masks.
+ * Returns the letters that can replace a non-ASCII character: those of the same kind near it in Unicode, or the Latin
+ * letters if there are too few. Always using Latin letters would make short names in a large script, such as Chinese,
+ * collide after masking.
  */
 function alphabetOf(character: string): string {
   const code = character.codePointAt(0) ?? 0;

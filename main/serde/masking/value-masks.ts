@@ -9,13 +9,16 @@ import { formatDecimal } from '../schemas/decimals.ts';
 import type { KeyedPermutation } from './keyed-permutation.ts';
 
 /**
- * The lowest values that no longer fit an integer type, and the lowest values that do. A mask never crosses one of
- * them, so it fits every type that the original fits.
+ * The range boundaries of the common integer types. A masked value stays between the same two boundaries as the
+ * original, so it fits every type that the original fits.
  */
 const typeLimits = [-(2n ** 63n), -(2n ** 53n) + 1n, -(2n ** 31n), ...[31n, 32n, 53n, 63n, 64n].map((n) => 2n ** n)];
 const secondNanoseconds = 1_000_000_000n;
 const decadeDays = 3652n;
-/** The years 1 and 10000 begin on these days, and so do the limits of a 64-bit timestamp in nanoseconds. */
+/**
+ * The day numbers at which the years 1 and 10000 begin, and the first and last days that a 64-bit nanosecond timestamp
+ * can represent.
+ */
 const dayLimits = [-719_162n, -106_751n, 106_751n, 2_932_897n];
 const cachedIntegersMax = 50_000;
 
@@ -29,7 +32,7 @@ export class ValueMasks {
     this.permutation = permutation;
   }
 
-  /** Keeps the sign and the number of digits. */
+  /** Masks an integer, keeping its sign and its number of digits. */
   integer(value: bigint): bigint {
     const known = this.#integers.get(value);
     if (known !== undefined) return known;
@@ -47,7 +50,7 @@ export class ValueMasks {
     return formatDecimal({ unscaled: this.integer(BigInt(whole + fraction)), scale: fraction.length }) + exponent;
   }
 
-  /** NaN and the infinities stay unchanged. */
+  /** Masks a floating-point number. NaN and the infinities stay unchanged. */
   float(value: number, bits: 32 | 64): number {
     if (!Number.isFinite(value)) return value;
     const round = bits === 32 ? Math.fround : Number;
@@ -77,7 +80,7 @@ export class ValueMasks {
     return BigInt.asIntN(64, masked) === masked ? masked : this.integer(count);
   }
 
-  /** Keeps the length. */
+  /** Masks bytes, keeping their length. */
   bytes(bytes: Uint8Array): Uint8Array {
     if (bytes.length > 8) return this.permutation.random(`bytes ${encodeHex(bytes)}`).bytes(bytes.length);
     const masked = this.permutation.next('bytes', BigInt(`0x0${encodeHex(bytes)}`), 1n << BigInt(bytes.length * 8));
@@ -85,8 +88,9 @@ export class ValueMasks {
   }
 
   /**
-   * Returns another one of the symbols, whatever their order. With two symbols, the other one would reveal the original,
-   * so the result is then always the same. For the same reason, a masked boolean is always false.
+   * Masks an enum value by returning another symbol, independently of the order of `symbols`. With only two symbols,
+   * swapping them would reveal the original, so the result is always the alphabetically first one. For the same reason,
+   * a masked boolean is always false.
    */
   symbol(symbol: string, symbols: readonly string[]): string {
     const sorted = symbols.toSorted();
@@ -95,7 +99,10 @@ export class ValueMasks {
     return sorted[Number(next)] ?? symbol;
   }
 
-  /** Permutes the part of the half-open range that contains the value and none of the limits inside it. */
+  /**
+   * Maps `value` to another value in the range [from, to). The range is first narrowed to the nearest `limits` on both
+   * sides of the value, so that the result never crosses a limit.
+   */
   #within(domain: string, value: bigint, [from, to]: readonly [bigint, bigint], limits: readonly bigint[]): bigint {
     for (const limit of limits) {
       if (limit <= value && limit > from) from = limit;

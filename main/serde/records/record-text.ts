@@ -60,7 +60,7 @@ export class RecordTextError extends Error {
 
 const createTime = 'CreateTime';
 
-/** Returns one line without a line ending. */
+/** Formats a record as one line of JSON, without a line ending. */
 export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedParts = {}): string {
   const { partition, offset, timestamp, timestampType, headers } = record;
   const time = formatTimestamp(timestamp);
@@ -105,7 +105,10 @@ export function csvHeader(withDecoded = false): string {
   return csvLine(withDecoded ? [...csvColumns, ...decodedColumns] : csvColumns);
 }
 
-/** Returns one line, including its line ending. `decoded` adds two columns. */
+/**
+ * Formats a record as one CSV line, including its line ending. If `decoded` is given, the decoded key and value follow
+ * in two more columns.
+ */
 export function formatRecordAsCsv(record: RecordWithPosition, decoded?: DecodedParts): string {
   return csvLine([
     String(record.partition),

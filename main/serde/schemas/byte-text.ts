@@ -3,7 +3,7 @@
 
 import { decodeBase64 } from '../../core/bytes.ts';
 
-/** Returns null unless the text is 0x followed by pairs of hex digits. */
+/** Parses 0x followed by pairs of hex digits. Returns null for any other text. */
 export function parseHexText(text: string): Uint8Array<ArrayBuffer> | null {
   if (!/^0x(?:[0-9a-f]{2})*$/i.test(text)) return null;
   return Uint8Array.from(text.slice(2).match(/../g) ?? [], (pair) => parseInt(pair, 16));
@@ -24,7 +24,7 @@ export function parseAvroBytes(text: string): Uint8Array<ArrayBuffer> | null {
   return parseHexText(text) ?? latin1ToBytes(text);
 }
 
-/** Accepts hex, or Protobuf's JSON encoding: standard or URL-safe Base64. */
+/** Parses the JSON form of a Protobuf bytes field: hex with a 0x prefix, or standard or URL-safe Base64. */
 export function parseProtobufBytes(text: string): Uint8Array<ArrayBuffer> | null {
   const hex = parseHexText(text);
   if (hex !== null) return hex;

@@ -24,7 +24,7 @@ export function formatEpochNanoseconds(nanoseconds: bigint, isLocal = false): st
 const datePattern = /^((?:[+-]\d{6}|\d{4})-\d\d-\d\d)(?:[T ]([\d:.]+)(Z|[+-]\d\d:?\d\d)?)?$/i;
 const timePattern = /^(\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/;
 
-/** `zone` is null if the text has no time zone. */
+/** A parsed date with an optional time. `zone` is null if the text has no time zone. */
 export type ParsedDateTime = { readonly nanoseconds: bigint; readonly hasTime: boolean; readonly zone: string | null };
 
 /** Parses a date with an optional time. Returns null if the text is invalid. */

@@ -1,12 +1,12 @@
 // Arbitrary-precision decimal numbers. Pure.
 
-/** The value is unscaled / 10^scale. */
+/** A decimal number with the value unscaled / 10^scale. */
 export type Decimal = { readonly unscaled: bigint; readonly scale: number };
 
 /** The largest accepted exponent. Without a limit, a short input like 1e999999999 would exhaust memory. */
 const exponentMax = 1000;
 
-/** Returns null if the text is not a number or its exponent exceeds ±1000. */
+/** Parses a decimal number. Returns null if the text is not a number or its exponent exceeds ±1000. */
 export function parseDecimal(text: string): Decimal | null {
   const parts = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d{1,9}))?$/.exec(text.trim());
   if (parts === null) return null;
@@ -44,7 +44,7 @@ export function encodeTwosComplement(value: bigint): Uint8Array<ArrayBuffer> {
   return signExtended(value, length);
 }
 
-/** Returns null if the value does not fit in `length` bytes. */
+/** Encodes a value as big-endian two's complement in exactly `length` bytes. Returns null if it does not fit. */
 export function encodeFixedTwosComplement(value: bigint, length: number): Uint8Array<ArrayBuffer> | null {
   return BigInt.asIntN(length * 8, value) === value ? signExtended(value, length) : null;
 }

@@ -3,7 +3,10 @@
 import { parseHexText } from './byte-text.ts';
 import { ByteWriter } from './byte-writer.ts';
 
-/** `messageIndexes` holds the Protobuf message indexes, outermost first, and is null for other formats. */
+/**
+ * Prefixes a payload with Confluent's framing: a zero byte, the schema id and, for Protobuf, the message indexes.
+ * `messageIndexes` starts with the outermost message, and is null for other formats.
+ */
 export function addConfluentFraming(
   id: number,
   messageIndexes: readonly number[] | null,

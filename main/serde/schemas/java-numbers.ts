@@ -2,7 +2,7 @@
 
 import { JsonNumber } from '../json/json-tree.ts';
 
-/** Integers keep their digits. Other numbers are converted to a double. */
+/** Formats a number as Java prints it after parsing it as a double. Integers keep their digits. */
 export function asJavaDouble(number: JsonNumber): JsonNumber {
   if (/^-?\d+$/.test(number.text)) return number.text === '-0' ? new JsonNumber('0') : number;
   return new JsonNumber(formatJavaDouble(Number(number.text)));

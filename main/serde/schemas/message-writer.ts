@@ -33,8 +33,8 @@ export type MessageWriter = {
   /** The full names of the Protobuf message types. Empty for other formats. */
   readonly messages: readonly string[];
   /**
-   * `message` is the Protobuf message type, or null for the first one. Throws InvalidSchema for an unknown type. The
-   * returned writer throws ValueProblem.
+   * Returns the writer for a Protobuf message type, or for the first type if `message` is null. Throws InvalidSchema
+   * for an unknown type. The returned writer throws ValueProblem.
    */
   writing(message: string | null): ValueWriter;
   /** Returns the Protobuf message type for the message indexes of the framing. */

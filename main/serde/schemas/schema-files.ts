@@ -44,7 +44,10 @@ const jsonKeywords = [
 ];
 const jsonTypes: readonly Json[] = ['object', 'integer', 'number'];
 
-/** Checks only the top level: Avro allows custom attributes of any name, and JSON Schema properties of any name. */
+/**
+ * Decides from a parsed schema's keywords whether it is Avro or JSON Schema. Nested objects are not searched for
+ * keywords, because Avro attributes and JSON Schema properties can have any name.
+ */
 function languageOf(schema: Json): Language {
   if (!isObject(schema)) return typeof schema === 'boolean' ? 'json' : 'avro';
   const [type = null, registryType] = [schema.get('type'), schema.get('schemaType')];

@@ -1,5 +1,5 @@
 // Decoded values that JSON has no type for. They are displayed and exported as strings, but filters compare them by
-// their type. A decoder returns them in `Decoded.value`, at any depth. Pure.
+// their type. A decoder returns them in `DecodeResult.value`, at any depth. Pure.
 
 import { formatDecimal } from './decimals.ts';
 
@@ -42,8 +42,8 @@ export class TimeValue extends TypedText {}
 export class DurationValue extends TypedText {}
 
 /**
- * A record whose absent fields have default values, as in proto3. Only the fields that were written are displayed, and
- * filters see the defaults too.
+ * A decoded message whose absent fields have default values, as in proto3. Only the fields that were written are
+ * displayed, but filters also see the defaults.
  */
 export class MembersWithDefaults extends Map<string, unknown> {
   readonly defaults: ReadonlyMap<string, unknown>;

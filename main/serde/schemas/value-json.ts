@@ -19,10 +19,16 @@ export function printDecodedValue(value: unknown): string {
   return `{${members.join(',')}}`;
 }
 
-/** An empty message takes two bytes but can have any number of defaults, so their total is limited. */
+/**
+ * The maximum number of default values added to one record. An empty nested message takes only two bytes, but can have
+ * any number of fields with defaults.
+ */
 const defaultsMax = 2000;
 
-/** Prints a value with the proto3 defaults that it omits. Returns undefined if it has none, and null if too many. */
+/**
+ * Prints a value as JSON, including the omitted proto3 fields with their defaults. Returns undefined if no field was
+ * omitted, and null if more than `defaultsMax` were.
+ */
 export function printWithProtoDefaults(value: unknown): string | null | undefined {
   let added = 0;
   const complete = (node: unknown): unknown => {

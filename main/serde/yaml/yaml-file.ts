@@ -6,7 +6,10 @@ import { parseYamlDocuments, type YamlPath } from './yaml-documents.ts';
 
 const problemsShownMax = 20;
 
-/** The base of the errors for invalid files. It has the name of ClusterError, so that it is shown without a stack. */
+/**
+ * The base class of errors about invalid files. Its `name` is "ClusterError", so that it is shown to the user without a
+ * stack trace.
+ */
 export abstract class InvalidFileError extends Error {
   override readonly name = 'ClusterError';
   readonly problems: readonly string[];
@@ -24,10 +27,13 @@ export type YamlFormat<Output> = {
   readonly schema: v.GenericSchema<unknown, Output>;
   /** Names the file's content in errors, such as "a drill". */
   readonly subject: string;
-  /** Bounds the parsing time. */
+  /** The maximum length of the file, which bounds parsing time. */
   readonly charactersMax: number;
   readonly toError: (problems: readonly string[]) => Error;
-  /** Checks the content before the schema does. Returns problems that make the schema's own findings misleading. */
+  /**
+   * Runs before schema validation, and returns structural problems for which the schema's own error messages would be
+   * misleading.
+   */
   readonly checkShape?: (value: unknown) => readonly { readonly path: YamlPath; readonly message: string }[];
 };
 
@@ -84,7 +90,7 @@ function explain(issue: v.BaseIssue<unknown>, path: YamlPath, { schema, subject 
   if (issue.received === 'undefined') return ' is missing';
   if (path.length === 0) return ` must have the settings of ${subject}: ${settingsAt(schema, []).join(', ')}`;
   const wanted = issue.message.startsWith('Invalid') ? `must be ${describeType(issue.expected)}` : issue.message;
-  // A rejected value is not repeated where it may be a password.
+  // Do not quote the rejected value if it may be a password.
   if (path.length > 1 && /^users\.|password|secret/i.test(path.join('.'))) return `: ${wanted}`;
   return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : describeType(issue.received)}`;
 }

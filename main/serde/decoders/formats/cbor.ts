@@ -22,7 +22,10 @@ export function readCbor(bytes: Uint8Array): unknown {
   return decodeWithLibrary('CBOR', () => decode(bytes, { useMaps: true, rejectDuplicateMapKeys: true, tags }));
 }
 
-/** Returns null for an unknown tag, or content that does not suit the tag. */
+/**
+ * Converts the content of a known CBOR tag, such as a date or a big integer. Returns null for an unknown tag or for
+ * content that is invalid for the tag.
+ */
 function readTagged(tag: string, value: unknown): unknown {
   switch (tag) {
     case '0':

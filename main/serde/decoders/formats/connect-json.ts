@@ -15,7 +15,10 @@ const avroKinds: ReadonlyMap<Json | undefined, string> = new Map([
   ['bytes', 'bytes'],
 ]);
 
-/** Returns the payload. Throws SchemaProblem if the JSON is not an envelope. */
+/**
+ * Decodes the payload of a Kafka Connect JSON envelope with the envelope's schema. Throws SchemaProblem if the JSON is
+ * not such an envelope.
+ */
 export function readConnectJson(envelope: Json): unknown {
   if (!isObject(envelope) || !envelope.has('schema') || !envelope.has('payload')) {
     throw new SchemaProblem('not Kafka Connect’s JSON: "schema" or "payload" is missing');
@@ -41,7 +44,10 @@ export function jsonToDecodedValue(json: Json, schema?: Json): unknown {
   );
 }
 
-/** Returns null if the schema has no logical type or the JSON does not suit it. */
+/**
+ * Converts JSON to the decimal, date or time that its Connect schema declares. Returns null if the schema has no such
+ * logical type or the JSON does not match it.
+ */
 function typedValue(json: Json, schema: JsonObject): unknown {
   if (schema.get('name') === variableDecimalName && isObject(json)) {
     const scale = json.get('scale');

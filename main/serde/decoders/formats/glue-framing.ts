@@ -21,7 +21,9 @@ export function hasGlueFraming(bytes: Uint8Array): boolean {
   return bytes.length >= headerBytes && bytes[0] === version && (bytes[1] === uncompressed || bytes[1] === zlib);
 }
 
-/** Throws SchemaProblem if the payload cannot be decompressed. */
+/**
+ * Strips the AWS Glue header and decompresses the payload if necessary. Throws SchemaProblem if decompression fails.
+ */
 export function parseGlueFraming(bytes: Uint8Array): { readonly payload: Uint8Array; readonly note: string } {
   const id = encodeHex(bytes.subarray(2, headerBytes)).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   const payload = bytes.subarray(headerBytes);
@@ -42,7 +44,10 @@ function inflate(compressed: Uint8Array): Uint8Array {
   return out.written();
 }
 
-/** Glue numbers the messages of a file in the order of their full names, including the entry types of maps. */
+/**
+ * Returns a .proto file's message names in the order in which AWS Glue numbers them: sorted by full name, including the
+ * generated entry types of maps.
+ */
 export function glueMessageNames(types: MessageTypes): readonly string[] {
   const pascalCase = (name: string): string => name.replace(/(?:^|_+)(.)/g, (_, first: string) => first.toUpperCase());
   const entriesOf = (name: string): readonly string[] =>

@@ -3,7 +3,10 @@
 import { formatEpochNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';
 
-/** `start` and `end` are offsets within the suffix. A window store appends a sequence number after the start. */
+/**
+ * The suffix that each kind of window appends to the key. `start` and `end` are the byte positions of the window's
+ * timestamps within the suffix. A window store also appends a sequence number after the start timestamp.
+ */
 const layouts = {
   'session-window': { suffixBytes: 16, start: 8, end: 0 },
   'window-store': { suffixBytes: 12, start: 0, end: null },
@@ -32,7 +35,10 @@ export type WindowedKey = {
 
 const [plausibleFromMs, plausibleToMs] = [1_000_000_000_000n, 4_102_444_800_000n];
 
-/** Returns null if the key is too short or its suffix holds no valid window timestamps. */
+/**
+ * Splits a Kafka Streams windowed key into the original key and its window. Returns null if the key is too short or its
+ * suffix holds no valid timestamps.
+ */
 export function splitWindowedKey(bytes: Uint8Array, kind: WindowKind): WindowedKey | null {
   const { suffixBytes, start, end } = layouts[kind];
   const keyBytes = bytes.length - suffixBytes;

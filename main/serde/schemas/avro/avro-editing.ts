@@ -10,7 +10,10 @@ import { createAvroReader } from './avro-reader.ts';
 import type { AvroType } from './avro-types.ts';
 import { createAvroWriter } from './avro-writer.ts';
 
-/** The returned function yields null if the bytes do not match the schema. */
+/**
+ * Returns a function that decodes Avro bytes to JSON which encodes back to the same value. That function returns null
+ * if the bytes do not match the schema.
+ */
 export function createEditableJsonDecoder(type: AvroType): (bytes: Uint8Array) => string | null {
   const [plain, named, write] = [
     createAvroReader(type),

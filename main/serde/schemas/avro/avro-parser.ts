@@ -40,7 +40,10 @@ const typeAttributes = new Set([
 const enumAttributes = new Set([...typeAttributes, 'default']);
 const fieldAttributes = new Set(['default', 'doc', 'name', 'order', 'type', 'aliases']);
 const orders = ['ascending', 'descending', 'ignore'];
-/** New schemas need ASCII names. Older registries accepted any Unicode letter. */
+/**
+ * The valid Avro names: ASCII only for newly registered schemas, and any Unicode letter for schemas that older
+ * registries accepted.
+ */
 const [newName, olderName] = [/^[A-Za-z_][A-Za-z\d_]*$/, /^[\p{L}_][\p{L}\p{Nd}_]*$/u];
 const sizeMax = 2 ** 31 - 1;
 

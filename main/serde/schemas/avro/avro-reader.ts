@@ -22,7 +22,10 @@ type NamedBranches = 'none' | 'alike' | 'all';
 
 type ReadBytes = (bytes: Uint8Array, from: number) => unknown;
 
-/** The returned function throws SchemaProblem if the bytes do not match the schema. */
+/**
+ * Compiles a schema into a function that decodes Avro bytes. That function throws SchemaProblem if the bytes do not
+ * match the schema.
+ */
 export function createAvroReader(type: AvroType, { namesBranches = false } = {}): ReadBytes {
   return readEntireValue(new Compiler(namesBranches ? 'all' : 'none').compile(type));
 }

@@ -26,7 +26,10 @@ import {
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
-/** The returned function throws ValueProblem if a value does not match the schema. */
+/**
+ * Compiles a schema into a function that encodes JSON as Avro. That function throws ValueProblem if a value does not
+ * match the schema.
+ */
 export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => {
     const writer = new AvroWriter();

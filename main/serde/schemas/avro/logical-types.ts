@@ -30,7 +30,10 @@ const ofNumbers: Readonly<Record<string, LogicalType>> = {
   'long local-timestamp-nanos': timestamp(nano, true),
 };
 
-/** Debezium's timestamps are columns without a time zone. It writes those with a zone as ISO 8601 strings. */
+/**
+ * The logical types of Kafka Connect and Debezium, keyed by Avro type and Connect schema name. Debezium's numeric
+ * timestamps have no time zone, because it writes columns that have one as ISO 8601 strings.
+ */
 const ofConnectNumbers: Readonly<Record<string, LogicalType>> = {
   'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },
   'int org.apache.kafka.connect.data.Time': { kind: 'time', unitNanoseconds: milli },
@@ -52,7 +55,10 @@ export function isVariableDecimal(type: AvroType): boolean {
   return type.fields.map((field) => `${field.name} ${field.type.kind}`).join() === 'scale int,value bytes';
 }
 
-/** `kind` is Avro's name of the underlying type. `name` and `parameters` come from the Connect schema. */
+/**
+ * Returns the logical type of a Kafka Connect schema, or null if it has none. `kind` is the Avro name of the underlying
+ * type, and `name` and `parameters` come from the Connect schema.
+ */
 export function connectLogicalTypeOf(
   kind: string,
   name: Json | undefined,

@@ -84,7 +84,9 @@ function namesOf(branch: AvroType): readonly string[] {
   return typeof logical === 'string' ? [resolved.kind, `${resolved.kind}.${logical}`, logical] : [resolved.kind];
 }
 
-/** A lower rank is more likely. Null means that the branch cannot hold the value. */
+/**
+ * Ranks how well a union branch fits a value, where lower is better. Returns null if the branch cannot hold the value.
+ */
 function rankOf(branch: AvroType, value: Json): number | null {
   const resolved = resolveType(branch);
   const logical = logicalTypeOf(resolved);

@@ -13,7 +13,10 @@ const stepsMax = 20;
  */
 const optionsMax = 2000;
 
-/** `steps` counts the enclosing choices, and `options` all alternatives that were built for one subschema. */
+/**
+ * Tracks the work spent on one subschema. `steps` is the depth of nested choices, and `options` counts all alternatives
+ * built so far.
+ */
 type WorkDone = { readonly steps: number; readonly options: { count: number } };
 
 export function buildJsonSchemaForm(root: Json): FormType {

@@ -8,7 +8,10 @@ import type { FormType } from './form-type.ts';
 import { buildJsonSchemaForm } from './json-form.ts';
 import { buildProtobufForm } from './proto-form.ts';
 
-/** `message` is the Protobuf message type, or null for the first one. Throws InvalidSchema. */
+/**
+ * Builds the input form for a schema. `message` is the Protobuf message type, or null for the first one. Throws
+ * InvalidSchema.
+ */
 export function buildFormForSchema(schema: WriterSchema, message: string | null): FormType {
   const { kind, text } = schema;
   switch (kind) {

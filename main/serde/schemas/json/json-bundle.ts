@@ -53,7 +53,10 @@ class Bundler {
     return isObject(main) && definitions.size > 0 ? new Map([...main, ['$defs', definitions]]) : main;
   }
 
-  /** `outer` is the location of the enclosing schema, and `start` the location at which copying began. */
+  /**
+   * Copies a schema, rewriting its references to point into `$defs`. `outer` is the location of the enclosing schema,
+   * and `start` is the location at which copying began.
+   */
   #copy(json: Json, outer: JsonLocation, start: JsonLocation): Json {
     if (isArray(json)) return json.map((each) => this.#copy(each, outer, start));
     if (!isObject(json)) return json;
@@ -73,7 +76,9 @@ class Bundler {
     return copy;
   }
 
-  /** Returns null if the reference cannot be resolved. */
+  /**
+   * Returns the pointer to a reference's target in the bundled document, or null if the reference cannot be resolved.
+   */
   #pointer(reference: string, from: JsonLocation): string | null {
     let location: JsonLocation;
     try {

@@ -7,7 +7,10 @@ import { InvalidSchema, rejectOnStackOverflow } from '../invalid-schema.ts';
 import { ValueProblem, type ValuePath } from '../value-problem.ts';
 import { parseJsonSchemaDocument } from './json-document.ts';
 
-/** Throws InvalidSchema. The returned function throws ValueProblem for an invalid value. */
+/**
+ * Compiles a JSON Schema into a function that throws ValueProblem for an invalid value. Throws InvalidSchema if the
+ * schema itself is invalid.
+ */
 export function createJsonSchemaValidator(text: string): (value: Json) => void {
   const schema = JSON.parse(printJson(parseJsonSchemaDocument(text))) as Schema | boolean;
   const validator = asInvalidSchema(() => new Validator(schema, detectSchemaDraft(schema), false));
@@ -26,7 +29,10 @@ export function detectSchemaDraft(schema: Schema | boolean): SchemaDraft {
   return name.includes('2020-12') ? '2020-12' : '7';
 }
 
-/** The validator throws on a malformed or unresolved reference, and on an invalid pattern. */
+/**
+ * Converts errors of the validator library to InvalidSchema. The library throws on a malformed or unresolved reference,
+ * and on an invalid pattern.
+ */
 function asInvalidSchema<Result>(run: () => Result): Result {
   try {
     return rejectOnStackOverflow(run);

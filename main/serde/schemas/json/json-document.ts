@@ -6,7 +6,10 @@ import { InvalidSchema } from '../invalid-schema.ts';
 import { extractSchemas } from '../schema-text.ts';
 import { bundleJsonSchema } from './json-bundle.ts';
 
-/** Returns a schema whose references are all local. Throws InvalidSchema. */
+/**
+ * Parses a JSON Schema and the schemas that follow it in the text, and bundles them into one document with only local
+ * references. Throws InvalidSchema.
+ */
 export function parseJsonSchemaDocument(text: string): Json {
   const [main, ...others] = extractSchemas(text, 'JSON Schema');
   const references = others.map(({ text: schema }) => {

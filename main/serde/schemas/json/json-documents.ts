@@ -36,7 +36,7 @@ export class JsonSchemaRefResolver {
     }
   }
 
-  /** Throws InvalidSchema if the reference cannot be resolved. */
+  /** Returns the location that a `$ref` points to. Throws InvalidSchema if the reference cannot be resolved. */
   find(reference: string, from: JsonLocation): JsonLocation {
     const [address = '', fragment = ''] = resolved(reference, from.base).split('#', 2);
     if (metaSchema.test(address)) return { json: true, document: true, base: address };

@@ -15,9 +15,12 @@ export type ConnectType = {
   readonly fields: readonly string[];
   /** A description of the text format in which a value is entered. */
   readonly words: string;
-  /** Returns null if the fields have no text form, such as a date without a year. */
+  /**
+   * Converts the message's fields to a decimal or a time. Returns null if they have no text form, such as a date
+   * without a year.
+   */
   readonly read: (fields: DecodedObject) => DecimalValue | TimeValue | null;
-  /** Returns null if the text is invalid. */
+  /** Converts text to the message's fields. Returns null if the text is invalid. */
   readonly write: (text: string) => JsonObject | null;
 };
 
@@ -87,7 +90,10 @@ const byName: ReadonlyMap<string, ConnectType> = new Map([
   ['google.type.TimeOfDay', time],
 ]);
 
-/** Returns null unless the message has both the name and the fields of a known decimal, date or time type. */
+/**
+ * Returns the converter for a decimal, date or time message. Returns null unless the message has both the name and the
+ * fields of such a type.
+ */
 export function connectTypeOfMessage({ fullName, fields }: MessageType): ConnectType | null {
   const found = byName.get(fullName);
   if (found === undefined) return null;

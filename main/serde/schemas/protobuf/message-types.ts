@@ -42,7 +42,7 @@ export type ValueType = { readonly kind: 'scalar'; readonly name: ScalarName } |
 export type EnumType = {
   readonly kind: 'enum';
   readonly fullName: string;
-  /** If a number has aliases, its first name is used. */
+  /** The name of each enum number. If a number has several names, the first one is used. */
   readonly names: ReadonlyMap<number, string>;
   readonly numbers: ReadonlyMap<string, number>;
 };
@@ -89,8 +89,8 @@ export class MessageTypes {
   readonly #unresolved: { readonly fullName: string; readonly fields: Map<number, MessageField> }[] = [];
 
   /**
-   * With `isMainFirst`, the first file is the main one. Otherwise it is the file that no other file uses. Throws
-   * InvalidSchema.
+   * Parses one or more concatenated .proto files. With `isMainFirst`, the first file is the main one. Otherwise the
+   * main file is the one that no other file uses. Throws InvalidSchema.
    */
   constructor(text: string, { isMainFirst = false }: { readonly isMainFirst?: boolean } = {}) {
     const texts = extractSchemas(text, 'Protobuf');
@@ -130,7 +130,7 @@ export class MessageTypes {
     return this.#message(found);
   }
 
-  /** Returns null if the schema has no such message. */
+  /** Returns the message type with this full name, or null if the schema has none. */
   known(fullName: string): MessageType | null {
     return this.#names.find(`.${fullName}`, '')?.kind === 'message' ? this.#message(fullName) : null;
   }
@@ -158,7 +158,10 @@ export class MessageTypes {
     }
   }
 
-  /** Entry types are not listed, but a record's message indexes or a saved schema can still refer to one. */
+  /**
+   * Whether the name is that of a generated map entry type. Such types are missing from `names`, but a record's message
+   * indexes or a saved schema can still refer to one.
+   */
   #isEntryType(fullName: string): boolean {
     const type = this.#names.find(`.${fullName}`, '')?.type;
     return type?.kind === 'message' && isMapEntry(type);
@@ -201,7 +204,10 @@ export class MessageTypes {
     return message;
   }
 
-  /** The types of descriptor.proto are known only by name. Their fields are shown by number. */
+  /**
+   * Returns the fields of a message type. The list is empty for the types of descriptor.proto, which are known only by
+   * name, so their fields are displayed by number.
+   */
   #fieldsOf(scope: string): readonly MessageField[] {
     const type = this.#names.find(`.${scope}`, '')?.type;
     const file = this.#fileOf.get(scope);
@@ -231,7 +237,8 @@ export class MessageTypes {
     const isRepeated = map === null && field.label === 'repeated';
     const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWireTypes[type.name] !== 2);
     const packed = optionText(options, 'packed');
-    // A descriptor labels every singular field of an edition `optional`, so the label implies presence only in proto3.
+    // The label `optional` implies presence tracking only in proto3, because the compiled descriptor of an edition
+    // gives that label to every singular field.
     const isOptional = field.label === 'optional' && this.#fileOf.get(scope)?.syntax === 'proto3';
     return {
       name,
@@ -302,7 +309,7 @@ function qualifyMessages(types: ProtoFile['types'], scopeName: string): readonly
   );
 }
 
-/** Includes nested messages. */
+/** Lists all messages of a file, including nested ones. */
 function messagesOf(file: ProtoFile): readonly QualifiedMessage[] {
   return rootsOf(file).flatMap(withNested);
 }
@@ -311,7 +318,10 @@ function withNested(message: QualifiedMessage): readonly QualifiedMessage[] {
   return [message, ...nestedOf(message).flatMap(withNested)];
 }
 
-/** Omits the entry types of maps. They occupy a message index, but are not meant to be written on their own. */
+/**
+ * Returns the full names of the messages, except for generated map entry types. Those occupy a message index, but are
+ * not meant to be written on their own.
+ */
 function declaredNames(messages: readonly QualifiedMessage[]): readonly string[] {
   return messages.filter(({ message }) => !isMapEntry(message)).map(({ fullName }) => fullName);
 }

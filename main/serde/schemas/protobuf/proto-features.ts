@@ -33,7 +33,10 @@ export function applyFeatureOptions(
   };
 }
 
-/** Accepts both `features.name = VALUE` and `features = { name: VALUE }`. */
+/**
+ * Returns the value of an edition feature, or null if it is not set. Accepts both `features.name = VALUE` and `features
+ * = { name: VALUE }`.
+ */
 export function findFeatureOption(options: readonly ProtoOption[], name: string): string | null {
   const grouped = options.flatMap(({ name: option, value: group }) =>
     option === 'features' && group.kind === 'fields' ? group.fields.map(([key, value]) => ({ name: key, value })) : [],

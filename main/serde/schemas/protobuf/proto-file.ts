@@ -76,7 +76,7 @@ export type RpcDeclaration = {
 /** The contents of a `reserved` or `extensions` statement: names, numbers and inclusive ranges. */
 export type NumberRanges = readonly (string | number | readonly [from: number, to: number])[];
 
-/** `name` is the source text, such as `deprecated` or `(my.option).part`. */
+/** An option in a .proto file. `name` is as written in the source, such as `deprecated` or `(my.option).part`. */
 export type ProtoOption = { readonly name: string; readonly value: OptionValue };
 
 export type OptionValue =

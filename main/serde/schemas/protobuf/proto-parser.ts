@@ -48,7 +48,7 @@ class ProtoParser {
     return files;
   }
 
-  /** With `isOneOfMany`, stops at the start of the next file. */
+  /** Parses one file. With `isOneOfMany`, it stops where the next concatenated file starts. */
   file(isOneOfMany = false): ProtoFile {
     const tokens = this.#tokens;
     let syntax: string | null = null;

@@ -45,12 +45,15 @@ export class ProtoReader {
     this.#types = types;
   }
 
-  /** Throws SchemaProblem if the bytes do not match the message type. */
+  /** Decodes a message that starts at byte `from`. Throws SchemaProblem if the bytes do not match the message type. */
   read(bytes: Uint8Array, from: number, type: MessageType): unknown {
     return this.#message(new ByteReader(bytes, from), type);
   }
 
-  /** `group` is the field number if the message is a group, which ends at a tag instead of at the end of the input. */
+  /**
+   * Decodes a message's fields up to the end of the input. If the message is a proto2 group, `group` is its field
+   * number, and decoding stops at the group's end tag.
+   */
   #message(reader: ByteReader, type: MessageType, group: number | null = null): unknown {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
     const result = new MembersWithDefaults(this.#defaultsOf(type));

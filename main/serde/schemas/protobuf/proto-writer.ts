@@ -21,7 +21,10 @@ import {
 import { groupWireTypes } from './proto-guess.ts';
 import { hasSpecialJsonForm, scalarOfWrapperType } from './proto-reader.ts';
 
-/** The returned function throws ValueProblem if a value does not match the message type. */
+/**
+ * Returns a function that encodes JSON as the given message type. That function throws ValueProblem if a value does not
+ * match the type.
+ */
 export function createProtoWriter(types: MessageTypes, type: MessageType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => new ProtoWriter(types).message(type, value);
 }
