@@ -45,8 +45,8 @@ const jsonKeywords = [
 const jsonTypes: readonly Json[] = ['object', 'integer', 'number'];
 
 /**
- * Decides from a parsed schema's keywords whether it is Avro or JSON Schema. Nested objects are not searched for
- * keywords, because Avro attributes and JSON Schema properties can have any name.
+ * Infers a parsed schema's language from its top-level keywords, and for an array from those of its items. Other nested
+ * objects are not searched, because Avro attributes and JSON Schema properties can have any name.
  */
 function languageOf(schema: Json): Language {
   if (!isObject(schema)) return typeof schema === 'boolean' ? 'json' : 'avro';
