@@ -119,7 +119,7 @@ test.each([503, 429])('logs in as soon as a token endpoint has recovered from 3 
   expect(clock.monotonicMs()).toBe(3000);
 });
 
-test('a longer outage is reported as transient and does not lock the connection', async () => {
+test('a longer token endpoint outage is reported as a transient error, and does not block later logins', async () => {
   const { clientsOf } = createClients();
   let status: number | null = 502;
   const { token } = await startTokenEndpoint(() => status);
@@ -156,7 +156,7 @@ test('a health check does not wait behind the retries of other logins', async ()
   expect(clock.monotonicMs()).toBe(3000);
 });
 
-test('retries a second after MSK’s "Too many connects"', async () => {
+test('retries the login at one-second intervals while MSK responds with "Too many connects"', async () => {
   const { clock, clientsOf } = createClients();
   const logins: number[] = [];
   const bootstrap = await startBroker(() =>
@@ -220,7 +220,7 @@ test('enables TCP keep-alive on connections to brokers', async () => {
   expect(setKeepAlive.mock.calls[index]).toEqual([true, 30_000]);
 });
 
-test('reports a missing API as not offered, without guessing the cluster’s age', async () => {
+test('reports an unsupported API by name, without claiming that the cluster is too old', async () => {
   const client = createClients().clientsOf({ bootstrap: await startBroker(), protocol: 'PLAINTEXT' })();
   await client.refresh([]);
   const message = 'this cluster does not offer DescribeLogDirs';
@@ -251,7 +251,7 @@ test.each([
   expect(signed).toMatch(/X-Amz-Credential=ASIA1.*X-Amz-Security-Token=now/);
 });
 
-test('all clients of a connection together open two logins per second to a broker', async () => {
+test('the clients of one external connection together start at most two logins per second on a broker', async () => {
   const clock = createSkippingClock(1000);
   const real = nodeRuntime();
   const opened: number[] = [];

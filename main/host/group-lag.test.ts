@@ -105,7 +105,7 @@ async function startCluster(...counts: number[]) {
   return { cluster, world, disk: runtime.disk, topic, commit, join, connect };
 }
 
-test('a commit beyond the log end keeps the real log end and has no lag', async () => {
+test('for a committed offset beyond the log end, the view shows the real log end offset and an unknown lag', async () => {
   const { commit, connect } = await startCluster(10);
   await commit('g-ahead', 5000);
   const group = await (await connect()).group('g-ahead');
@@ -125,7 +125,7 @@ test('an assigned partition without a commit makes the lag incomplete', async ()
   expect(listLagWarnings(group)).toEqual(['The lag is incomplete: the group has no offset for orders-1.']);
 });
 
-test('records that were deleted unread are reported, and do not make a group caught up', async () => {
+test('records that were deleted before the group read them are reported, and the group is not shown as caught up', async () => {
   const { cluster, world, commit, connect } = await startCluster(1000);
   await commit('g-trunc', 100);
   const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 1000 }] }];
@@ -147,7 +147,7 @@ test('every one of 1,201 groups is listed with its lag', async () => {
   expect(groups.filter(({ totalLag }) => totalLag === 45).length).toBe(1201);
 });
 
-test('the time behind is the age of the record at the committed offset, also inside a batch', async () => {
+test('a group’s lag in time is the age of the record at its committed offset, even in the middle of a batch', async () => {
   const { commit, connect } = await startCluster(10);
   await commit('billing', 4);
   const times = await (await connect()).times('billing');
@@ -156,7 +156,7 @@ test('the time behind is the age of the record at the committed offset, also ins
   expect(Number(times?.expiresInMs) / hourMs).toBeCloseTo(2);
 });
 
-test('a share group has a lag and a time behind', async () => {
+test('a share group’s lag is reported both in records and in time', async () => {
   const { cluster, connect } = await startCluster(10);
   const topics = [{ topicName: 'orders', partitions: [{ partitionIndex: 0, startOffset: 3 }] }];
   await cluster.ask(1, alterShareGroupOffsetsApi, { groupId: 'couriers', topics });
@@ -181,7 +181,7 @@ test('a group stays watched across a restart, and raises one alert when it stall
   expect(await group('billing')).toMatchObject({ status: 'stalled', isWatched: true });
 });
 
-test('a member that has never committed stalls only after new records arrive', async () => {
+test('a group that has never committed is reported as stalled only after new records arrive', async () => {
   const { cluster, topic, join, connect } = await startCluster(10);
   const stayFor = await join('billing');
   await stayFor(5000);
@@ -197,7 +197,7 @@ test('a member that has never committed stalls only after new records arrive', a
   expect(alerts).toMatchObject([{ status: 'stalled', body: expect.stringContaining('The lag is unknown.') as string }]);
 });
 
-test('the history survives a restart with a gap, and a damaged file does not block a start', async () => {
+test('the lag history survives a restart with a gap for the downtime, and a damaged history file does not block startup', async () => {
   const { world, disk, commit, connect } = await startCluster(10);
   await commit('billing', 4);
   await (await connect()).external.stop();

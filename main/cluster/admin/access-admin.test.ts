@@ -67,7 +67,7 @@ test('quotas can be set for named and default entities, and removed', async () =
   await expect(settle(wrong)).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
 });
 
-test('removing a default quota is not delayed by the same quota on another entity type', async () => {
+test('removing a default quota returns promptly even if another entity type has the same quota', async () => {
   const { handlers, settle, clock } = await adminOf();
   const setQuota = handlers['access.setQuota'];
   const set = (entity: Parameters<typeof setQuota>[0]['entity'], percent: number | null) =>

@@ -19,8 +19,8 @@ let admin: TransactionAdmin;
 const settle = <T>(work: Promise<T>): Promise<T> => cluster.world.settle(work, 30_000);
 
 beforeEach(async () => {
-  // With verification off, a partition accepts transactional writes that no coordinator knows about, as before Kafka
-  // 3.6.
+  // Turn off transaction verification, so that a partition accepts transactional writes that no coordinator knows
+  // about, as before Kafka 3.6.
   cluster = new SimulatedCluster(7, 3, {
     'transaction.partition.verification.enable': 'false',
     // With a single `__transaction_state` partition, there is only one transaction coordinator.
@@ -111,7 +111,7 @@ test('fencing aborts the open transaction and rejects the producer’s further w
   await settle(admin.fence(transactionalId));
   const { transactions } = await settle(admin.list());
   expect(transactions[0]?.state).not.toBe('Ongoing');
-  // INVALID_PRODUCER_EPOCH
+  // Error code 47 is INVALID_PRODUCER_EPOCH.
   expect(await write(producer, 1)).toBe(47);
 });
 
@@ -141,7 +141,7 @@ const silence = (): Promise<never> => Promise.reject(new NetworkError('timeout',
 /** A producer that no coordinator knows. */
 const stranger = { producerId: 777, producerEpoch: 0 };
 
-test('a transaction is not reported as safe to abort while its possible coordinator does not respond', async () => {
+test('a transaction is not reported as safe to abort while a broker that may be its coordinator does not respond', async () => {
   const own = await begin();
   await write(own, 1);
   await write(stranger, 1, 11);

@@ -19,7 +19,7 @@ test('warns about unmasked values even if the keys of their topic were masked', 
   ]);
 });
 
-test('does not warn about values that no path was meant to mask', () => {
+test('does not warn about unmasked values if no mask path applies to the topic’s values', () => {
   const topics = [copiedTopic('users', ['key', 'users:value.email']), copiedTopic('orders', ['key'])];
   expect(warningsOf(['key', 'users:value.email'], ...topics)).toEqual([]);
 });

@@ -133,7 +133,7 @@ test('each poll sends at most one OffsetFetch per coordinator', async () => {
   watch.stop();
 });
 
-test('pollNow updates the view before it returns, even if no page is open', async () => {
+test('pollNow() resolves only after the view has been updated, even if no page is open', async () => {
   const { cluster, watch, page } = await watched(7);
   page.isOpen = false;
   await cluster.world.runFor(5000);
@@ -248,7 +248,7 @@ test('polls every 2 s with a page open, every 30 s without, and immediately when
   watch.stop();
 });
 
-test('a broker failure produces events, and when all brokers are down the last view is kept and shows an error', async () => {
+test('a broker failure produces events, and an outage of all brokers keeps the last view and shows an error', async () => {
   const { cluster, watch, page } = await watched(2);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);

@@ -95,7 +95,7 @@ test('members joining and leaving produce events', () => {
   });
 });
 
-test('the first poll reports every replica, and a later poll reports only the leader that changed', () => {
+test('the first poll reports every replica, and a later poll reports only the leader replica whose offsets changed', () => {
   const counted = new Map<number, number>();
   const first = buildBrokerReports(null, look(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

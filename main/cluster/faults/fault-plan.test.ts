@@ -23,7 +23,7 @@ test('a one-way network cut is enforced by the brokers at both ends', () => {
   expect(listBrokersAffectedByFault(cut, brokerIds)).toEqual([1, 2]);
 });
 
-test('a cut from "everyone" isolates one broker from all brokers and clients without affecting the other brokers', () => {
+test('a network cut between a broker and "everyone" isolates it from all brokers and clients, and leaves other links intact', () => {
   const cut: Fault = { kind: 'cut', brokerId: 2, peer: 'everyone', direction: 'in' };
   expect(links(2, cut)).toEqual([
     [1, false, true],

@@ -31,18 +31,18 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
 
 const lastCommit = (second: number, interval = 5): number => second - (second % interval);
 
-test('a group that commits every 5 s stays caught up although its lag is never zero', () => {
+test('a group that commits every 5 s is reported as caught up although its lag is never zero', () => {
   const statuses = observe(120, (second) => [[lastCommit(second) * 100, second * 100 + 20]]);
   expect(new Set(statuses.slice(10))).toEqual(new Set(['caught-up']));
 });
 
-test('the trend of the lag at commits separates catching up from falling behind', () => {
+test('the status is catching-up or falling-behind depending on whether the lag at successive commits shrinks or grows', () => {
   const statusesAt = (rate: number) => observe(60, (second) => [[lastCommit(second) * rate, 50_000 + second * 100]]);
   expect(new Set(statusesAt(150).slice(10))).toEqual(new Set(['catching-up']));
   expect(new Set(statusesAt(50).slice(10))).toEqual(new Set(['falling-behind']));
 });
 
-test('one stuck partition stalls the group after a minute, even while another advances', () => {
+test('the group is reported as stalled when one partition has not advanced for a minute, even if another advances', () => {
   const statuses = observe(60, (second) => [
     [5, 10],
     [second, second],
@@ -50,34 +50,34 @@ test('one stuck partition stalls the group after a minute, even while another ad
   expect(statuses.indexOf('stalled')).toBe(60);
 });
 
-test('an idle period does not count towards a stall', () => {
+test('time without unread records does not count towards the stall timeout', () => {
   expect(observe(400, (second) => [[5, second < 300 ? 5 : 6]]).indexOf('stalled')).toBe(360);
 });
 
-test('a group that commits every two minutes is not stalled once its interval is known', () => {
+test('a group that commits every two minutes is not reported as stalled once its commit interval is known', () => {
   const statuses = observe(900, (second) => [[lastCommit(second, 120), second + 1]]);
   expect(statuses.slice(120)).not.toContain('stalled');
 });
 
-test('lag that consists of transaction markers is caught up, and unchecked lag is not a stall', () => {
+test('a group whose lag is only transaction markers is caught up, and is not reported as stalled before that is checked', () => {
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: false }).at(-1)).toBe('caught-up');
   expect(observe(90, () => [[5, 6]], { hasUnreadRecord: null }).at(-1)).toBeNull();
 });
 
-test('a group with members whose unread records were all deleted is not caught up until it commits again', () => {
+test('an active group whose unread records were all deleted is not reported as caught up until it commits again', () => {
   const statuses = observe(90, (second) => [[second < 90 ? 100 : 1000, 1000, 1000]], { hasUnreadRecord: false });
   expect(new Set(statuses.slice(0, 90))).toEqual(new Set([null]));
   expect(statuses[90]).toBe('caught-up');
 });
 
-test('a group without members is stopped unless it keeps committing', () => {
+test('a group without members is reported as stopped unless it keeps committing offsets', () => {
   const options = { hasMembers: false };
   expect(observe(20, () => [[5, 10]], options).indexOf('stopped')).toBe(10);
   expect(observe(20, (second) => [[second < 15 ? 5 : 8, 10]], options).at(-1)).toBe('stopped');
   expect(observe(20, (second) => [[lastCommit(second) * 10, 1000]], options).at(-1)).toBe('catching-up');
 });
 
-test('a group is rewound for a minute after an offset moves back', () => {
+test('a group has the status "rewound" for a minute after a committed offset decreases', () => {
   const statuses = observe(80, (second) => [[second < 10 ? 1000 : second, 1000]]);
   expect([statuses[9], statuses[10], statuses[69], statuses[70]]).toEqual([
     'caught-up',

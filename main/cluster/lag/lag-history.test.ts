@@ -4,7 +4,7 @@ import { LagHistory, lagHistoryBytesMax } from './lag-history.ts';
 const minuteMs = 60_000;
 const sample = (lag: number, isWatched = false) => ({ lag, isLowerBound: false, isWatched });
 
-test('keeps the peak of each minute for 24 hours, and omits minutes without an observation', () => {
+test('the lag history keeps each minute’s peak lag for 24 hours, and omits minutes without a sample', () => {
   const history = new LagHistory();
   for (const [minute, lag] of [
     [0, 5],
@@ -24,14 +24,14 @@ test('keeps the peak of each minute for 24 hours, and omits minutes without an o
   expect(pointsAt(1441)).toEqual([[4, 9]]);
 });
 
-test('drops the future after the clock was set back', () => {
+test('the lag history drops entries that lie in the future after the system clock was set back', () => {
   const history = new LagHistory();
   history.add('a', 100 * minuteMs, sample(1));
   history.add('a', 10 * minuteMs, sample(2));
   expect(history.points('a', 10 * minuteMs)).toMatchObject([{ lag: 2 }]);
 });
 
-test('with many groups it lowers the resolution, but keeps peaks and gaps', () => {
+test('with many groups, the lag history merges adjacent minutes but keeps peak values and gaps', () => {
   const history = new LagHistory();
   for (let group = 0; group < 4000; group++) history.add(`idle-${group}`, 0, sample(0));
   for (let minute = 0; minute < 100; minute++) {
@@ -43,7 +43,7 @@ test('with many groups it lowers the resolution, but keeps peaks and gaps', () =
   expect(new Set(points.map(({ lag }) => lag)).size).toBeLessThanOrEqual(30);
 });
 
-test('the file stays within its size, and watched groups take precedence', () => {
+test('the serialized lag history stays within its size limit, and keeps watched groups first', () => {
   const history = new LagHistory();
   for (let group = 0; group < 300; group++) history.add(`${group}`.padEnd(20_000, 'x'), 0, sample(1));
   history.add('billing', 0, sample(1, true));

@@ -120,13 +120,16 @@ const range = (from: number, to: number): number[] => Array.from({ length: to - 
 test.each([
   { partitions: 50, batches: 8, batchRecords: 15, contributing: 50 },
   { partitions: 12, batches: 1, batchRecords: 500, contributing: 2 },
-])('a page fetches at most 2 MB from $partitions partitions with batches of $batchRecords KB', async (layout) => {
-  const { readMany, received } = await setUp(layout);
-  const { messages } = await readMany(200);
-  expect(messages.length).toBeGreaterThanOrEqual(200);
-  expect(received.bytes).toBeLessThan(2 * megabyte);
-  expect(new Set(messages.map(({ partition }) => partition)).size).toBeGreaterThanOrEqual(layout.contributing);
-});
+])(
+  'reading one page of messages fetches at most 2 MB from $partitions partitions with batches of $batchRecords KB',
+  async (layout) => {
+    const { readMany, received } = await setUp(layout);
+    const { messages } = await readMany(200);
+    expect(messages.length).toBeGreaterThanOrEqual(200);
+    expect(received.bytes).toBeLessThan(2 * megabyte);
+    expect(new Set(messages.map(({ partition }) => partition)).size).toBeGreaterThanOrEqual(layout.contributing);
+  },
+);
 
 test('paging through a topic fetches every record about once', async () => {
   const { readMany, received } = await setUp({ partitions: 6, batches: 5, batchRecords: 100 });
@@ -288,7 +291,7 @@ test('a scan for the latest values reports throttles and deleted ranges', async 
   expect(obstacles.throttledMs).toBeGreaterThan(0);
 });
 
-test('a search by time reports a partition whose leader fails, instead of starting at its end', async () => {
+test('a seek by timestamp reports a partition whose leader fails, instead of starting at that partition’s log end', async () => {
   const { client, handlers, settle } = await setUp({ batches: 1 });
   const input = { topic, partitions: null, from: { kind: 'time', wallMs: 1 }, isolation: 'read_uncommitted' } as const;
   const locate = () => settle(handlers['messages.positions'](input));

@@ -58,7 +58,7 @@ async function setUp(...partitions: (readonly Entry[])[]) {
 const lineOf = ({ partition, decoded }: MessageView): string =>
   `${partition} ${decoded.key?.text} ${decoded.value?.text}`;
 
-test('the result equals a replay for any step size, and a filter never brings back an older value', async () => {
+test('the latest values equal those of a full replay for any scan size, and a filter never returns a superseded value', async () => {
   let seed = 7;
   const random = (below: number): number => (seed = (seed * 48_271) % 0x7fff_ffff) % below;
   const keys = [null, ...'abcdefgh', `${'long'.repeat(10)}1`, `${'long'.repeat(10)}2`];
@@ -83,7 +83,7 @@ test('the result equals a replay for any step size, and a filter never brings ba
   }
 });
 
-test('finds more keys than fit in one response, and reports the key limit without stale values', async () => {
+test('the scan finds more keys than fit in one response, and reports reaching the key limit without returning stale values', async () => {
   const version = (value: string) => Array.from({ length: 1200 }, (_, index): Entry => [`key-${index}`, value]);
   const { finish } = await setUp([...version('old'), ...version('new')]);
   for (const [keysMax, scanMax] of [
@@ -96,7 +96,7 @@ test('finds more keys than fit in one response, and reports the key limit withou
   }
 });
 
-test('an unfinished partition shows no values, and records deleted during the scan leave no stale ones', async () => {
+test('a partly scanned partition shows no values, and deleting records during the scan leaves no stale values', async () => {
   const { cluster, start, step, finish } = await setUp([
     ['a', 'old'],
     ['a', 'new'],

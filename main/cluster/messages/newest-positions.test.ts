@@ -26,7 +26,7 @@ async function newest(count: number, logs: readonly (readonly number[])[]) {
   return { positions, shown: shown.toSorted((a, b) => b - a), asked: topic.asked() };
 }
 
-test('a busy partition fills the page when the other partitions hold only older records', async () => {
+test('the newest records all come from a busy partition if the other partitions have only older records', async () => {
   const logs = [every(10, 5000), every(3_600_000, 500), every(60_000, 300, nowMs - 86_400_000)];
   const { shown, asked } = await newest(200, logs);
   const truth = logs.flat().toSorted((a, b) => b - a);
@@ -45,7 +45,7 @@ test('a small topic is read from the start without any offset lookup', async () 
   });
 });
 
-test('equal, missing or future timestamps yield at most one page per partition', async () => {
+test('with equal, missing or future timestamps, no partition contributes more than the requested number of offsets', async () => {
   const logs = [Array<number>(5000).fill(nowMs - 5), Array<number>(5000).fill(-1), [nowMs * 2, ...every(10, 5000)]];
   const { positions, shown } = await newest(100, logs);
   expect(shown.filter((at) => at === nowMs - 5)).toHaveLength(100);

@@ -44,13 +44,13 @@ test('the cache expires an unknown schema id sooner than a found schema', async 
   expect([...cache.tableFor('a').value.known.keys()]).toEqual([1]);
 });
 
-test('a read stops looking up ids once many are unknown', async () => {
+test('a read stops looking up schema ids once many of them were not found in the registry', async () => {
   const { state, resolve } = setUp(() => null);
   expect((await resolve(5000)).others).toMatchObject({ status: 'unknown' });
   expect(state.requests).toBeLessThan(120);
 });
 
-test('a registry that is down is reported as such and is not asked for every id', async () => {
+test('an unavailable registry is reported as a failed lookup, and is not queried for every remaining schema id', async () => {
   const { state, resolve } = setUp(() => {
     throw new ClusterError('REGISTRY_UNREACHABLE', 'it does not respond', null);
   });

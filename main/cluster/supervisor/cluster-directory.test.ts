@@ -60,7 +60,7 @@ test('a damaged running.json is ignored if no supervisor is alive', async () => 
   await expect(directory.take(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
 });
 
-test('where process command lines are unavailable, a start waits for an orphaned broker to exit', async () => {
+test('if process command lines cannot be read, startup waits for an orphaned broker to exit', async () => {
   const brokers = [{ id: 1, pid: 308 }];
   const running = { supervisorPid: 300, controlPort: 1, token: 'token', uiUrl: null, brokers };
   const directory = directoryWith('running.json', JSON.stringify(running));

@@ -50,7 +50,7 @@ test('a stopped cluster’s ports are not reused by clusters that start soon aft
   }
 });
 
-test('a resumed cluster reserves its ports like a new one', async () => {
+test('a restarted cluster reserves its stored ports, so that another cluster cannot take them', async () => {
   const { open, network } = machine();
   const first = open();
   const places = await assignBrokerPorts({ network, free: first }, [1, 2, 3], 0, null);

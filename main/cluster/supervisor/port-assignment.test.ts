@@ -62,7 +62,7 @@ test('changing the first port changes the ports of every listener, and omitting 
   ]);
 });
 
-test('observers whose ids lie between or far above those of the voters get ports of their own', async () => {
+test('non-voting brokers get distinct ports even if their ids lie between or far above the voters’ ids', async () => {
   const brokers = await assignBrokerPorts(surroundings, [1, 2, 3, 4, 5, 1001], 9092, null, [2, 4, 1001]);
   expect(brokers.map(({ port }) => port)).toEqual([9092, 9093, 9094, 9095, 9096, 9097]);
 });

@@ -26,7 +26,7 @@ test('a preferred leader is elected once it has rejoined the ISR', async () => {
   expect(await displaced()).toBe(0);
 });
 
-test('a cancelled election moves no leader', async () => {
+test('a cancelled preferred leader election changes no leader', async () => {
   const { cluster, election, displaced } = await withoutBroker3();
   election.cancel();
   await cluster.start(3);

@@ -192,7 +192,7 @@ test('lag is the leader’s high watermark minus the committed offset', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: null, partitions: [{ committedOffset: null, lag: null }] });
 });
 
-test('a commit is beyond the log end only once the leader has had time to report', () => {
+test('a committed offset is flagged as beyond the log end only after the leader has had time to report new records', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 12, metadata: '' }];
   const members = [{ memberId: 'm', clientId: 'c', host: 'h', partitions: [] }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Stable', generation: 2, members, offsets };
@@ -213,7 +213,7 @@ test('a partition keeps its lag when it loses its leader', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: 6, partitions: [{ logEndOffset: 10, lag: 6 }] });
 });
 
-test('an unreachable external leader keeps the last lag and has no rate', () => {
+test('while an external leader is unreachable, the last known lag is kept and the message rate is unknown', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
@@ -321,29 +321,32 @@ test('a partition’s min.insync.replicas comes from the leader’s report and i
 
 const logEnds = () => state.view().partitions[0]?.replicas.map(({ logEndOffset }) => logEndOffset);
 
-test('an in-sync follower that reported later than its leader is not shown ahead of it', () => {
+test('an in-sync follower’s log end offset is capped at the leader’s, even if the follower’s report is newer', () => {
   state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
   expect(state.view().partitions[0]?.replicas[1]).toMatchObject({ logEndOffset: 12, highWatermark: 10 });
   state.applyTelemetry(1, telemetry({ replicas: [replica('leader', 41, 40)] }), 1);
   expect(logEnds()).toEqual([41, 40]);
 });
 
-test('an in-sync follower that reported earlier than its leader is not shown below the high watermark', () => {
+test('an in-sync follower’s log end offset is raised to the high watermark if its report is older than the leader’s', () => {
   state.applyTelemetry(1, telemetry({ replicas: [replica('leader', 41, 40)] }), 1);
   expect(logEnds()).toEqual([41, 40]);
   state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 50, 50), inSyncReplicas: [1] }] }), 1);
   expect(logEnds()).toEqual([50, 10]);
 });
 
-test.each(['before', 'after'])('a killed leader has the records that its follower reported %s the kill', (when) => {
-  if (when === 'after') setProcess(1, 'killed');
-  state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
-  if (when === 'before') setProcess(1, 'killed');
-  expect(state.view().partitions[0]).toMatchObject({ logEndOffset: 40, highWatermark: 38 });
-  const partitions = topic.partitions.map((each) => ({ ...each, leader: 2, leaderEpoch: 4, inSyncReplicas: [2] }));
-  state.applyTelemetry(2, telemetry({ topics: [{ ...topic, partitions }] }), 1);
-  expect(logEnds()).toEqual([40, 40]);
-});
+test.each(['before', 'after'])(
+  'a killed leader’s log end offset is raised to the offset that its follower reported %s the kill',
+  (when) => {
+    if (when === 'after') setProcess(1, 'killed');
+    state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 40, 38)] }), 1);
+    if (when === 'before') setProcess(1, 'killed');
+    expect(state.view().partitions[0]).toMatchObject({ logEndOffset: 40, highWatermark: 38 });
+    const partitions = topic.partitions.map((each) => ({ ...each, leader: 2, leaderEpoch: 4, inSyncReplicas: [2] }));
+    state.applyTelemetry(2, telemetry({ topics: [{ ...topic, partitions }] }), 1);
+    expect(logEnds()).toEqual([40, 40]);
+  },
+);
 
 test('the diverged tail of a replica outside the ISR stays visible', () => {
   const partitions = topic.partitions.map((each) => ({ ...each, inSyncReplicas: [1] }));

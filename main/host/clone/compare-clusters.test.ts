@@ -41,7 +41,7 @@ test('different defaults, an explicit default, list order and replica placement 
   expect(differences(withTopics([first]), withTopics([otherDefaults]))).toEqual([]);
 });
 
-test('topics, settings and registries that could not be read are neither differences nor equal', () => {
+test('topics, settings and registries that could not be read are reported as not compared', () => {
   const first = { ...withSubjects(), ...withTopics([topicShape('a', undefined, { x: '1' }), topicShape('b')]) };
   const gaps = [
     { part: 'topics', reason: 'denied', subjects: ['b'] },

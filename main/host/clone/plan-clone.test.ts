@@ -21,7 +21,7 @@ test('a small cluster is cloned unchanged, with its internal topics and groups',
   expect(plan).toMatchObject({ isReduced: false, notes: [] });
 });
 
-test('topics inherit what they inherit in the source, even if the brokers cannot be described', () => {
+test('cloned topics get the same default configs as in the source, even if the source’s broker configs cannot be read', () => {
   const defaults = { 'min.insync.replicas': '1', 'retention.ms': '5000' };
   const topics = ['__consumer_offsets', 'a', 'b'].map((name) => inheriting(topicShape(name), defaults));
   const odd = inheriting(topicShape('odd'), { ...defaults, 'min.insync.replicas': '3' });
@@ -70,7 +70,7 @@ test('dedicated controllers are replaced by brokers of different racks, or added
   expect(voters(planClone(clusterShape({ brokers, quorum }), { addsControllers: true }))).toEqual([100, 101, 102]);
 });
 
-test('a cluster with too many replicas keeps one topic for each risk', () => {
+test('a cluster with too many replicas is reduced to one representative topic for each kind of risk', () => {
   const healthy = Array.from({ length: 20 }, (_, index) => topicShape(`healthy-${index}`));
   const single = [topicShape('on-1', [[1]]), topicShape('also-on-1', [[1]]), topicShape('on-2', [[2]])];
   const wide = topicShape('wide', [[1], [3], ...Array.from({ length: 100 }, () => [1])]);
@@ -83,7 +83,7 @@ test('a cluster with too many replicas keeps one topic for each risk', () => {
   expect(noted(plan, /^Partitions/)).toEqual(['wide (2 of 102 kept)']);
 });
 
-test('a cluster with too many brokers keeps the racks of every partition', () => {
+test('when a cluster with too many brokers is reduced, each partition’s replicas stay in the same racks', () => {
   const rackOf = (id: number) => `rack-${id % 3}`;
   const brokers = Array.from({ length: 60 }, (_, index) => brokerShape(index + 1, rackOf(index + 1)));
   const placements = Array.from({ length: 50 }, (_, index) => [index + 1, index + 4, index + 5]);

@@ -25,7 +25,7 @@ function laterStart(text: string, configs: Record<string, string>) {
   return mergeProjectOptions(disk, { dataDir }, project).project.launch;
 }
 
-test('a later start lists every cluster setting that it changes, and no other', () => {
+test('restarting a stored cluster reports exactly the cluster settings that the project file changes', () => {
   expect(laterStart('cluster: { racks: [a], port: 9092, profile: laptop }', {})?.changes).toEqual([]);
   const changed = 'cluster: { racks: [b], port: 9093, profile: kafka, logDirs: 2, schemaRegistry: true, tls: true }';
   expect(laterStart(changed, {})?.changes).toEqual([
@@ -38,7 +38,7 @@ test('a later start lists every cluster setting that it changes, and no other', 
   ]);
 });
 
-test('a later start warns about the kept settings that have an effect', () => {
+test('restarting a stored cluster warns about stored settings that the project file lacks, unless Kafka ignores them', () => {
   const stored = { 'log.retention.hourz': '1', 'num.partitions': '2', 'authorizer.class.name': standardAuthorizer };
   expect(laterStart('cluster: {}', stored)?.warnings).toEqual([
     'highwater.yaml: the authorizer stays on, although the file has no ACLs',

@@ -6,7 +6,7 @@ import type { SeedRecord } from './seed-records.ts';
 import type { StoredRecord } from './seed-target.ts';
 import { writeSeed } from './write-seed.ts';
 
-/** Every third record has no key, and contents repeat, so that identical records must be counted. */
+/** Every third record has no key, and some records are identical, so resuming has to count identical records. */
 const seed = Array.from({ length: 40 }, (_, index): SeedRecord => {
   const key = index % 3 === 0 ? null : encodeUtf8(String(index % 5));
   return { key, value: encodeUtf8(String(index % 4)), partition: null, headers: [], timestamp: null, origin: '' };
@@ -57,7 +57,7 @@ const contents = (logs: StoredRecord[][]) => ({
     .sort(),
 });
 
-test('any sequence of crashes, batch sizes and foreign writes leaves each record exactly once', async () => {
+test('each seed record is written exactly once, for any sequence of crashes, batch sizes and writes by other clients', async () => {
   const reference = createWorld(() => undefined);
   await reference.write(100);
   expect(reference.logs.flat()).toHaveLength(seed.length);
@@ -76,7 +76,7 @@ test('any sequence of crashes, batch sizes and foreign writes leaves each record
   expect(crashes).toBeGreaterThan(500);
 });
 
-test('an interrupted seed is not continued if its written records or its schema have changed', async () => {
+test('interrupted seeding is not resumed if the already written seed records or the schema have changed', async () => {
   let steps = 0;
   const { logs, write } = createWorld(() => {
     if (++steps === 10) throw new Error('killed');

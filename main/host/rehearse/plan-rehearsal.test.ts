@@ -38,7 +38,7 @@ function reportOf(shape: ClusterShape, ...findings: Finding[]): CheckReport {
 }
 
 describe('planRehearsal', () => {
-  it('stops the brokers of a finding, and runs clients on its topics first', () => {
+  it('stops the brokers that the finding names, and prefers the finding’s topics for the test clients', () => {
     const plan = planRehearsal(reportOf(weakShape, singleReplica), { findingId: 'single-replica' }, false);
     expect(plan).toMatchObject({ stoppedIds: [2], downIds: [], availableFixes: ['Add replicas.'] });
     expect(plan.prediction).toMatchObject({ offline: ['orders-0'], groupsStopped: ['billing'] });
@@ -47,7 +47,7 @@ describe('planRehearsal', () => {
     expect(groups).toMatchObject([{ name: 'billing', topic: 'orders' }]);
   });
 
-  it('builds the clone of a what-if with the fixes of the related findings', () => {
+  it('applies the fixes of the related findings to the clone of a user-chosen outage', () => {
     const plan = planRehearsal(reportOf(weakShape, singleReplica), withoutBroker2, true);
     expect(plan.clone.topics.find(({ name }) => name === 'orders')?.replicaAssignment).toEqual([[2, 1, 3]]);
     expect(plan.prediction).toMatchObject({ offline: [], writesRefused: [], groupsStopped: [] });
@@ -98,7 +98,7 @@ describe('compareOutcomes', () => {
     expect(result.differences).toEqual([]);
   });
 
-  it('reports disagreements in both directions', () => {
+  it('reports both failures that were only predicted and failures that were only observed', () => {
     const unwritable = new Map([['sound-1', 'NOT_ENOUGH_REPLICAS']]);
     const result = compareOutcomes(plan, { ...nothingFails, unwritable, isQuorumLost: true });
     expect(buildComparisonRows(result).map(({ differences }) => differences)).toEqual([
@@ -109,7 +109,7 @@ describe('compareOutcomes', () => {
     ]);
   });
 
-  it('shows a run without a measurement as not measured', () => {
+  it('reports no observed outcome if the run ended before the measurement', () => {
     const rows = buildComparisonRows(compareOutcomes(plan, null));
     expect(new Set(rows.map(({ observed }) => observed))).toEqual(new Set(['not measured']));
   });

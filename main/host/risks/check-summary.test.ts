@@ -7,7 +7,7 @@ import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts'
 const broker = (id: number) => [{ kind: 'broker', id } as const];
 const tight = topicShape('orders', undefined, { 'min.insync.replicas': '3' });
 
-test('a guard fails at or above its level, unless the finding or its check is ignored', () => {
+test('--fail-on fails for a finding at or above the given level, unless the finding or its check is ignored', () => {
   const report = reportOf(clusterShape({ topics: [tight] }));
   expect(judgeCheck(report, 'critical', [])).toBe('passed');
   expect(judgeCheck(report, 'warning', [])).toBe('failed');
@@ -15,7 +15,7 @@ test('a guard fails at or above its level, unless the finding or its check is ig
   expect(judgeCheck(report, 'info', ['restart-stops-writes'])).toBe('passed');
 });
 
-test('a guard does not pass if missing data could hide a finding of its level', () => {
+test('--fail-on does not pass if data that could not be read might hide a finding at the given level', () => {
   const report = reportOf(clusterShape(), { gaps: [{ part: 'producers', reason: 'refused', subjects: ['orders'] }] });
   expect(judgeCheck(report, 'critical', [])).toBe('passed');
   expect(judgeCheck(report, 'warning', [])).toBe('incomplete');
@@ -23,7 +23,7 @@ test('a guard does not pass if missing data could hide a finding of its level', 
   expect(judgeCheck(report, 'warning', ['producer-ids'])).toBe('passed');
 });
 
-test('the guard of an outage passes only if nothing stops and nothing is unknown', () => {
+test('the verdict for a predicted outage is "passed" only if nothing becomes unavailable and nothing is unknown', () => {
   expect(judgeOutage(summarizeOutage(clusterShape(), broker(2)))).toBe('passed');
   expect(judgeOutage(summarizeOutage(clusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
   expect(judgeOutage(summarizeOutage(clusterShape({ quorum: null }), broker(2)))).toBe('incomplete');

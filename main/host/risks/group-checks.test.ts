@@ -16,8 +16,8 @@ function committedAt(committed: readonly number[], { group, log, settings }: Opt
   return clusterShape({ topics: [orders], groups: [groupShape('billing', [orders], { offsets, ...group })] });
 }
 
-describe('retention', () => {
-  test('has overtaken a group whose offset is below the log start', () => {
+describe('the retention check', () => {
+  test('reports lost records for a group whose committed offset is below the log start offset', () => {
     const log = { logStartOffset: 50 };
     expect(findingOf(committedAt([40], { log }), 'retention-overtakes-group:lost')).toMatchObject({
       level: 'critical',
@@ -27,7 +27,7 @@ describe('retention', () => {
     expect(findingIds(committedAt([40], { log, settings: { 'cleanup.policy': 'compact' } }))).toEqual([]);
   });
 
-  test('is about to overtake a group that has not read the oldest records', () => {
+  test('warns about a group whose oldest unread records are about to expire', () => {
     const evidence = { expiringBelow: new Map([['orders-0', 30]]) };
     expect(findingOf(committedAt([20]), 'retention-overtakes-group:time', evidence).fix.actions).toEqual([
       { kind: 'set-topic-settings', topic: 'orders', settings: { 'retention.ms': String(14 * dayMs) } },
@@ -35,7 +35,7 @@ describe('retention', () => {
     expect(findingIds(committedAt([30]), evidence)).toEqual([]);
   });
 
-  test('by size is about to overtake a group whose lag fills the limit, or on which the log start gains', () => {
+  test('warns about retention.bytes if a group’s unread records nearly fill it, or the log start is approaching the group’s offset', () => {
     const settings = { 'retention.bytes': '10000' };
     expect(findingIds(committedAt([15], { settings }))).toEqual(['retention-overtakes-group:size']);
     expect(findingIds(committedAt([25], { settings }))).toEqual([]);
@@ -44,7 +44,7 @@ describe('retention', () => {
     expect(findingIds(now, earlierSample(committedAt([20], { settings })))).toEqual([]);
   });
 
-  test('an offset beyond the log end gets a reset command, in which the group id is quoted', () => {
+  test('suggests a reset command, with the group id quoted, for a committed offset beyond the log end', () => {
     const shape = committedAt([101, 100], { group: { groupId: "it's $(x)" } });
     expect(findingOf(shape, 'retention-overtakes-group:beyond-end').fix.commands).toEqual([
       String.raw`kafka-consumer-groups.sh --bootstrap-server "$BOOTSTRAP" '--group=it'\''s $(x)' --reset-offsets --to-earliest --topic orders:0 --execute`,
@@ -52,16 +52,16 @@ describe('retention', () => {
   });
 });
 
-describe('a stalled group', () => {
+describe('the stalled group check', () => {
   const waitingBelow = new Map([['orders-0', 90]]);
 
-  test('has lag and no members, unless a consumer without membership commits', () => {
+  test('reports a group with lag and no members, unless a consumer with manual assignment is committing', () => {
     const shape = committedAt([40], { group: empty });
     expect(findingIds(shape)).toContain('stalled-group:no-members');
     expect(findingIds(shape, earlierSample(committedAt([30], { group: empty })))).toEqual([]);
   });
 
-  test('is not reported for a lag that may be a transaction marker, or that consists of deleted records', () => {
+  test('ignores lag that may be a transaction marker, or that consists of deleted records', () => {
     const stalled = 'stalled-group:no-members';
     const one = committedAt([99], { group: empty });
     expect(findingIds(one)).not.toContain(stalled);
@@ -71,20 +71,20 @@ describe('a stalled group', () => {
     expect(findingIds(committedAt([5], { group: empty, log: { logStartOffset: 100 } }))).not.toContain(stalled);
   });
 
-  test('has a partition that does not advance while others do', () => {
+  test('reports a partition whose committed offset does not advance while the group’s other offsets do', () => {
     const evidence = { waitingBelow, ...earlierSample(committedAt([40, 80])) };
     expect(findingOf(committedAt([40, 90]), 'stalled-group:stuck', evidence).affected.partitions).toEqual(['orders-0']);
     expect(findingIds(committedAt([41, 90]), evidence)).toEqual([]);
   });
 
-  test('is only suspected after a short observation, and only if its records are old', () => {
+  test('reports only a possible stall after a short observation, and only if the unread records are old', () => {
     const shape = committedAt([40]);
     expect(findingIds(shape)).toEqual([]);
     expect(findingIds(shape, { waitingBelow })).toEqual(['stalled-group:possibly-stuck']);
     expect(findingIds(shape, earlierSample(shape, 60_000))).toEqual(['stalled-group:stuck']);
   });
 
-  test('leaves a partition unassigned in both samples', () => {
+  test('reports a partition that is unassigned in both samples', () => {
     const assignment = [{ topic: 'orders', partitions: [0] }];
     const shape = committedAt([100, 100], { group: { assignment } });
     expect(findingOf(shape, 'stalled-group:unassigned').affected.partitions).toEqual(['orders-1']);
@@ -93,17 +93,17 @@ describe('a stalled group', () => {
   });
 });
 
-describe('offsets may expire', () => {
+describe('the offset expiry check', () => {
   test.each([
     [empty, 'no members, counted from when the last member left'],
     [{ ...empty, type: 'consumer' as const }, 'no members, counted from the last commit'],
     [{ ...empty, protocolType: '' }, 'no members, counted from the last commit'],
     [{ subscribedTopics: ['other'] }, 'no longer subscribed, counted from the last commit'],
-  ])('for the group %j', (group, text) => {
+  ])('gives the expected findings for the group %j', (group, text) => {
     expect(findingOf(committedAt([100], { group }), 'offsets-expire').details).toEqual([`billing on orders: ${text}`]);
   });
 
-  test('at the next deployment of a KIP-848 group on an idle partition, but not of a classic group', () => {
+  test('warns that a KIP-848 group, unlike a classic group, may lose an idle partition’s offset at its next deployment', () => {
     const idleFor = (days: number) => ({
       maxTimestamps: new Map([['orders-0', clusterShape().readWallMs - days * dayMs]]),
     });

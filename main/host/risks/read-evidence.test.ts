@@ -155,7 +155,7 @@ test('finds the risks in groups and in the contents of logs', async () => {
   ]);
 });
 
-test('data that a user may not read is reported as not checked, and no check passes on it', async () => {
+test('data that the user is not authorized to read is reported as not checked, and the checks that need it do not pass', async () => {
   const { cluster, create, commit, check, access, settle } = await startCluster({
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',

@@ -29,8 +29,8 @@ test('a well-configured cluster has no findings, and passes all fifteen checks',
   expect(report.passed).toHaveLength(15);
 });
 
-describe('topics with one replica', () => {
-  test('share one finding that names their groups, and are not reported as unwritable', () => {
+describe('the single replica check', () => {
+  test('reports all single-replica topics and their groups in one finding, and does not call them unwritable', () => {
     const [audit, logs] = [topicShape('audit', [[2], [2], [3]]), topicShape('logs', [[2]])];
     const shape = clusterShape({ topics: [audit, logs], groups: [groupShape('archiver', [audit])] });
     expect(findingIds(shape)).toEqual(['single-replica']);
@@ -46,7 +46,7 @@ describe('topics with one replica', () => {
     });
   });
 
-  test('are no finding on a cluster of one broker', () => {
+  test('reports nothing on a cluster with one broker', () => {
     const topics = [
       topicShape('__consumer_offsets', [[1]], { 'cleanup.policy': 'compact' }),
       topicShape('audit', [[1]]),
@@ -54,7 +54,7 @@ describe('topics with one replica', () => {
     expect(findingIds(clusterShape({ brokers: [brokerShape(1, 'a')], quorum: voters(1), topics }))).toEqual([]);
   });
 
-  test('are predicted from the defaults only if topics are created automatically', () => {
+  test('warns about a default replication factor of 1 only if topics are created automatically', () => {
     const withDefaults = (autoCreate: string) => {
       const settings = { 'default.replication.factor': '1', 'auto.create.topics.enable': autoCreate };
       return clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
@@ -74,15 +74,15 @@ test.each([
   expect(findingIds(withTopics(topicShape('orders', [replicas], minimum(value))))).toEqual(ids);
 });
 
-test('unclean elections make a minimum of 1 critical, but are no finding with a minimum of 2', () => {
+test('unclean leader election is critical with min.insync.replicas=1, and is not reported with min.insync.replicas=2', () => {
   const unclean = (value: number) =>
     withTopics(topicShape('orders', undefined, { ...minimum(value), 'unclean.leader.election.enable': 'true' }));
   expect(reportOf(unclean(1)).findings).toMatchObject([{ id: 'single-copy-acks:unclean', level: 'critical' }]);
   expect(findingIds(unclean(2))).toEqual([]);
 });
 
-describe('internal topics', () => {
-  test('are judged by their actual replicas, and affect only the groups that are stored in weak partitions', () => {
+describe('the internal topic check', () => {
+  test('uses the topic’s actual replicas, and lists only the groups that are stored in the affected partitions', () => {
     const offsets = topicShape('__consumer_offsets', [[1, 2, 3], [2], [3, 1, 2]], { 'cleanup.policy': 'compact' });
     const groups = ['a', 'b', 'c'].map((groupId) => groupShape(groupId, []));
     expect(reportOf(clusterShape({ topics: [offsets], groups })).findings).toMatchObject([
@@ -90,7 +90,7 @@ describe('internal topics', () => {
     ]);
   });
 
-  test('are judged by the brokers’ setting only until they exist', () => {
+  test('uses the brokers’ replication factor setting only while the topic does not exist', () => {
     const settings = { 'offsets.topic.replication.factor': '1' };
     const shape = clusterShape({ brokers: inRacks('abc').map((broker) => ({ ...broker, settings })) });
     expect(findingIds(shape)).toEqual([]);
@@ -110,7 +110,7 @@ describe('brokers that are not safe to stop', () => {
     expect(reportOf(withIsr(inSyncReplicas)).findings).toMatchObject([{ id, affected: { brokers } }]);
   });
 
-  test('do not include one that a reassignment is adding', () => {
+  test('do not include a broker whose replica is still being added by a reassignment', () => {
     const moving = (inSyncReplicas: number[]) => {
       const partition = { replicas: [1, 2, 3, 4], inSyncReplicas, move: { adding: [4], removing: [3] } };
       return clusterShape({ brokers: inRacks('abcc'), topics: [topicShape('orders', [partition])] });
@@ -132,13 +132,13 @@ describe('racks', () => {
     expect(findingIds(onRacks(replicas))).toEqual(ids);
   });
 
-  test('a broker without a rack is a finding only if others have one', () => {
+  test('a broker without a rack is reported only if other brokers have a rack', () => {
     const brokers = (rack: string | null) => [brokerShape(1, rack), brokerShape(2, null), brokerShape(3, null)];
     expect(findingIds(clusterShape({ brokers: brokers('a') }))).toEqual(['rack-loss:no-rack']);
     expect(findingIds(clusterShape({ brokers: brokers(null) }))).toEqual([]);
   });
 
-  test('a single rack is one finding', () => {
+  test('a cluster whose brokers are all in one rack gets a single finding', () => {
     expect(findingIds(clusterShape({ brokers: inRacks('aaa') }))).toEqual(['rack-loss:single-rack']);
   });
 });
@@ -172,15 +172,15 @@ describe('fixes', () => {
     topicShape('huddled', [[1, 4, 2]]),
   ];
 
-  test.each(['abca', 'abba'])('leave no replication finding on the racks %s', (racks) => {
-    // Dedicated controllers keep the quorum's findings out of the result.
+  test.each(['abca', 'abba'])('leave no replication findings once applied, with the racks %s', (racks) => {
+    // Use dedicated controllers, so that the result contains no findings about the quorum.
     const shape = clusterShape({ brokers: inRacks(racks), quorum: voters(101, 102, 103), topics: weak });
     const actions = reportOf(shape).findings.flatMap(({ fix }) => fix.actions);
     expect(findingIds(shape).length).toBeGreaterThanOrEqual(4);
     expect(findingIds(apply(shape, actions))).toEqual([]);
   });
 
-  test('move the replicas and wait before they raise the minimum', () => {
+  test('reassign the replicas and wait for completion before raising min.insync.replicas', () => {
     const { commands } = findingOf(withTopics(topicShape('audit', [[2]], minimum(1))), 'single-replica').fix;
     expect(commands).toEqual([
       `echo '{"version":1,"partitions":[{"topic":"audit","partition":0,"replicas":[2,1,3]}]}' > reassignment.json`,
@@ -190,7 +190,7 @@ describe('fixes', () => {
     ]);
   });
 
-  test('do not lower the minimum to 1 on two brokers', () => {
+  test('do not lower min.insync.replicas to 1 on a cluster with two brokers', () => {
     const offsets = topicShape('__consumer_offsets', [[1, 2]], { 'cleanup.policy': 'compact' });
     const shape = clusterShape({ brokers: inRacks('ab'), topics: [offsets] });
     expect(findingOf(shape, 'weak-internal-topic:__consumer_offsets').fix).toMatchObject({
@@ -200,7 +200,7 @@ describe('fixes', () => {
   });
 });
 
-test('orders the findings by level, and then by harm', () => {
+test('sorts the findings by severity level, and then by the priority of their check', () => {
   const topics = [
     topicShape('lax', undefined, minimum(1)),
     topicShape('tight', undefined, minimum(3)),

@@ -30,7 +30,7 @@ describe('disks', () => {
     ]);
   });
 
-  test('growth is a finding unless retention limits it first', () => {
+  test('disk growth is reported unless retention would limit it before the disk is full', () => {
     const sized = (sizeBytes: number) =>
       new Map([[1, [{ dir, replicas: [{ topic: 'orders', partition: 0, sizeBytes }] }]]]);
     const growing = (settings: ConfigValues) => {
@@ -56,7 +56,7 @@ describe('disks', () => {
   });
 });
 
-test('a transaction can be aborted only if every coordinator denies knowing it', () => {
+test('aborting a transaction is suggested only if all coordinators confirm that they do not know it', () => {
   const producer = { topic: 'orders', partition: 1, producerId: 7, producerEpoch: 0, coordinatorEpoch: 2 };
   const findings = (doubt: string | null) =>
     reportOf(withTopic('orders'), { hangingTransactions: [{ ...producer, firstOffset: 40, lastWallMs: 0, doubt }] })
@@ -87,7 +87,7 @@ describe('state topics', () => {
     expect(findingIds(withPolicy('compact'))).toEqual([]);
   });
 
-  test('a partition of __consumer_offsets above 1 GB means that the cleaner has stopped', () => {
+  test('a __consumer_offsets partition above 1 GB is reported as a sign that the log cleaner has stopped', () => {
     const sized = (sizeBytes: number) => {
       const partitions = [{ replicas: [1, 2, 3], sizeBytes }];
       return clusterShape({ topics: [topicShape('__consumer_offsets', partitions, { 'cleanup.policy': 'compact' })] });
@@ -120,7 +120,7 @@ describe('timestamps', () => {
     expect(findingIds(withTopic('orders', { 'cleanup.policy': 'compact' }), largest(timestamp))).toEqual([]);
   });
 
-  test('the fix limits them only if the cluster has the setting', () => {
+  test('the fix sets a timestamp limit only if the cluster supports that topic config', () => {
     const setting = 'message.timestamp.after.max.ms';
     const actions = (settings: ConfigValues) =>
       findingOf(withTopic('orders', settings), 'timestamps-defeat-retention:future', largest(2 * nowMs)).fix.actions;

@@ -46,8 +46,8 @@ async function copyFile(
     source.close();
     target.close();
   }
-  // Preserve the file's modification time, because time-based retention and the rolling of the active segment can
-  // depend on it.
+  // Preserve the file's modification time, because time-based retention uses it for a segment whose records have no
+  // timestamps.
   disk.setModifiedMs(to, disk.modifiedMs(from));
 }
 

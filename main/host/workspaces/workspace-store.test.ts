@@ -186,7 +186,7 @@ test.each([
   );
 });
 
-test('workspaceId derives a unique directory name', () => {
+test('deriveUniqueWorkspaceId derives a unique directory name', () => {
   expect(deriveUniqueWorkspaceId('Bestellungen für Köln', new Set())).toBe('bestellungen-fur-koln');
   expect(deriveUniqueWorkspaceId('a', new Set(['a', 'a-2']))).toBe('a-3');
   expect(deriveUniqueWorkspaceId('漢字', new Set())).toBe('workspace');

@@ -365,7 +365,7 @@ test('a cluster whose stop had to kill a broker is not resumed at the next launc
   expect(next.list().workspaces.find((each) => each.id === id)?.state).toBe('stopped');
 });
 
-test('unreadable preferences do not fail the resume or a start', async () => {
+test('unreadable preferences do not prevent resuming or starting a cluster', async () => {
   const { app, handlers, runtime } = open();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   const denied = '/highwater/preferences.json';

@@ -41,7 +41,7 @@ async function started(...placed: number[][]) {
   };
 }
 
-test('a reassignment to the leaving broker is redirected without adding a replica', async () => {
+test('an ongoing reassignment onto the leaving broker gets a new target with the same replication factor', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 5]);
   await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
@@ -55,7 +55,7 @@ test('a reassignment that adds a replica on the leaving broker is redirected to 
   expect(await replicas()).toEqual([[1, 2, 3]]);
 });
 
-test('a user’s reassignment off the leaving broker is awaited and keeps its target', async () => {
+test('the removal waits for a user’s reassignment off the leaving broker, and does not change its target', async () => {
   const { cluster, handover, watch, settle, move, replicas } = await started([1, 4]);
   await move([1, 5]);
   const emptied = handover.empty(4, brokers(1, 2, 3, 5), watch);

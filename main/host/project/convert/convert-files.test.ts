@@ -19,7 +19,7 @@ test('the starter file is valid, also with its commented examples enabled', () =
   expect(load(enabled)).toMatchObject({ cluster: { racks: ['a', 'b', 'c'] }, acls: { length: 2 }, warnings: [] });
 });
 
-test('converts brokers, ports, settings, the registry and literal topic creations, and lists the rest', () => {
+test('converts brokers, ports, settings, the registry and topic creation commands, and lists what was not converted', () => {
   const { cluster, topics, skipped } = convert(`x-shared: &shared
   KAFKA_NUM_PARTITIONS: \${PARTITIONS:-4}
   KAFKA_LOG_RETENTION_MS: \${RETENTION}
