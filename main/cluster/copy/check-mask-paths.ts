@@ -6,15 +6,16 @@ import { ClusterError } from '../cluster-error.ts';
 import type { Portion } from './source-reader.ts';
 
 /**
- * Reads the topics in turns until all paths have matched, which usually takes one portion. Throws ClusterError if a
- * path matches nothing in any of them.
+ * Reads the topics round-robin, one chunk at a time, until every mask path has matched a field. One chunk is usually
+ * enough. Throws ClusterError if a path matches no field in any of the topics.
  */
 export async function requireMatchingPaths(
   rules: MaskRules,
   topics: ReadonlyMap<string, AsyncGenerator<Portion>>,
   onPortion: (topic: string) => void,
 ): Promise<void> {
-  // With `allExcept`, a misspelled path masks more than intended, which is safe.
+  // Skip the check in `allExcept` mode. There, a misspelled path causes more fields to be masked than intended, which
+  // is safe.
   const unmatched = new Set(rules.mode === 'only' ? rules.paths : []);
   const open = new Map(topics);
   let [decoded, skipped] = [0, 0];

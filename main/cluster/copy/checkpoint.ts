@@ -1,8 +1,9 @@
-// The state from which a copy resumes. It holds offsets and counts, but no record data, no filter and no secret.
+// The checkpoint from which an interrupted copy resumes. It contains offsets and counts, but no record data, filter or
+// secret.
 //
-// Before each write, the copy saves the state that the write will lead to as `pending`. A write adds at most one batch
-// to a partition, so after a crash the partition's end offset shows whether the write happened. No record is therefore
-// written twice, even if the source has been compacted in the meantime.
+// Before each write, the copy saves the expected state after that write as `pending`. A write adds at most one batch to
+// each partition, so after a crash the target partition's end offset shows whether the write happened. No record is
+// therefore written twice, even if the source has been compacted in the meantime.
 
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
@@ -15,7 +16,10 @@ const settings = v.record(v.string(), v.string());
 
 const partitionState = v.object({
   partition: v.number(),
-  /** The source offsets of the slice. `next` is the first one that has not been handled. */
+  /**
+   * The range of source offsets to copy is `from` to `until` (exclusive). `next` is the first offset that has not been
+   * processed yet.
+   */
   from: v.number(),
   next: v.number(),
   until: v.number(),
@@ -33,10 +37,13 @@ const topicState = v.object({
   matchedPaths: v.array(v.string()),
   /** The number of records for which the filter could not be evaluated. */
   unfiltered: v.number(),
-  /** The number of offsets that the source deleted before they were read. */
+  /** The number of source offsets that were deleted or truncated before the copy could read them. */
   lostOffsets: v.number(),
   changedSettings: settings,
-  /** The original values of the settings that are changed only while the topic is written. Null means not set. */
+  /**
+   * The original values of the target topic's configs that are changed only for the duration of the copy. Null means
+   * that the config was not set.
+   */
   settingsToRestore: v.record(v.string(), v.nullable(v.string())),
 });
 
@@ -52,14 +59,20 @@ export type Checkpoint = v.InferOutput<typeof checkpoint>;
 
 export const restartAdvice = 'delete the copy and start again';
 
-/** Identifies the options that must not change between runs. It does not reveal the secret or the filter. */
+/**
+ * Returns a hash of the options that must stay the same when a copy is resumed: the filter, the record count, the mask
+ * rules and the secret.
+ */
 export function fingerprintOf({ slice, masking }: CopyOptions): string {
   const rules = masking && [masking.rules.mode, masking.rules.paths.toSorted()];
   const text = `checkpoint ${JSON.stringify([slice.expression, slice.count, rules])}`;
   return encodeHex(masking ? keyedHashOf(masking.secret)(text) : createHash('sha256').update(text).digest());
 }
 
-/** Returns null if no copy has been started. Throws ClusterError if it was started with other options. */
+/**
+ * Reads the checkpoint, or returns null if no copy has been started. Throws ClusterError if the checkpoint is damaged
+ * or the copy was started with different options.
+ */
 export function readCheckpoint(options: CopyOptions): Checkpoint | null {
   const text = options.checkpoint.read();
   if (text === null) return null;
@@ -73,14 +86,18 @@ export function readCheckpoint(options: CopyOptions): Checkpoint | null {
   );
 }
 
-/** Resolves the pending write of an interrupted run, given the current end offsets in the target. */
+/**
+ * Determines from the target's current end offsets whether the write that was pending at an interruption took effect,
+ * and updates `state` accordingly.
+ */
 export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, number>): void {
   const pending = new Map(state.pending.map((each) => [each.partition, each]));
   state.partitions = state.partitions.map((before) => {
     const [after, end = 0] = [pending.get(before.partition), targetEnds.get(before.partition)];
     if (end === after?.targetEnd) return after;
     if (end === before.targetEnd) return before;
-    // Clients may write to the target between two runs. That is only a problem if it hides the outcome of a write.
+    // Accept records that other clients wrote to the target between two runs of the copy, unless a write to this
+    // partition was pending. Its outcome could then not be determined.
     if (after === undefined && end > before.targetEnd) return { ...before, targetEnd: end };
     throw new ClusterError(
       'CANNOT_RESUME',

@@ -1,4 +1,4 @@
-// Copies a slice of each topic's committed records to another cluster. See docs/CLONE.md, "Records".
+// Copies a selected range of each topic's committed records to another cluster. See docs/CLONE.md, "Records".
 //
 // Records keep their partition, order, timestamp and headers, but not their offsets, so group offsets are translated.
 // The source is only read: the copy joins no group, commits no offset and creates no topic there.
@@ -15,8 +15,8 @@ import { SourceReader } from './source-reader.ts';
 import { TopicWriter } from './topic-writer.ts';
 
 /**
- * Starts a copy, or resumes the one in `options.checkpoint`. A resumed copy keeps the topics, slices and group offsets
- * of its first run. Throws ClusterError, after which the copy can be resumed too.
+ * Starts a copy, or resumes the one in `options.checkpoint`. A resumed copy keeps the topics, offset ranges and group
+ * offsets of its first run. Throws ClusterError on failure, and a failed copy can be resumed too.
  */
 export async function copyRecords(options: CopyOptions): Promise<CopyResult> {
   await requireValidOptions(options);
@@ -69,7 +69,8 @@ async function copyTopic(
       onPortion();
     }
   } catch (error) {
-    // If the target is down, restoring fails too. The checkpoint then keeps the settings for the next run.
+    // Try to restore the target topic's configs. If that fails because the target is down, the original values stay in
+    // the checkpoint, and the next run restores them.
     await writer.restoreSettings().catch(() => undefined);
     save();
     throw error;

@@ -53,7 +53,8 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   if (unmasked.length > 0) {
     warnings.push(`No mask path matched in ${namesOf(unmasked)}, so those records were copied unmasked.`);
   }
-  // A path such as `key` matches in every topic, which must not hide that the values of a topic were left unmasked.
+  // Also warn about a topic in which some mask path matched but no path for the value did. A path such as `key` matches
+  // in every topic, and would otherwise suppress the warning.
   const partlyMasked = copied.filter((topic) => topic.matchedPaths.length > 0 && missesAllValuePaths(topic, rules));
   if (partlyMasked.length > 0) {
     warnings.push(`No mask path matched a value in ${namesOf(partlyMasked)}, so those values were copied unmasked.`);
@@ -61,7 +62,7 @@ function maskWarnings(topics: readonly CopiedTopic[], rules: MaskRules): readonl
   return warnings;
 }
 
-/** Whether paths apply to the values of the topic, but none of them matched. */
+/** Whether the rules have mask paths for this topic's record values, and none of those paths matched a field. */
 function missesAllValuePaths({ topic, matchedPaths }: CopiedTopic, rules: MaskRules): boolean {
   const paths = maskPathsOfTopic(rules, topic).filter(
     ({ segments: [root] }) => root?.kind === 'name' && root.name === 'value',

@@ -4,11 +4,14 @@ import type { Bridge } from '../../contract/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { Masking } from '../../serde/masking/mask-rules.ts';
 
-/** Selects the committed records to copy from each topic. The conditions apply together. */
+/** Selects the committed records to copy from each topic. A record must satisfy all of the conditions. */
 export type RecordSlice = {
   /** The number of newest records per topic, or null for all of them. */
   readonly count: number | null;
-  /** Each partition starts at its first record with this timestamp or a later one. Null starts at the oldest. */
+  /**
+   * Each partition is copied from its first record with this timestamp or a later one. If null, it is copied from the
+   * log start.
+   */
   readonly sinceMs: number | null;
   /** A filter expression, or '' for none. */
   readonly expression: string;
@@ -25,21 +28,27 @@ export type GroupOffset = {
 export type CheckpointStore = {
   /** Returns null if no copy has been started. */
   read(): string | null;
-  /** Must replace the previous text atomically. */
+  /** Saves the checkpoint. The implementation must replace the previous text atomically. */
   write(text: string): void;
 };
 
 export type CopyOptions = {
-  /** Receives only requests that change nothing. */
+  /** Sends requests to the source cluster. The copy sends only read-only requests to it. */
   readonly source: Bridge['request'];
-  /** The topics must exist here, with at least as many partitions as in the source. */
+  /**
+   * Sends requests to the target cluster. The topics must already exist there, with at least as many partitions as in
+   * the source.
+   */
   readonly target: Bridge['request'];
   readonly clock: Clock;
   readonly topics: readonly string[];
   readonly slice: RecordSlice;
-  /** A resumed copy needs the same rules and the same secret. */
+  /** The mask rules and secret, or null to copy records unchanged. They must be the same when a copy is resumed. */
   readonly masking: Masking | null;
-  /** The committed offsets in the source. The result has their translations, which the caller commits. */
+  /**
+   * The groups' committed offsets in the source. The result contains the corresponding target offsets, which the caller
+   * must commit.
+   */
   readonly groupOffsets: readonly GroupOffset[];
   /** Limits the uncompressed bytes read from the source. Null means no limit. */
   readonly bytesPerSecond: number | null;
@@ -50,12 +59,18 @@ export type CopyOptions = {
 };
 
 export type CopyProgress = {
-  /** `locating` finds the slices, and `checking` verifies that every mask path matches before anything is written. */
+  /**
+   * `locating` determines the offset ranges to copy, and `checking` verifies that every mask path matches a field
+   * before anything is written.
+   */
   readonly phase: 'locating' | 'checking' | 'copying';
   readonly topic: string;
   readonly copied: number;
   readonly skipped: number;
-  /** The source offsets that have been read, and their total. Both are 0 while the slices are being located. */
+  /**
+   * The number of source offsets that have been read, and the total number to read. Both are 0 during the `locating`
+   * phase.
+   */
   readonly offsetsDone: number;
   readonly offsetsTotal: number;
 };
@@ -67,19 +82,25 @@ export type CopiedTopic = {
   readonly skipped: readonly { readonly reason: string; readonly count: number }[];
   /** The mask paths that matched a field in this topic. */
   readonly matchedPaths: readonly string[];
-  /** The settings that remain changed in the target, so that retention does not delete the copied records. */
+  /**
+   * The topic configs that the copy changed permanently in the target, so that retention does not delete the copied
+   * records.
+   */
   readonly changedSettings: Readonly<Record<string, string>>;
 };
 
 export type CopyResult = {
   /** False if the copy was cancelled. Calling `copyRecords` again with the same checkpoint resumes it. */
   readonly isComplete: boolean;
-  /** The totals include earlier runs with the same checkpoint. */
+  /** The numbers of copied and skipped records, including those of earlier runs with the same checkpoint. */
   readonly copied: number;
   readonly skipped: number;
   readonly topics: readonly CopiedTopic[];
-  /** For each offset of a copied topic, the target offset of the first copied record that the group has not read. */
+  /**
+   * The groups' offsets translated to the target. Each is the target offset of the first copied record that the group
+   * had not read in the source.
+   */
   readonly groupOffsets: readonly GroupOffset[];
-  /** Complete sentences that the caller must show to the user. */
+  /** Warnings, as complete sentences, that the caller must show to the user. */
   readonly warnings: readonly string[];
 };

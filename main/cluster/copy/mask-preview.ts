@@ -17,7 +17,10 @@ import { createMasker, findRecords, maskRecord, type SourceRecord } from './read
 const sampledMax = 100;
 const shownMax = 10;
 const shownLengthMax = 4000;
-/** The previews of one process share a key, so that the masks on screen do not change while the user edits the rules. */
+/**
+ * All previews in this process use the same random hash key, so that the masked values on screen do not change while
+ * the user edits the rules.
+ */
 const previewHash = hmacWith(randomBytes(32));
 
 export async function previewMask(messages: Messages, input: InputOf<'copy.previewMask'>): Promise<MaskPreview> {

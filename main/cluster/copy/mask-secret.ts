@@ -1,4 +1,4 @@
-// Derives the keyed hash behind all masks from the user's secret.
+// Derives from the user's secret the keyed hash function from which all masked values are computed.
 
 import { createHmac, randomBytes, scryptSync } from 'node:crypto';
 import type { KeyedHash } from '../../serde/masking/keyed-permutation.ts';
@@ -10,8 +10,9 @@ export function generateMaskSecret(): string {
 }
 
 /**
- * One known pair of an original and its mask is enough to test guesses of the secret, so scrypt makes each guess slow.
- * The salt is fixed, because the same secret must give the same masks in every clone.
+ * Returns the keyed hash function for a secret. The key is derived with scrypt to slow down guessing, because one known
+ * pair of an original and a masked value is enough to test a guess. The salt is fixed, so that the same secret gives
+ * the same masked values in every clone.
  */
 export function keyedHashOf(secret: string): KeyedHash {
   if (latest?.secret !== secret) latest = { secret, hash: hmacWith(scryptSync(secret, 'highwater masks 1', 32)) };

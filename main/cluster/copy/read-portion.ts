@@ -1,4 +1,4 @@
-// Reads and masks one portion of a copy. Unmasked records exist only in this process's memory.
+// Reads and masks one chunk of the records to copy. The unmasked records exist only in this process's memory.
 
 import type { InputOf, OutputOf } from '../../contract/contract.ts';
 import type { CopyReadResponse } from '../../contract/endpoints/copy.ts';
@@ -77,7 +77,10 @@ export function createMasker(topic: string, rules: MaskRules, hash: KeyedHash): 
   return new RecordMasker(topic, rules, hash);
 }
 
-/** Throws ClusterError if a schema lookup has failed, because an outage of the registry must not skip records. */
+/**
+ * Returns the masked record, or the reason why it must be skipped. Throws ClusterError if a schema lookup failed,
+ * because a registry outage must stop the copy instead of causing records to be skipped.
+ */
 export function maskRecord(
   topic: string,
   masker: RecordMasker,

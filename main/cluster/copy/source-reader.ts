@@ -1,4 +1,5 @@
-// Finds and reads the slices of a copy, within the rate limit. It sends only requests that change nothing.
+// Determines the offset ranges to copy and reads them from the source, within the rate limit. It sends only read-only
+// requests.
 
 import type { Bridge, OutputOf } from '../../contract/contract.ts';
 import { copyReadRecordsMax } from '../../contract/endpoints/copy.ts';
@@ -14,21 +15,27 @@ export type Portion = OutputOf<'copy.read'>;
 const firstLimit = 100;
 const portionBytesMax = 1_600_000;
 const portionsPerSecond = 4;
-/** A read that makes no progress, for example during a leader election, is repeated this often. */
+/**
+ * The maximum number of consecutive reads without progress, as can happen during a leader election, before the copy
+ * fails.
+ */
 const stalledReadsMax = 20;
 const stalledPauseMs = 500;
 const cancelCheckMs = 100;
 
 export class SourceReader {
   readonly #options: CopyOptions;
-  /** The time at which the bytes read so far are within the rate limit. */
+  /** The earliest time at which the rate limit allows the next request. */
   #dueMs = 0;
 
   constructor(options: CopyOptions) {
     this.#options = options;
   }
 
-  /** The end of the slice is fixed here, so that the copy of a busy topic finishes. */
+  /**
+   * Determines the offset range to copy from a topic. The end offsets are fixed now, so that the copy finishes even if
+   * producers keep writing.
+   */
   async locate(topic: string): Promise<ReadRange> {
     const { count, sinceMs, expression } = this.#options.slice;
     const client = { request: this.#request };
@@ -51,7 +58,7 @@ export class SourceReader {
     return { positions: last.positions.map(later), until: last.until };
   }
 
-  /** Yields the range in portions. Throws ClusterError if a partition stays unreadable. */
+  /** Yields the records of the range in chunks. Throws ClusterError if a partition stays unreadable. */
   async *read(topic: string, range: ReadRange): AsyncGenerator<Portion> {
     const { slice, masking, bytesPerSecond, clock } = this.#options;
     const ends = offsetsByPartition(range.until);
@@ -75,7 +82,10 @@ export class SourceReader {
     }
   }
 
-  /** Waits until the rate limit allows another request. Throws the signal's reason if the copy is cancelled. */
+  /**
+   * Sends a request to the source once the rate limit allows it. If the copy is cancelled, throws the abort signal's
+   * reason.
+   */
   readonly #request: Bridge['request'] = async (endpoint, input) => {
     const { source, clock, signal, bytesPerSecond } = this.#options;
     for (;;) {

@@ -8,20 +8,20 @@ export type WriteFacts = {
   /** The range of the records' timestamps, or null if none has one. */
   readonly timestamps: { readonly oldest: number; readonly newest: number } | null;
   readonly batchBytes: number;
-  /** The most bytes that any partition will have received after this write. */
+  /** The largest total number of bytes that the copy will have written to any one partition after this write. */
   readonly partitionBytes: number;
 };
 
 export type SettingChanges = {
-  /** These settings are restored when the topic has been copied. */
+  /** Config changes that are needed only during the copy, and are reverted once the topic has been copied. */
   readonly temporary: Record<string, string>;
   readonly permanent: Record<string, string>;
 };
 
 const unlimitedMs = '9223372036854775807';
-/** A record that would be deleted within this time counts as deleted on arrival. */
+/** If retention would delete a copied record within this time, `retention.ms` is set to unlimited in the target. */
 const shortestStayMs = 30 * 60_000;
-/** Allows for the time until the write arrives. */
+/** A safety margin for the timestamp limits, which covers the delay until the write reaches the broker. */
 const marginMs = 60_000;
 
 export function neededSettings(configs: readonly Config[], facts: WriteFacts, nowMs: number): SettingChanges {
@@ -31,7 +31,8 @@ export function neededSettings(configs: readonly Config[], facts: WriteFacts, no
   const changes: SettingChanges = { temporary: {}, permanent: {} };
   const { temporary, permanent } = changes;
   if (valueOf('message.timestamp.type') === 'LogAppendTime') temporary['message.timestamp.type'] = 'CreateTime';
-  // The source may have stored the records with a better compression. The factor of two leaves room for later batches.
+  // Raise the size limits that the batch would exceed, which can happen if the source compressed the records better.
+  // Use twice the batch size, to leave room for larger batches later.
   for (const name of ['max.message.bytes', 'segment.bytes']) {
     if (isBelow(name, facts.batchBytes)) temporary[name] = String(Math.max(2 * facts.batchBytes, 2 ** 20));
   }

@@ -1,4 +1,4 @@
-// Writes the portions of one topic to the target, and keeps the topic's checkpoint state in step with them.
+// Writes the chunks of one topic to the target, and updates the topic's checkpoint state with each write.
 
 import type { ConfigView } from '../../contract/endpoints/topics.ts';
 import { parseRetentionConfigs } from '../../contract/retention-configs.ts';
@@ -17,11 +17,17 @@ import { neededSettings, type WriteFacts } from './target-settings.ts';
 /** A record of the source, or the reason why it is skipped. */
 type Entry = { readonly partition: number; readonly offset: number; readonly record: PackedRecord | string };
 
-/** Resuming relies on one batch per partition and write, so this must be below the producer's batch size. */
+/**
+ * The maximum size of one write. It must be below the producer's maximum batch size, because resuming relies on each
+ * write adding at most one batch to a partition.
+ */
 const writeBytesMax = 850_000;
-/** Upper bounds of the bytes that a batch adds to a record, and to a header. */
+/** Upper bounds of the encoding overhead per record and per header in a record batch. */
 const [recordOverheadBytes, headerOverheadBytes] = [100, 10];
-/** A changed setting is confirmed by one broker. The leaders of the partitions apply it moments later. */
+/**
+ * How long to wait after changing a topic config. One broker confirms the change, but the partition leaders may apply
+ * it slightly later.
+ */
 const settingsPropagationMs = 500;
 
 export class TopicWriter {
@@ -56,7 +62,8 @@ export class TopicWriter {
       bytes += sizeOf(entry);
     }
     await this.#writeEntries(entries);
-    // The positions also pass transaction markers, aborted records and records that the filter rejected.
+    // Advance each partition to the reader's position, which is also past any transaction markers, aborted records and
+    // filtered-out records.
     const positions = offsetsByPartition(portion.positions);
     for (const own of state.partitions) own.next = Math.max(own.next, positions.get(own.partition) ?? 0);
     state.unfiltered += portion.unfiltered;
@@ -76,7 +83,10 @@ export class TopicWriter {
     this.#state.settingsToRestore = {};
   }
 
-  /** Returns the records with the target's schema ids, and the skipped ones, in offset order. */
+  /**
+   * Returns the chunk's records, with their schema ids translated for the target, together with the skipped records.
+   * The result is sorted by partition and offset.
+   */
   async #entriesOf({ records, offsets, skipped }: Portion): Promise<readonly Entry[]> {
     const entries: Entry[] = skipped.map(({ partition, offset, reason }) => ({ partition, offset, record: reason }));
     const { compacts } = parseRetentionConfigs(await this.#currentConfigs());
@@ -135,7 +145,8 @@ export class TopicWriter {
       }
     }
     state.changedSettings = { ...state.changedSettings, ...permanent };
-    // The original values are saved first, so that a resumed copy can still restore them after a crash.
+    // Save the original config values before changing them, so that a copy that is resumed after a crash can still
+    // restore them.
     this.#save();
     await target('topic.alterConfigs', { topic: state.topic, set, unset: [], validateOnly: false });
     await pause(clock, settingsPropagationMs);
@@ -183,7 +194,7 @@ function factsOf(
   const times = records.map(({ timestamp }) => Number(timestamp)).filter((time) => time >= 0);
   return {
     timestamps: times.length === 0 ? null : { oldest: Math.min(...times), newest: Math.max(...times) },
-    // Compression slightly enlarges random data.
+    // Add 1%, because compressing random data makes it slightly larger.
     batchBytes: Math.ceil(Math.max(...batches.map(totalSizeOf)) * 1.01),
     partitionBytes: Math.max(...after.map(({ bytes }) => bytes)),
   };

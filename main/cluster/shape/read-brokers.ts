@@ -23,8 +23,8 @@ import type { ShapeGaps } from './shape-gaps.ts';
 const fencedFrom = 2;
 const timeoutMs = 30_000;
 /**
- * A voter is caught up if it had the leader's whole log at most this long ago. Voters fetch at least twice per second,
- * and Kafka's controller.quorum.fetch.timeout.ms has this default.
+ * A voter counts as caught up if it was level with the leader's log end within this time. It is the default of Kafka's
+ * controller.quorum.fetch.timeout.ms, and healthy voters fetch at least twice per second.
  */
 const caughtUpWithinMs = 2000;
 /** The errors of DescribeQuorum when brokers respond but the quorum has no leader. */
@@ -40,7 +40,10 @@ export type BrokerWithoutLogs = Omit<ShapeBroker, 'logDirs'>;
 export type ReplicaSize = { readonly topic: string; readonly partition: number; readonly sizeBytes: number };
 export type LogDirContents = { readonly dir: ShapeLogDir; readonly replicas: readonly ReplicaSize[] };
 
-/** Metadata lists only live brokers. The others come from DescribeCluster, or else from the replica lists. */
+/**
+ * Reads all brokers with their settings. Metadata lists only live brokers, so those that are down are taken from
+ * DescribeCluster or, failing that, from the partitions' replica lists.
+ */
 export async function readBrokers(
   client: ClusterClient,
   metadata: MetadataResponse,
@@ -52,7 +55,8 @@ export async function readBrokers(
     }),
   );
   const brokers = new Map(live.map((broker) => [broker.id, broker]));
-  // A failure matters only if a broker is down, and the loop over the replicas below records that gap.
+  // Ignore a failure of DescribeCluster. It matters only if a broker is down, and the loop over the replica lists below
+  // then reports that broker's rack as unknown.
   const described = await client
     .sendToAny(describeClusterApi, (version) => (version < fencedFrom ? {} : { includeFencedBrokers: true }))
     .catch(() => null);
@@ -73,8 +77,8 @@ async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps):
   const resources = [{ resourceType, resourceName: String(id), configurationKeys: [...shapeBrokerSettings] }];
   const subject = `broker ${id}`;
   const request = client.send(id, describeConfigsApi, { resources }).catch((error: unknown) => {
-    // This is the first request to each broker. If a broker hangs, all later requests to it fail at once instead of
-    // waiting for their own timeouts.
+    // This is the first request to each broker. If it times out, mark the broker as unresponsive, so that later
+    // requests to it fail immediately instead of each waiting for a timeout.
     if (error instanceof NetworkError && error.code === 'timeout') client.setUnresponsive(id, true);
     throw error;
   });
@@ -82,7 +86,7 @@ async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps):
   if (response === null) return null;
   const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
   if (!gaps.accepts('broker-settings', errorCode, subject)) return null;
-  // Some Kafka-compatible services ignore `configurationKeys`.
+  // Filter the configs again, because some Kafka-compatible services ignore `configurationKeys`.
   return toConfigValuesByName(configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name)));
 }
 
@@ -125,7 +129,8 @@ export async function readQuorum(
 ): Promise<Pick<ClusterShape, 'quorum' | 'isQuorumUnreachable'>> {
   try {
     const { leaderId, highWatermark, replicas } = await describeQuorum(client);
-    // The leader reports the current time on its own clock as its last fetch. Version 0 of the response has no times.
+    // Use the leader's own last fetch timestamp as "now", because the leader reports its current time there. Version 0
+    // of the DescribeQuorum response has no timestamps.
     const nowMs = replicas.find(({ id }) => id === leaderId)?.lastFetchMs ?? null;
     const voters = replicas
       .filter(({ isVoter }) => isVoter)

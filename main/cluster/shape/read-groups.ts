@@ -21,7 +21,9 @@ const offsetsTopic = '__consumer_offsets';
 const groupsPerRequest = 500;
 /** The bit of the Describe operation in Kafka's sets of authorized operations. */
 const describeBit = 1 << 8;
-/** Describing this group reveals whether the user may describe arbitrary groups. */
+/**
+ * A group id that no consumer uses. Describing it reveals whether the user is authorized to describe arbitrary groups.
+ */
 const unusedGroup = 'highwater-check-unused-group';
 
 type Listed = ListGroupsResponse['groups'][number];
@@ -31,7 +33,7 @@ export async function readGroups(client: ClusterClient, gaps: ShapeGaps): Promis
   if (client.topic(offsetsTopic)?.partitions.some(({ leader }) => leader < 0) === true) {
     gaps.add('groups', `a partition of ${offsetsTopic} has no leader, so its groups are not listed`);
   }
-  // While a coordinator moves, two brokers can list the same group.
+  // Deduplicate the groups by id, because two brokers can list the same group while its coordinator moves.
   const groups = new Map<string, ShapeGroup>();
   await Promise.all(
     client.nodeIds.map(async (coordinator) => {
@@ -116,11 +118,11 @@ async function readGroupOffsets(
 }
 
 /**
- * Records a gap if the list of groups may be incomplete. Unless the user may describe the cluster, ListGroups silently
- * omits the groups that the user may not describe.
+ * Adds an entry to `gaps` if the list of groups may be incomplete. Unless the user may describe the cluster, ListGroups
+ * silently omits the groups that the user may not describe.
  */
 export async function detectHiddenGroups(client: ClusterClient, gaps: ShapeGaps): Promise<void> {
-  // If this request fails, the DescribeGroups request below decides.
+  // If DescribeCluster fails, fall back to probing the user's permissions with the DescribeGroups request below.
   const cluster = await client
     .sendToAny(describeClusterApi, { includeClusterAuthorizedOperations: true })
     .catch(() => null);

@@ -14,14 +14,20 @@ export const offsetSpec = { latest: -1, earliest: -2, maxTimestamp: -3 } as cons
 
 const partitionsPerRequest = 5000;
 const timeoutMs = 30_000;
-/** Older versions would treat `offsetSpec.maxTimestamp` as an ordinary time (KIP-734). */
+/**
+ * The first ListOffsets version that supports the max-timestamp query (KIP-734). Older versions would treat its special
+ * value as an ordinary timestamp.
+ */
 const maxTimestampFrom = 7;
 
 export type OffsetQuery = TopicPartition & { readonly timestamp: number };
 /** Keyed by `topic-partition`. The offset is −1 if no record is at or after the requested time. */
 export type FoundOffsets = ReadonlyMap<string, { readonly offset: number; readonly timestamp: number }>;
 
-/** Partitions that fail are omitted, and recorded as a gap of `part`. The client must have their metadata. */
+/**
+ * Lists the offsets for the given timestamps. A partition that fails is omitted from the result and reported in `gaps`
+ * under `part`. The client must already have metadata for the partitions.
+ */
 export async function readOffsets<Part extends string>(
   client: ClusterClient,
   queries: readonly OffsetQuery[],

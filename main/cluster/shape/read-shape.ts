@@ -1,7 +1,8 @@
-// Reads any cluster into a ClusterShape. Every request is read-only, and is batched so that the number of requests
-// depends on the number of brokers, and grows by only a few for every thousand topics, partitions or groups.
+// Reads a cluster's brokers, topics and groups into a ClusterShape. All requests are read-only and batched: their
+// number depends mainly on the number of brokers, and grows by only a few per thousand topics, partitions or groups.
 //
-// Only the first Metadata request must succeed. Every other failure leaves nulls in the shape and adds a gap.
+// Only the first Metadata request must succeed. After any other failure, the missing values are null, and the shape's
+// `gaps` list says what could not be read and why.
 
 import type { ClusterShape, ShapePart } from '../../contract/cluster-shape.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -15,7 +16,9 @@ import { detectHiddenTopics, readIsElrEnabled, readTopics } from './read-topics.
 import { ShapeGaps } from './shape-gaps.ts';
 
 const metadataTimeoutMs = 30_000;
-/** The parts that `resampleCluster` reads again, and whose earlier gaps it therefore discards. */
+/**
+ * The parts of a ClusterShape that `resampleCluster` reads again. Earlier read failures of these parts are discarded.
+ */
 const sampledParts: ReadonlySet<ShapePart> = new Set(['offsets', 'group-members', 'group-offsets', 'log-dirs']);
 
 export type ClusterSnapshot = {
@@ -25,8 +28,8 @@ export type ClusterSnapshot = {
 };
 
 /**
- * Use a client that serves nothing else: a request that waits for a dead controller blocks its connection for seconds.
- * Throws ClusterError if no broker responds.
+ * Reads a snapshot of the cluster. Pass a dedicated client, because a request that waits for a dead controller blocks
+ * its connection for seconds. Throws ClusterError if no broker responds.
  */
 export async function readCluster(client: ClusterClient, clock: Clock): Promise<ClusterSnapshot> {
   const gaps = new ShapeGaps();
@@ -40,7 +43,8 @@ export async function readCluster(client: ClusterClient, clock: Clock): Promise<
   ]);
   const structure = { clusterId: metadata.clusterId, brokers, ...quorum, isElrEnabled, topics };
   const { shape, logDirs } = await sample(client, clock, structure, gaps);
-  // DescribeLogDirs names every topic, including those that an ACL hides from this user.
+  // Use the log directories to find topics that Metadata did not list. DescribeLogDirs names every topic, including
+  // those that this user is not authorized to describe.
   const stored = [...logDirs.values()].flat().flatMap(({ replicas }) => replicas.map(({ topic }) => topic));
   const unlisted = [...new Set([...kafkaInternalTopics, ...stored])].filter((name) => client.topic(name) === null);
   await detectHiddenTopics(client, unlisted, gaps);
@@ -70,8 +74,9 @@ async function sample(
     );
     return readOffsets(client, queries, { gaps, part: 'offsets' });
   };
-  // All three values only grow. In this order, the committed offset of a group that keeps up lies between the log start
-  // and the log end. In any other order, the group could appear to have lost records or to be beyond the end.
+  // Read the log start offsets, then the committed offsets, and then the log end offsets. All three only increase, so
+  // in this order the offset of a group that keeps up lies between the other two. In any other order, the group could
+  // appear to have lost records or to be beyond the log end.
   const starts = await offsetsAt(offsetSpec.earliest);
   const readWallMs = clock.wallMs();
   const groups = await readGroups(client, gaps);

@@ -19,11 +19,20 @@ import type { ShapeGaps } from './shape-gaps.ts';
 
 const timeoutMs = 30_000;
 const topicsPerRequest = 1000;
-/** Brokers lower this to their max.request.partition.size.limit, which is 2,000 by default. */
+/**
+ * The requested page size of DescribeTopicPartitions. Brokers cap it at max.request.partition.size.limit, which is
+ * 2,000 by default.
+ */
 const partitionsPerPage = 10_000;
-/** With Kafka's default page size, this is enough for a million partitions. */
+/**
+ * The maximum number of DescribeTopicPartitions pages. With Kafka's default page size, it is enough for a million
+ * partitions.
+ */
 const pagesMax = 500;
-/** Requesting this topic reveals whether the user may describe arbitrary topics. */
+/**
+ * A topic name that is not in use. Requesting its metadata reveals whether the user is authorized to describe arbitrary
+ * topics.
+ */
 const unusedTopic = 'highwater-check-unused-topic';
 
 type Described = DescribeTopicPartitionsResponse['topics'][number]['partitions'][number];
@@ -145,8 +154,9 @@ async function readSettings(
 }
 
 /**
- * Records a gap if the list of topics is incomplete. Kafka silently omits the topics that a user may not describe, but
- * it returns an authorization error for a topic that is requested by name. `unlisted` are topics that may exist.
+ * Adds an entry to `gaps` if the list of topics is incomplete. Kafka silently omits the topics that a user may not
+ * describe, but returns an authorization error if such a topic is requested by name. `unlisted` names topics that may
+ * exist although Metadata did not list them.
  */
 export async function detectHiddenTopics(
   client: ClusterClient,
@@ -163,7 +173,10 @@ export async function detectHiddenTopics(
   else if (refused.length > 0) gaps.add('topics', 'this user may not describe these topics', refused);
 }
 
-/** Returns null if the request fails. A cluster that reports no features is too old to have the ELR. */
+/**
+ * Whether eligible leader replicas (KIP-966) are enabled, or null if the request fails. A cluster that reports no
+ * features is too old to support them.
+ */
 export async function readIsElrEnabled(client: ClusterClient, gaps: ShapeGaps): Promise<boolean | null> {
   const request = client.sendToAny(apiVersionsApi, { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' });
   const response = await gaps.attempt('eligible-leaders', [], request);

@@ -15,13 +15,13 @@ export class ShapeGaps<Part extends string = ShapePart> {
     for (const subject of subjects) gap.subjects.add(subject);
   }
 
-  /** Returns whether the error code is NONE, and records a gap if it is not. */
+  /** Returns true if the error code is NONE. Otherwise notes that `part` could not be read, and returns false. */
   accepts(part: Part, errorCode: number, ...subjects: readonly string[]): boolean {
     if (errorCode !== ErrorCode.NONE) this.add(part, refusalText(errorName(errorCode)), subjects);
     return errorCode === ErrorCode.NONE;
   }
 
-  /** Returns the result of `work`. If `work` fails, records a gap and returns null. */
+  /** Returns the result of `work`. If `work` fails, notes that `part` could not be read, and returns null. */
   async attempt<Result>(part: Part, subjects: Iterable<string>, work: Promise<Result>): Promise<Result | null> {
     try {
       return await work;

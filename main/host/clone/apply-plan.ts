@@ -1,5 +1,5 @@
-// Builds the cluster of a plan in two steps: `cloneLaunchOptions` gives the options to start an engine with, and
-// `createCloneTopics` and `createCloneGroups` fill the running cluster. Both can be repeated after an interruption.
+// Builds a clone from its plan. `cloneLaunchOptions` returns the options with which to start the cluster, and
+// `createCloneTopics` and `createCloneGroups` then populate it. Each step can be repeated after an interruption.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { requireOk } from '../../cluster/cluster-error.ts';
@@ -35,7 +35,10 @@ export function cloneLaunchOptions({ brokers, settings }: ClonePlan) {
   } satisfies Partial<LaunchOptions>;
 }
 
-/** Call this before any client joins a group, because the brokers would otherwise place the internal topics. */
+/**
+ * Creates the clone's topics, including the internal ones. Call this before any client joins a group. Otherwise the
+ * brokers would create the internal topics themselves, with a different replica assignment.
+ */
 export async function createCloneTopics(target: CloneTarget, topics: readonly CloneTopic[]): Promise<void> {
   let batch: CloneTopic[] = [];
   let partitions = 0;
@@ -51,7 +54,10 @@ export async function createCloneTopics(target: CloneTarget, topics: readonly Cl
   await addRemainingReplicas(target, topics);
 }
 
-/** Kafka creates a topic only if all its partitions have the same number of replicas. This keeps the smallest number. */
+/**
+ * Returns the topic's replica assignment with each partition cut to the topic's smallest replica count. Kafka creates a
+ * topic only if all its partitions have the same number of replicas.
+ */
 export function withEqualReplicaCounts({ replicaAssignment }: CloneTopic): number[][] {
   const fewest = replicaAssignment.reduce((least, replicas) => Math.min(least, replicas.length), Infinity);
   return replicaAssignment.map((replicas) => replicas.slice(0, fewest));

@@ -34,9 +34,12 @@ export type BuildOptions = {
   readonly source: Requester;
   readonly prepared: PreparedClone;
   readonly records: RecordsRequest | null;
-  /** The caller has checked that the directory holds nothing but, at most, an unfinished clone. */
+  /** The clone's data directory. The caller must have checked that it is empty or contains only an unfinished clone. */
   readonly dataDir: string;
-  /** Continues the unfinished clone in the directory, whose plan `prepared` must have. Otherwise that one is replaced. */
+  /**
+   * If true, the build continues the unfinished clone in the directory, and `prepared` must contain that clone's plan.
+   * If false, an unfinished clone in the directory is replaced.
+   */
   readonly resumes: boolean;
   readonly brokerScript: string;
   /** Returns the first client port of the finished clone. */
@@ -45,13 +48,17 @@ export type BuildOptions = {
   readonly onProgress: (progress: CloneProgress) => void;
 };
 
-/** Throws ClusterError, with the code CLONE_CANCELLED after `signal`. The directory then holds an unfinished clone. */
+/**
+ * Builds the clone and returns its report. Throws ClusterError on failure, with the code CLONE_CANCELLED if `signal`
+ * was aborted. The directory is then left with an unfinished clone.
+ */
 export async function buildClone(options: BuildOptions): Promise<CloneReport> {
   const { runtime, prepared, dataDir, brokerScript } = options;
   const directory = new ClusterDirectory(dataDir, runtime.disk);
   if (!options.resumes) beginClone(options, directory);
   options.onProgress({ text: `Starting ${plural(prepared.plan.brokers.length, 'broker')}`, done: 0, total: 1 });
-  // The brokers run on random ports until the clone is complete, so that no client of the user finds them.
+  // Run the brokers on arbitrary free ports until the clone is complete, so that the user's clients do not connect to
+  // an unfinished clone.
   const launch = { ...cloneLaunchOptions(prepared.plan), port: 0, schemaRegistry: false, buildsClone: true };
   const engine = await Engine.prepare({ ...launch, dataDir, brokerScript });
   let copy: CopyResult | null;
@@ -79,7 +86,7 @@ function beginClone({ runtime: { disk }, prepared, records }: BuildOptions, dire
   const { sourceClusterId, topicPattern, plan } = prepared;
   const isSecretTemporary = records?.isSecretTemporary ?? false;
   disk.makeDirectory(directory.file('logs'));
-  // The lock proves that no other process is building a clone here.
+  // Hold the directory's lock while resetting it, to make sure that no other process is building a clone there.
   directory.whileLocked(() => {
     directory.removeDocument('clone-checkpoint.json');
     directory.writeDocument('unfinished-clone.json', { sourceClusterId, topicPattern, isSecretTemporary, plan });
@@ -145,7 +152,10 @@ function describeCopy({ phase, topic, copied, skipped }: CopyProgress): string {
   return `Copying ${topic}: ${plural(copied, 'record')} so far${skipped > 0 ? `, ${formatCount(skipped)} skipped` : ''}`;
 }
 
-/** A partition that received no records is empty, so its groups get offset 0. */
+/**
+ * Returns the groups with their offsets translated to the clone. The offset is 0 for a partition into which no records
+ * were copied.
+ */
 function translateGroups({ groups }: ClonePlan, copy: CopyResult | null): CloneGroup[] {
   const translated = groupBy(copy?.groupOffsets ?? [], ({ groupId }) => groupId);
   return groups.map(({ groupId, offsets }) => {

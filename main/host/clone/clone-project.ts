@@ -1,5 +1,5 @@
-// Converts the plan of a clone into a project file. A project file describes less than a clone, and the conversion
-// lists the rest. Pure.
+// Converts a clone's plan into a project file. A project file cannot express everything in a clone, so the result also
+// lists what was left out. Pure.
 
 import { describeNote } from '../../contract/clone-text.ts';
 import type { ClonePlan, CloneTopic } from '../../contract/clone-views.ts';
@@ -38,7 +38,10 @@ export function convertCloneToProject({
   return { file: { cluster, topics: Object.fromEntries(entries) }, skipped: listSkipped(plan, topics, schemas) };
 }
 
-/** The source's own settings count only when the topic is created, so the real topic decides these values. */
+/**
+ * Returns the broker settings that make Kafka create an internal topic like the source's. They are derived from the
+ * existing topic, because the source brokers' own settings may have changed since it was created.
+ */
 function internalTopicSettings(topic: CloneTopic): [string, string][] {
   if (!isInternalTopic(topic.name)) return [];
   const prefix = settingPrefixes[topic.name] ?? '';
@@ -63,6 +66,7 @@ function listSkipped(plan: ClonePlan, topics: readonly CloneTopic[], schemas: Pr
   add('Schemas', schemas?.subjects.map(({ subject }) => subject) ?? []);
   const groupIds = plan.groups.map(({ groupId }) => groupId);
   add('Groups', groupIds);
-  // The texts become YAML comments, which a line break in a group's name would end.
+  // Replace line breaks and control characters with spaces. The notes are written as YAML comments, and a line break in
+  // a group id would end the comment.
   return [...notes.list(), ...plan.notes].map((note) => describeNote(note).replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '));
 }

@@ -78,14 +78,19 @@ function mapPair<From, To>([first, second]: Pair<From>, convert: (item: From) =>
   return [convert(first), convert(second)];
 }
 
-/** Returns the items of both lists by name, sorted. */
+/**
+ * Pairs the items of two lists by name, sorted by name. An item that is missing from one list is undefined in its pair.
+ */
 function pairUp<Item>(lists: Pair<readonly Item[]>, nameOf: (item: Item) => string) {
   const [first, second] = mapPair(lists, (items) => new Map(items.map((item) => [nameOf(item), item])));
   const names = [...new Set([...first.keys(), ...second.keys()])].toSorted();
   return new Map<string, Pair<Item | undefined>>(names.map((name) => [name, [first.get(name), second.get(name)]]));
 }
 
-/** An item that is missing on one side is no difference if that side may have hidden it. */
+/**
+ * Lists the differences between paired items. An item that is missing in one cluster is not reported if `mayHide`
+ * indicates that it might exist there but could not be read.
+ */
 function listDifferences<Item>(
   kind: ClusterDifference['kind'],
   items: ReadonlyMap<string, Pair<Item | undefined>>,
@@ -123,7 +128,10 @@ function compareTopics(topics: Pair<ShapeTopic>): Change[] {
   return [...layout, ...settings.flatMap((name) => compareSetting(topics, name))];
 }
 
-/** A value that one topic sets and the other inherits is the same value. */
+/**
+ * Compares one topic config. It counts as equal if the values match, even if one topic sets it explicitly and the other
+ * inherits it from the broker.
+ */
 function compareSetting(topics: Pair<ShapeTopic>, name: string): Change[] {
   const [first, second] = mapPair(topics, ({ explicitSettings, effectiveSettings }) => {
     const [explicit, effective] = [explicitSettings?.[name], effectiveSettings?.[name]];
@@ -163,14 +171,17 @@ function compareSubjects(subjects: Pair<ExportedSubject>, defaultLevels: Pair<st
   return [...changes, ['compatibility', first.level ?? inherited[0], second.level ?? inherited[1]]];
 }
 
-/** Returns a key that ignores formatting, and the version numbers of references, which are compared as subjects. */
+/**
+ * Returns a comparison key for a schema. The key ignores formatting. It also ignores the version numbers of references,
+ * because the referenced subjects are compared separately.
+ */
 function contentOf({ kind, text, references }: ExportedSchema): string {
   const referenced = references.map(({ name, subject }) => [name, subject]).toSorted();
   try {
     return JSON.stringify([kind, parseSchema(kind, text, { references: [], isNew: false }).canonical, referenced]);
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
-    // A schema with references does not parse on its own.
+    // The schema cannot be parsed without its references, so compare its text with the whitespace removed.
     return JSON.stringify([kind, text.replace(/("(?:[^"\\]|\\.)*")|\s+/g, '$1'), referenced]);
   }
 }

@@ -71,7 +71,8 @@ function createPlacer(
 ): PlannedBrokers['place'] {
   const rackOf = new Map(all.map(({ id, rack }) => [id, rack]));
   const keptIds = new Set(kept.map(({ id }) => id));
-  // A broker that the caller wants to examine must not receive the replicas of other brokers.
+  // Do not move other brokers' replicas onto the brokers in `unchangedIds`, which must keep exactly the replicas that
+  // they have in the source.
   const receivers = kept.filter(({ id }) => !unchangedIds.includes(id));
   return (topic, replicas) => {
     const used = new Set(replicas.filter((id) => keptIds.has(id)));

@@ -11,9 +11,15 @@ import { countReplicas, reduceTopics, type PlacedTopic } from './reduce-topics.t
 export type ClonePlanOptions = {
   /** Selects the topics to clone. The internal topics are always cloned. */
   readonly includesTopic?: (name: string) => boolean;
-  /** Above this many brokers, some are left out. */
+  /**
+   * The maximum number of brokers. If the source has more, some are left out, and their replicas move to the remaining
+   * brokers.
+   */
   readonly brokersMax?: number | undefined;
-  /** Above this many replicas, not counting those of internal topics, only representative topics are kept. */
+  /**
+   * The maximum number of replicas, not counting internal topics. If the source has more, only representative topics
+   * are cloned.
+   */
   readonly replicasMax?: number | undefined;
   /** Brokers that are never left out, and that keep exactly their own replicas. */
   readonly keptBrokerIds?: readonly number[];
@@ -81,7 +87,10 @@ function selectTopics(shape: ClusterShape, includesTopic: (name: string) => bool
   });
 }
 
-/** A group without members exists only through its committed offsets, so only a group that has some can be cloned. */
+/**
+ * Plans the clone's groups. Only groups with committed offsets can be cloned, because the clone has no consumers, and a
+ * group without members exists only through its offsets.
+ */
 function planGroups({ groups }: ClusterShape, topics: readonly CloneTopic[], notes: CloneNotes): CloneGroup[] {
   const partitionCounts = new Map(topics.map(({ name, replicaAssignment }) => [name, replicaAssignment.length]));
   return groups.flatMap(({ groupId, type, offsets: all }) => {

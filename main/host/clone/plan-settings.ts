@@ -1,4 +1,5 @@
-// Decides the settings of a clone's brokers and topics. Every setting that does not carry over becomes a note. Pure.
+// Chooses the configs of a clone's brokers and topics. Each config that cannot be copied from the source is listed in
+// the clone's notes. Pure.
 
 import { findConfigValueError } from '../../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs, brokerFallbackSettingName, topicConfigs } from '../../broker/metadata/configs/config-schema.ts';
@@ -7,10 +8,16 @@ import { groupBy } from '../../core/group-by.ts';
 import { checkBrokerConfigs } from '../check-broker-configs.ts';
 import type { CloneNotes } from './clone-notes.ts';
 
-/** A local cluster has its own defaults for these settings, so they are set even if the source has Kafka's default. */
+/**
+ * Matches the configs for which Highwater's local clusters override Kafka's default. They must be set explicitly even
+ * if the source uses Kafka's default.
+ */
 const ownDefaults = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/;
 
-/** Topic settings that Kafka knows, but that would harm a clone. Each has the reason for the report. */
+/**
+ * Valid topic configs that are not copied because they would harm a clone, each with the reason that is shown to the
+ * user.
+ */
 const harmfulSettings: readonly (readonly [names: RegExp, reason: string])[] = [
   [/\.replication\.throttled\.replicas$/, 'it belongs to a replica move in the source'],
   [/^(remote\.|local\.retention\.)/, 'a local cluster has no tiered storage'],
@@ -41,8 +48,9 @@ export type PlannedDefaults = {
 };
 
 /**
- * Chooses broker settings under which topics inherit the same values as in the source. The defaults are read from the
- * topics, because a user who may describe topics often may not describe brokers.
+ * Chooses broker configs so that the clone's topics inherit the same default values as the source's topics. The
+ * defaults are derived from the topics' configs, because a user who may describe topics is often not authorized to
+ * describe brokers.
  */
 export function planDefaults(shape: ClusterShape, brokerCount: number, notes: CloneNotes): PlannedDefaults {
   const brokerSettings = commonBrokerSettings(shape, brokerCount, notes);
@@ -79,7 +87,10 @@ function commonBrokerSettings({ brokers }: ClusterShape, brokerCount: number, no
   return settings;
 }
 
-/** Returns the settings to create a topic with: its explicit ones, and inherited ones that the clone would not give. */
+/**
+ * Returns the configs with which to create a topic: those set explicitly in the source, plus inherited values that
+ * differ from the clone's broker defaults.
+ */
 export function planTopicSettings(
   topic: ShapeTopic,
   { topicDefaults }: PlannedDefaults,

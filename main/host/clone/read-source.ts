@@ -1,4 +1,4 @@
-// Reads what a clone needs from its source, and plans the clone. It sends only requests that change nothing.
+// Reads the source cluster and plans its clone. It sends only read-only requests.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { endpointEffect } from '../../contract/changes.ts';
@@ -15,7 +15,7 @@ export type Requester = Bridge['request'];
 export type ExportedSchemas = OutputOf<'schemas.export'>;
 
 export type SourceSelection = Pick<ClonePlanOptions, 'brokersMax' | 'replicasMax'> & {
-  /** See `parseTopicPattern`. */
+  /** The pattern that selects the topics. See `parseTopicPattern`. */
   readonly topics: string;
   readonly withSchemas: boolean;
   readonly withRecords: boolean;
@@ -29,7 +29,10 @@ export type PreparedClone = {
   readonly schemas: ExportedSchemas | null;
 };
 
-/** Calls the handlers of a cluster in this process. `handlersOf` runs for every request, so the cluster may restart. */
+/**
+ * Returns a request function that calls a cluster's endpoint handlers in this process. `handlersOf` is called for every
+ * request, so the function keeps working after the cluster restarts.
+ */
 export function requesterOf(handlersOf: () => EndpointHandlers, access: 'read' | 'write'): Requester {
   const request = async (endpoint: string, input: unknown): Promise<unknown> => {
     assert(access === 'write' || endpointEffect(endpoint, input) === 'none', `${endpoint} would change the source`);
@@ -63,7 +66,8 @@ export async function prepareClone(source: Requester, selection: SourceSelection
   }
   const plan = planClone(shape, { includesTopic, brokersMax, replicasMax });
   const cloned = new Set(plan.topics.map(({ name }) => name));
-  // A record may carry the id of another topic's schema, as in a dead-letter topic. Records therefore need every subject.
+  // If records are copied, copy all subjects, including those of topics that are not cloned. A record may carry the id
+  // of another topic's schema, as in a dead-letter topic.
   const except = withRecords ? [] : names.filter((name) => !cloned.has(name)).flatMap(subjectsOfTopic);
   const schemas = withSchemas ? await readSchemas(source, except) : null;
   const notes = new CloneNotes();

@@ -1,7 +1,8 @@
 // Reduces a cluster's topics to one representative for each distinct risk. Pure.
 //
-// A risk combines the settings that decide how a partition fails with what the loss of one broker or rack does to it.
-// The result therefore has the same kinds of failure as the source, for every broker and every rack.
+// A risk is a combination of a partition's durability settings and the effect on that partition of losing a particular
+// broker or rack. For every broker and rack, the reduced cluster therefore shows the same kinds of failure as the
+// source.
 
 import type { CloneTopic } from '../../contract/clone-views.ts';
 import type { ShapeTopic } from '../../contract/cluster-shape.ts';
@@ -30,8 +31,9 @@ function risksOf(topic: ShapeTopic, replicas: readonly number[], racks: Racks): 
 }
 
 /**
- * Keeps the representatives, even if they exceed `replicasMax`. A topic loses only its last partitions, so that the
- * others keep their numbers, and it loses none while there is room.
+ * Returns the topics that are needed to represent every risk, even if they exceed `replicasMax`. A topic keeps all its
+ * partitions if they fit within the limit. Otherwise only its trailing partitions are dropped, so that the remaining
+ * ones keep their numbers.
  */
 export function reduceTopics(
   topics: readonly PlacedTopic[],

@@ -3,10 +3,13 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { compileTopicRegex, InvalidRegex } from '../../wire/protocol/topic-regex.ts';
 
-/** These characters cannot occur in a topic name or a wildcard pattern, except for `.*`. */
+/**
+ * Detects a regular expression: it matches `.*` and the characters that cannot occur in a topic name or a wildcard
+ * pattern.
+ */
 const regexSyntax = /[\\^$|()[\]{}+]|\.\*/;
 
-/** A comma in a count such as `{2,3}` belongs to a regular expression, so such a pattern is a single entry. */
+/** Splits a pattern at commas. A pattern with a regular expression quantifier such as `{2,3}` is not split. */
 const entriesOf = (pattern: string): string[] => (/\{\d*,\d*\}/.test(pattern) ? [pattern] : pattern.split(','));
 
 /**

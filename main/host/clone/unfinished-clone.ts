@@ -42,7 +42,10 @@ export function checkpointStoreOf(directory: ClusterDirectory): CheckpointStore 
   };
 }
 
-/** A clone can be resumed once its copy of records has begun. Before that, building it again is just as fast. */
+/**
+ * Whether an unfinished clone can be resumed, which is the case once record copying has started. Before that point,
+ * rebuilding the clone is just as fast.
+ */
 export function canResume(directory: ClusterDirectory): boolean {
   return directory.isUnfinishedClone && checkpointStoreOf(directory).read() !== null;
 }
@@ -56,7 +59,10 @@ export function requireCloneDestination(disk: Disk, directory: ClusterDirectory)
   throw new ClusterError('DIRECTORY_NOT_EMPTY', `${path} ${problem}`, 'a clone needs a new or empty directory');
 }
 
-/** Deletes the brokers of an unfinished clone. It has never run, so it holds nothing that is not in its source. */
+/**
+ * Deletes the broker data of an unfinished clone. This is safe because the clone was never available to clients, so it
+ * contains only data from its source.
+ */
 export function clearUnfinishedClone(disk: Disk, directory: ClusterDirectory): void {
   directory.removeDocument('clone-checkpoint.json');
   for (const path of directory.dataPaths()) disk.removeTree(path);

@@ -1,4 +1,4 @@
-// Runs every check on the evidence, and lists what could not be checked. Pure.
+// Runs every health check on the data that was read from a cluster, and lists what could not be checked. Pure.
 
 import type { ClusterShape, ShapeGap, ShapePart } from '../../contract/cluster-shape.ts';
 import { checkNames, findingLevels, type CheckId, type CheckReport, type NotChecked } from '../../contract/findings.ts';
@@ -20,7 +20,10 @@ const placementChecks = [
 const groupChecks = ['retention-overtakes-group', 'stalled-group', 'offsets-expire'] as const;
 const recordChecks = ['hanging-transaction', 'producer-ids', 'timestamps-defeat-retention'] as const;
 
-/** The checks that need each part of the evidence, and the worst finding that they could miss without it. */
+/**
+ * For each kind of cluster data: its display name, the checks that need it, and the highest severity of a finding that
+ * could be missed if the data cannot be read.
+ */
 const dependents: Readonly<Record<ShapePart | EvidencePart, Pick<NotChecked, 'what' | 'level' | 'checks'>>> = {
   topics: { what: 'Topics', level: 'critical', checks: checkIds.filter((id) => id !== 'fragile-quorum') },
   'topic-settings': {
@@ -43,7 +46,7 @@ const dependents: Readonly<Record<ShapePart | EvidencePart, Pick<NotChecked, 'wh
   'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
   quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
   'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
-  // A replica that is still being copied looks like a full one, unless the reassignment is known.
+  // Without the list of reassignments, a replica that is still being copied cannot be told from a complete one.
   moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
   'log-dirs': {
     what: 'Log directories',
@@ -88,7 +91,7 @@ export function buildCheckReport(evidence: Evidence): CheckReport {
       checkIds.indexOf(a.check) - checkIds.indexOf(b.check),
   );
   const notChecked = [...shape.gaps, ...evidence.gaps, ...unreportedFacts(shape)]
-    // A cluster without the ELR feature has no eligible leader replicas that could be missing.
+    // Do not report missing eligible leader replica (ELR) data if the cluster has that feature disabled.
     .filter(({ part }) => part !== 'eligible-leaders' || shape.isElrEnabled !== false)
     .map(({ part, reason, subjects }): NotChecked => ({ id: part, ...dependents[part], reason, subjects }))
     .sort((a, b) => findingLevels.indexOf(a.level) - findingLevels.indexOf(b.level));
@@ -96,7 +99,7 @@ export function buildCheckReport(evidence: Evidence): CheckReport {
   return { shape, findings, notChecked, passed: checkIds.filter((id) => !open.has(id)) };
 }
 
-/** Lists the facts that are unknown although every request succeeded. */
+/** Lists the data that the checks need but that the cluster did not report, although all requests succeeded. */
 function unreportedFacts({ brokers, quorum, topics }: ClusterShape): readonly ShapeGap<ShapePart | EvidencePart>[] {
   const hasRacks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size > 1;
   const controllers = (quorum?.voters ?? []).filter((voter) => !brokers.some(({ id }) => id === voter.id));

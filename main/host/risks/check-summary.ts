@@ -1,5 +1,6 @@
-// The results of `highwater check` and its MCP tool: the findings with the table of restarts, or one predicted outage.
-// Both are printed as JSON as they are, so their fields are a public interface.
+// The output of `highwater check` and its MCP tool: either the findings plus a table of the effect of stopping each
+// broker and rack, or the prediction for one outage. These objects are printed as JSON unchanged, so their fields are a
+// public interface.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
@@ -23,7 +24,7 @@ export type CheckSummary = ClusterFacts &
 
 export type OutageSummary = ClusterFacts & OutagePrediction & { readonly without: readonly string[] };
 
-/** `incomplete` means that nothing was found, but that something could not be checked. */
+/** The result of `--fail-on`. `incomplete` means that no problem was found, but some checks could not be completed. */
 export type GuardVerdict = 'passed' | 'failed' | 'incomplete';
 
 function factsOf({ clusterId, readWallMs, brokers, topics, groups }: ClusterShape): ClusterFacts {
@@ -36,7 +37,10 @@ export function summarizeCheck({ shape, findings, notChecked, passed }: CheckRep
   return { ...factsOf(shape), findings, notChecked, passed, outages: predictEachOutage(toOutageCluster(shape)) };
 }
 
-/** Throws ClusterError for a target that the cluster does not have, because its outage would look harmless. */
+/**
+ * Predicts the effect of losing the given brokers or racks. Throws ClusterError if one does not exist, because its
+ * outage would wrongly look harmless.
+ */
 export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTarget[]): OutageSummary {
   const cluster = toOutageCluster(shape);
   const controllers = (shape.quorum?.voters ?? []).map(({ id }): OutageTarget => ({ kind: 'broker', id }));
@@ -50,8 +54,9 @@ export function summarizeOutage(shape: ClusterShape, targets: readonly OutageTar
 }
 
 /**
- * Judges a check for `--fail-on`. A guard must not pass on what it could not see, so missing data that could hide a
- * finding of this level makes the verdict `incomplete`. `ignored` holds the ids of checks, findings and missing data.
+ * Computes the verdict for `--fail-on`. It is `failed` if a finding is at or above `threshold`. It is `incomplete` if
+ * data that could not be read might hide such a finding. `ignored` lists the ids of the checks, findings and unread
+ * data to disregard.
  */
 export function judgeCheck(
   { findings, notChecked }: Pick<CheckReport, 'findings' | 'notChecked'>,
@@ -66,7 +71,10 @@ export function judgeCheck(
   return notChecked.some(({ level, id, checks }) => counts(level, id, checks)) ? 'incomplete' : 'passed';
 }
 
-/** An outage that stops anything is critical, so it fails at every level. */
+/**
+ * Computes the `--fail-on` verdict for a predicted outage. Any loss of availability counts as critical, so the verdict
+ * does not depend on the level.
+ */
 export function judgeOutage(prediction: OutagePrediction): GuardVerdict {
   const { quorumLost, offline, writesRefused, uncleanElections, groupsStopped, unknown } = prediction;
   const lists = [offline, writesRefused, uncleanElections, groupsStopped];

@@ -11,7 +11,9 @@ import { counted, finding } from './finding.ts';
 const usedShareWarning = 0.8;
 const usedShareCritical = 0.95;
 const forecastMs = 24 * 3_600_000;
-/** A growth rate from a shorter observation would be mostly noise. */
+/**
+ * The minimum observation time for estimating disk growth. A rate measured over a shorter time would be mostly noise.
+ */
 const growthObservedMsMin = 5000;
 
 const brokerStops = 'A log directory fails when its disk is full, and a broker stops when its last directory fails.';
@@ -80,7 +82,10 @@ export function checkDisks(evidence: Evidence): Finding[] {
   ];
 }
 
-/** Kafka Streams deletes the records of its repartition topics itself, and so does the share coordinator. */
+/**
+ * Whether neither retention nor compaction limits the topic's size. Repartition topics and internal topics are exempt,
+ * because Kafka Streams and the share coordinator delete records themselves.
+ */
 function isUnbounded(topic: ShapeTopic): boolean {
   const retention = retentionOf(topic);
   if (retention === null || topic.isInternal || topic.name.endsWith('-repartition')) return false;
@@ -103,9 +108,10 @@ function localLimits(topic: ShapeTopic): readonly [ms: number, bytes: number] {
 }
 
 /**
- * Estimates how much a directory grows within `forecastMs`. Retention deletes in occasional large steps, so a short
- * observation sees only the writes. Each replica's growth is therefore capped at the size that retention allows it.
- * Compacted topics are left out, because their size depends on their keys, and so are replicas that are catching up.
+ * Estimates how much a log directory grows within `forecastMs`. Retention deletes whole segments only occasionally, so
+ * a short observation sees writes but no deletions. Each replica's growth is therefore capped at the size that its
+ * retention settings allow. Compacted topics are left out, because their size depends on their keys. Out-of-sync
+ * replicas are left out too, because they grow faster while catching up.
  */
 function forecastGrowth(
   evidence: Evidence,

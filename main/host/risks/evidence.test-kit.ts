@@ -5,12 +5,15 @@ import type { CheckReport, Finding } from '../../contract/findings.ts';
 import { buildCheckReport } from './check-report.ts';
 import type { Evidence } from './evidence.ts';
 
-/** Returns the evidence of an earlier sample that was taken `agoMs` before the shape of the test builders. */
+/** Returns `shape` as an earlier sample, dated `agoMs` before the time at which it was read. */
 export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<Evidence, 'earlier'> {
   return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };
 }
 
-/** By default, nothing changed between the two samples, and no record is old. */
+/**
+ * Runs the checks on a shape. Unless `overrides` says otherwise, nothing changed between the two samples and no record
+ * is old.
+ */
 export function reportOf(shape: ClusterShape, overrides: Partial<Evidence> = {}): CheckReport {
   return buildCheckReport({
     shape,

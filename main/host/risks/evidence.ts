@@ -1,4 +1,5 @@
-// The input of the checks: two samples of a cluster, and the facts about its logs that a shape does not hold.
+// The input of the health checks: up to two samples of a cluster, plus data about its logs that a ClusterShape does not
+// contain, such as timestamps and producer counts.
 
 import type { ClusterShape, ShapeGap, ShapeGroup, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
@@ -6,9 +7,15 @@ import { parseRetentionConfigs, type RetentionConfigs } from '../../contract/ret
 import type { ClusterSnapshot } from '../../cluster/shape/read-shape.ts';
 import { partitionName } from '../../core/ids.ts';
 
-/** A group is close to losing records once its oldest unread record has used up this share of the retention. */
+/**
+ * A group is reported as about to lose records once the age of its oldest unread record exceeds this fraction of the
+ * retention time.
+ */
 export const retentionShareMax = 0.8;
-/** A group counts as stalled only if a record has waited this long. Kafka Connect commits at this interval. */
+/**
+ * A group counts as stalled only if a record has been unread for this long. It matches the default commit interval of
+ * Kafka Connect.
+ */
 export const waitingMsMax = 60_000;
 export const producersPerPartitionMax = 1000;
 
@@ -27,16 +34,19 @@ export type Evidence = ClusterSnapshot & {
   /** An earlier sample, or null if only one was taken. */
   readonly earlier: ClusterSnapshot | null;
   readonly maxTimestamps: ReadonlyMap<string, number>;
-  /** Every record below this offset has used up `retentionShareMax` of `retention.ms`. */
+  /** For each partition, the offset below which all records are older than `retentionShareMax` times `retention.ms`. */
   readonly expiringBelow: ReadonlyMap<string, number>;
-  /** Every record below this offset is older than `waitingMsMax`. */
+  /** For each partition, the offset below which all records are older than `waitingMsMax`. */
   readonly waitingBelow: ReadonlyMap<string, number>;
   /**
    * The offset of the first record that a consumer would receive, keyed by {@link positionKey}. It is Infinity if only
    * transaction markers and aborted records follow. Only some positions with a small lag are looked up.
    */
   readonly nextRecords: ReadonlyMap<string, number>;
-  /** The number of producer ids in each sample. `now` is null if only one sample was taken. */
+  /**
+   * The number of producer ids of a partition in the first and the latest sample. `now` is null if they were counted
+   * only once.
+   */
   readonly producerCounts: ReadonlyMap<string, { readonly first: number; readonly now: number | null }>;
   readonly hangingTransactions: readonly HangingTransaction[];
   readonly gaps: readonly ShapeGap<EvidencePart>[];
@@ -47,12 +57,15 @@ export type Position = {
   readonly group: ShapeGroup;
   readonly topic: ShapeTopic;
   readonly partition: ShapePartition;
-  /** `topic-partition` */
+  /** The partition's name, as `topic-partition`. */
   readonly name: string;
   readonly committed: number;
   readonly logStartOffset: number;
   readonly highWatermark: number;
-  /** The next offset to read. Lag starts here, because records below the log start no longer exist. */
+  /**
+   * The next offset that the group would read: its committed offset, or the log start offset if that is higher. Lag is
+   * counted from here.
+   */
   readonly next: number;
 };
 
@@ -80,8 +93,8 @@ export function listPositions(shape: ClusterShape): Position[] {
 }
 
 /**
- * Whether the group has an unread record below `offset`. If the position was not looked up, a single offset does not
- * count, because it may be the marker that ends a transaction.
+ * Whether the group has an unread record below `offset`. If the next record at the group's position was not fetched, a
+ * lag of exactly one offset does not count, because it may be just a transaction marker.
  */
 export function hasUnreadBelow({ nextRecords }: Evidence, position: Position, offset: number | undefined): boolean {
   if (offset === undefined) return false;
@@ -91,7 +104,10 @@ export function hasUnreadBelow({ nextRecords }: Evidence, position: Position, of
 
 const retentions = new WeakMap<object, RetentionConfigs>();
 
-/** Returns null if the topic's settings are unknown. The result is cached, because every position needs it. */
+/**
+ * Returns a topic's retention configs, or null if they are unknown. The result is cached, because it is needed for
+ * every group and partition.
+ */
 export function retentionOf({ effectiveSettings }: ShapeTopic): RetentionConfigs | null {
   if (effectiveSettings?.['cleanup.policy'] === undefined) return null;
   const retention =

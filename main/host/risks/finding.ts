@@ -15,11 +15,14 @@ export type Located = { readonly topic: ShapeTopic; readonly partition: ShapePar
 type Draft = Pick<Finding, 'level' | 'title' | 'consequence' | 'details'> & {
   readonly affected: Partial<Affected>;
   readonly outage?: Finding['outage'];
-  /** A string is a fix that has no command. */
+  /** The suggested fix. A plain string is advice without commands or automatic actions. */
   readonly fix: Fix | string;
 };
 
-/** `id` starts with the check. Returns no finding if `details` is empty, which means that nothing is affected. */
+/**
+ * Builds a list with one finding, or an empty list if `details` is empty because nothing is affected. `id` must start
+ * with the id of the check.
+ */
 export function finding(id: CheckId | `${CheckId}:${string}`, draft: Draft): Finding[] {
   const { level, title, consequence, details, affected, outage = null, fix } = draft;
   if (details.length === 0) return [];
@@ -98,7 +101,7 @@ export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigO
   settings,
 });
 
-/** Builds a fix whose commands do the same as its actions. */
+/** Builds a fix from its actions, and generates the equivalent commands for Kafka's command-line tools. */
 export function fixWith(text: string, actions: readonly ConfigOrMoveAction[]): Fix {
   return { text, commands: actions.flatMap(commandsOf), actions };
 }

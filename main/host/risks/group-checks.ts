@@ -30,7 +30,10 @@ import {
 } from './finding.ts';
 
 const offsetsRetentionMinutesDefault = 7 * 24 * 60;
-/** An offset retention of a year or more is taken as a decision to keep offsets. */
+/**
+ * If offsets.retention.minutes is a year or more, the operator presumably wants to keep offsets, and their expiry is
+ * not reported.
+ */
 const longRetentionMinutes = 365 * 24 * 60;
 
 type GroupPartition = Located & { readonly group: ShapeGroup };
@@ -42,7 +45,8 @@ export function checkGroups(evidence: Evidence): Finding[] {
   const earlier = evidence.earlier === null ? [] : listPositions(evidence.earlier.shape);
   const before = new Map(earlier.map((position) => [keyOf(position), position]));
   const positions = listPositions(evidence.shape).map((each) => ({ ...each, before: before.get(keyOf(each)) }));
-  // A consumer that assigns its own partitions commits without being a member.
+  // Find the groups that committed between the two samples. A consumer with manually assigned partitions commits
+  // without being a group member.
   const committing = new Set(positions.filter(hasMoved).map(({ group }) => group));
   return [
     ...checkRetention(evidence, positions),
@@ -95,7 +99,8 @@ function checkRetention(evidence: Evidence, positions: readonly Tracked[]): Find
     'the consumer follows auto.offset.reset: with "latest" it skips every remaining record, and with "none" it fails.';
   return [
     ...finding('retention-overtakes-group:lost', {
-      // A group without members may simply have been abandoned.
+      // The loss is critical only if an affected group may have members. A group without members may simply have been
+      // abandoned.
       level: lost.some(({ group }) => group.memberCount !== 0) ? 'critical' : 'warning',
       title: `Records were deleted before ${plural(groupCount(lost), 'group')} read them`,
       consequence: `The committed offset is below the log start. After a restart, ${reset}`,
@@ -147,13 +152,17 @@ function isNearSizeLimit({ topic, partition, before, next, logStartOffset, highW
   const unreadBytes = ((partition.sizeBytes ?? 0) * (highWatermark - next)) / (highWatermark - logStartOffset);
   if (unreadBytes >= limit * retentionShareMax) return true;
   if (before === undefined || topic.name.endsWith('-repartition')) return false;
-  // The log start is gaining on the group if one more step of the same size would reach it.
+  // Report the partition if the distance between the log start offset and the group's position shrank between the
+  // samples, and shrinking by the same amount again would bring it to zero.
   const margin = next - logStartOffset;
   const gain = before.next - before.logStartOffset - margin;
   return gain > 0 && gain >= margin;
 }
 
-/** An offset reset needs a decision and stopped consumers, so it has commands but no action. */
+/**
+ * Builds a fix that suggests offset reset commands. It has no automatic action, because the user must choose the new
+ * offsets and stop the consumers first.
+ */
 function resetFix(advice: string, positions: readonly Position[]): Finding['fix'] {
   const commands = [...groupBy(positions, ({ group }) => group)].map(([{ groupId, type }, own]) => {
     const topics = [...groupBy(own, ({ topic }) => topic.name)].flatMap(([name, same]) => [
@@ -185,7 +194,8 @@ function checkProgress(evidence: Evidence, all: readonly Tracked[], committing: 
       (each.group.memberCount ?? 0) > 0 &&
       (isLongEnough || hasUnreadBelow(evidence, each, evidence.waitingBelow.get(each.name))),
   );
-  // A group that committed nothing during a short observation may only have a long commit interval.
+  // A stall is certain only if the observation was long enough, or if the group committed other partitions meanwhile.
+  // Otherwise the group may just have a long commit interval.
   const isCertain = ({ group }: Position): boolean => isLongEnough || committing.has(group);
   const [certain, possible] = [stuck.filter(isCertain), stuck.filter((each) => !isCertain(each))];
   const observed = formatDuration(observedMs(evidence));
@@ -230,7 +240,8 @@ function checkUnassigned({ shape, earlier }: Evidence): Finding[] {
   };
   const earlierGroups = new Map(earlier?.shape.groups.map((group) => [group.groupId, group]));
   const unassigned = shape.groups.flatMap((group) => {
-    // Both results refer to the partitions of the latest shape, so they can be compared by identity.
+    // Report only partitions that are unassigned in both samples. `unassignedIn` always returns partition objects of
+    // the latest sample, so they can be compared by identity.
     const before = new Set(unassignedIn(earlierGroups.get(group.groupId)).map(({ partition }) => partition));
     return unassignedIn(group).filter(({ partition }) => before.has(partition));
   });
@@ -243,7 +254,10 @@ function checkUnassigned({ shape, earlier }: Evidence): Finding[] {
   });
 }
 
-/** OffsetFetch does not report when an offset was committed, so these findings are only possibilities. */
+/**
+ * Reports committed offsets that may expire. The findings are not certain, because OffsetFetch does not report when an
+ * offset was committed.
+ */
 function checkExpiry(evidence: Evidence, all: readonly Tracked[], committing: ReadonlySet<ShapeGroup>): Finding[] {
   const { shape, maxTimestamps } = evidence;
   const minutes = brokerSetting(shape, 'offsets.retention.minutes') ?? offsetsRetentionMinutesDefault;

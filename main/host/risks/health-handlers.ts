@@ -19,7 +19,7 @@ export class HealthHandlers {
   readonly #clients = new Set<ClusterClient>();
   readonly #pauses = new Set<() => void>();
   #isClosed = false;
-  /** The latest check is kept so that a saved report has the findings that the screen shows. */
+  /** The result of the latest check. A saved HTML report uses it, so that the report matches the findings on screen. */
   #latestReport: CheckReport | null = null;
 
   /** Each request gets its own client from `connect`, so that its large responses do not delay other screens. */

@@ -1,5 +1,5 @@
-// The checks of log contents: hanging transactions, state topics that are cleaned up wrongly, producer ids and
-// timestamps.
+// The health checks of log contents: hanging transactions, state topics with the wrong cleanup policy or a stalled
+// cleaner, too many producer ids, and wrong timestamps.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
@@ -23,9 +23,12 @@ import {
 } from './finding.ts';
 
 const offsetsPartitionBytesMax = 1e9;
-/** Kafka 4 rejects timestamps that are further ahead than this by default. */
+/** By default, Kafka 4 rejects records whose timestamp is further in the future than this. */
 const aheadMsMax = 3_600_000;
-/** As milliseconds, this is in 1973. As seconds, it is beyond the year 5000. */
+/**
+ * A timestamp below this value was probably given in seconds. As milliseconds, the value is in 1973, and as seconds it
+ * is beyond the year 5000.
+ */
 const secondsTimestampMax = 1e11;
 
 type Named = Located & { readonly name: string };
@@ -98,8 +101,9 @@ const connectTopic =
   /^(.*(?:^|[-_.])(?:connect|mm2)(?:[-_.].*)?[-_.]|(?:connect|mm2)[-_.])(config|offset|status)(?:e?s)?([-_.].*)?$/;
 
 /**
- * Finds Kafka Connect's three topics by their names, because brokers do not know which topics a worker uses. One
- * matching name could be an application's topic, so a topic counts only if it has a default name or a sibling.
+ * Finds Kafka Connect's config, offset and status topics by name, because brokers do not know which topics a worker
+ * uses. A single matching name could belong to an application, so a topic counts only if it has Connect's default name
+ * or another matching topic has the same prefix and suffix.
  */
 function connectTopics({ topics }: ClusterShape): readonly string[] {
   const matches = topics.map(({ name }) => connectTopic.exec(name)).filter((match) => match !== null);
@@ -175,7 +179,7 @@ function checkTimestamps({ shape, maxTimestamps }: Evidence, all: readonly Named
       : [];
   });
   const future = timed.filter(({ timestamp }) => timestamp > shape.readWallMs + aheadMsMax);
-  // Kafka ignores a largest timestamp of 0, and uses the time of the segment's file instead.
+  // Exclude a largest timestamp of 0, for which Kafka's retention uses the segment file's modification time instead.
   const ancient = timed.filter(({ timestamp }) => timestamp > 0 && timestamp < secondsTimestampMax);
   const limitFix = (
     advice: string,

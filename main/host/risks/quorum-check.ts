@@ -48,7 +48,7 @@ export function checkQuorum({ quorum, brokers, isQuorumUnreachable }: ClusterSha
   return [...groupBy(brokers, ({ rack }) => rack)].flatMap(([rack, own]) => {
     const ids = own.map(({ id }) => id);
     const remaining = caughtUp.filter((id) => !ids.includes(id)).length;
-    // The rack check reports a cluster whose brokers are all in one rack.
+    // Skip a rack that contains all brokers, because the rack check already reports such a cluster.
     if (rack === null || own.length === brokers.length || remaining >= majority) return [];
     return finding(`fragile-quorum:rack:${rack}`, {
       level: 'critical',

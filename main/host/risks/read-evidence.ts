@@ -1,5 +1,5 @@
-// Reads everything that the checks need. Like the shape, it uses only read-only requests, and their number is bounded:
-// a request that cannot be batched is sent for a limited number of partitions.
+// Reads all data that the health checks need. It sends only read-only requests, and their number is bounded: requests
+// that cannot be batched are sent for a limited number of partitions.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { HangingTransaction } from '../../contract/endpoints/transactions.ts';
@@ -28,12 +28,15 @@ import {
   type Position,
 } from './evidence.ts';
 
-/** Slightly longer than the interval at which consumers commit by default. */
+/** The default time between the two samples. It is slightly longer than the consumers' default auto-commit interval. */
 const observeMsDefault = 5500;
 const transactionTimeoutMsDefault = 15 * 60_000;
 const readCommitted = 1;
 const openTransactionPartitionsMax = 2000;
-/** DescribeProducers lists every producer of a partition, so its response can be very large. */
+/**
+ * The number of partitions per DescribeProducers request is small, because the response lists every producer of each
+ * partition and can be very large.
+ */
 const producerPartitionsPerRequest = 20;
 const producerPartitionsMax = 200;
 /** A lag of up to this many offsets may consist only of transaction markers and aborted records. */
@@ -77,7 +80,8 @@ export async function readEvidence(client: ClusterClient, options: EvidenceOptio
   else if (isActive) gaps.add('progress', 'only one sample was taken');
   const second = observeMs > 0 ? await resampleCluster(client, clock, first.shape) : null;
   const secondCounts = second === null ? null : await countProducers(reading, crowded);
-  // A group that the first sample could not read has no progress to judge, even if the second sample could read it.
+  // Progress can be assessed only for data that is in both samples. Report whatever the first sample failed to read as
+  // unknown progress, unless the second sample already reports the same failure.
   for (const { part, reason, subjects } of second === null ? [] : first.shape.gaps) {
     const isRepeated = second?.shape.gaps.some((gap) => gap.part === part && gap.reason === reason) === true;
     if (!isRepeated) gaps.add('progress', reason, subjects);
@@ -144,7 +148,10 @@ async function readOffsetsByAge(
   );
 }
 
-/** A failed lookup is not a gap, because the offsets alone then decide. See `hasUnreadBelow`. */
+/**
+ * Fetches the offset of the next unread record for positions with a small lag. A failed fetch is not reported, because
+ * `hasUnreadBelow` then falls back to comparing offsets.
+ */
 async function readNextRecords(
   unread: OldestUnreadRecordCache,
   lagging: readonly Position[],
@@ -171,7 +178,10 @@ async function readNextRecords(
   );
 }
 
-/** Only a partition whose last stable offset is below its high watermark can have an open transaction. */
+/**
+ * Finds hanging transactions. Only partitions whose last stable offset is below the high watermark are searched,
+ * because the others have no open transaction.
+ */
 async function readHangingTransactions({ client, shape, gaps }: Reading): Promise<readonly HangingTransaction[]> {
   const partitions = nonEmptyPartitions(shape, true);
   const queries = partitions.map((each) => ({ ...each, timestamp: offsetSpec.latest }));
@@ -191,8 +201,8 @@ async function readHangingTransactions({ client, shape, gaps }: Reading): Promis
 }
 
 /**
- * Chooses the partitions whose producers are counted: the fullest one of each topic, for the topics that were written
- * last. A partition cannot have more producers than it has had records.
+ * Chooses the partitions whose producers are counted: for each of the most recently written topics, the partition with
+ * the highest high watermark. Partitions with too few records to exceed the producer limit are skipped.
  */
 function chooseProducerSample({ shape, gaps }: Reading, maxTimestamps: Evidence['maxTimestamps']): TopicPartition[] {
   const candidates = shape.topics

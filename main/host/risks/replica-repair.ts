@@ -1,6 +1,6 @@
-// Plans the replica moves and settings after which a topic survives the loss of any one broker or rack, with every
-// acknowledged record on two replicas. All replication findings share one plan per topic, so that their fixes agree and
-// no fix causes another finding.
+// Plans the reassignments and config changes that let a topic survive the loss of any one broker or rack, with every
+// acknowledged record on two replicas. All replication findings share one plan per topic, so that their fixes do not
+// conflict and no fix causes another finding.
 
 import type { ClusterShape, ShapeBroker, ShapePartition, ShapeTopic } from '../../contract/cluster-shape.ts';
 import type { Fix, ReplicaMove } from '../../contract/findings.ts';
@@ -31,7 +31,10 @@ export class RepairPlanner {
     );
   }
 
-  /** `advice` states the goal. The returned text adds what the actions do. */
+  /**
+   * Builds the fix for the given topics. Its text is `advice`, followed by a description of the planned reassignments
+   * and config changes.
+   */
   fix(advice: string, topics: readonly ShapeTopic[]): Fix {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
@@ -75,8 +78,9 @@ export class RepairPlanner {
     const moves = placed
       .filter(({ isMoved }) => isMoved)
       .map(({ partition, replicas }) => ({ topic: name, partition, replicas }));
-    // Without a spare replica, raising the minimum would make every restart stop writes. Lowering it to 1 would weaken
-    // the topic's durability, so that is done only for a topic that had a single replica.
+    // Set min.insync.replicas to the wanted value only if every partition has more replicas than that. Otherwise any
+    // broker restart would stop writes. Setting it to 1 weakens durability, so do that only for a topic that had a
+    // single replica.
     const hasSpare = placed.every(({ replicas }) => replicas.length > wanted);
     const minimum = hasSpare ? wanted : factor === 1 && moves.length > 0 ? 1 : minInSyncReplicas;
     const settings: Record<string, string> = {};
@@ -85,10 +89,14 @@ export class RepairPlanner {
     return { moves, settings };
   }
 
-  /** Returns the smallest placement that keeps `minimum` replicas after any one loss, or else the best possible one. */
+  /**
+   * Returns the smallest replica assignment that still has `minimum` replicas after the loss of any one broker or rack.
+   * If there is none, returns the best possible assignment.
+   */
   #place(current: readonly number[], minimum: number): readonly number[] {
     const sizeMin = Math.max(current.length, minimum + 1);
-    // On two racks, each rack needs `minimum` replicas. More replicas than that never help.
+    // Try at most `2 * minimum` replicas. That number is needed with two racks, where each rack must hold `minimum`
+    // replicas, and more never help.
     const sizeMax = this.#usesRacks ? Math.max(sizeMin, 2 * minimum) : 0;
     let replicas: readonly number[] | null = null;
     for (let size = sizeMin; size <= sizeMax && replicas === null; size++) {
@@ -100,7 +108,10 @@ export class RepairPlanner {
     return replicas;
   }
 
-  /** Keeps the current replicas that fit, and adds live brokers from the least used racks, the least loaded first. */
+  /**
+   * Builds an assignment of up to `size` replicas with at most `perRackMax` in each rack. It keeps the current replicas
+   * where possible, and then adds live brokers, preferring the least used rack and then the least loaded broker.
+   */
   #fill(current: readonly number[], size: number, perRackMax: number): readonly number[] {
     const replicas: number[] = [];
     const rackOf = (id: number) => this.#brokers.get(id)?.rack;

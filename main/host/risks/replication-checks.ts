@@ -9,9 +9,9 @@ import { affectedBy, counted, distinct, finding, partitionLines, topicsOf, type 
 import { RepairPlanner, settledReplicas } from './replica-repair.ts';
 
 type Placed = Located & {
-  /** Without the replicas that a reassignment is adding. */
+  /** The partition's replicas, excluding those that a reassignment is still adding. */
   readonly replicas: readonly number[];
-  /** The effective minimum, or null if the topic's settings are unknown. */
+  /** The effective min.insync.replicas (capped at the replica count), or null if the topic's configs are unknown. */
   readonly minimum: number | null;
 };
 type Context = { readonly shape: ClusterShape; readonly planner: RepairPlanner };
@@ -28,11 +28,13 @@ export function checkReplication(shape: ClusterShape): Finding[] {
       return { topic, partition, replicas, minimum };
     }),
   );
-  // A cluster of one broker cannot have more replicas, so none of its placements is a finding.
+  // On a cluster with one broker, check only the current state. Its topics cannot have more replicas, so their
+  // placement is not reported.
   if (shape.brokers.length === 1) return checkCurrentState(shape, all);
   const ordinary = all.filter(({ topic }) => !topic.isInternal);
   const weakInternal = all.filter((each) => each.topic.isInternal && (isSingle(each) || hasNoSpare(each)));
-  // A partition that cannot lose any one replica is already reported, and is not reported again for each rack.
+  // Run the remaining checks only on partitions that tolerate the loss of one replica. The others already have their
+  // own findings, and would be reported again for each rack.
   const redundant = all.filter((each) => !isSingle(each) && !hasNoSpare(each));
   return [
     ...checkCurrentState(shape, all),
@@ -53,7 +55,10 @@ const placementText = ({ replicas, topic }: Placed): string =>
     ? `only on ${brokersText(replicas)}`
     : `${replicas.length} replicas, min.insync.replicas=${topic.minInSyncReplicas ?? 'unknown'}`;
 
-/** Returns the outage of the live broker that appears most often in `ids`. */
+/**
+ * Suggests an outage to rehearse: stopping the live broker that appears most often in `ids`. Returns null if none of
+ * them is live.
+ */
 function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): Finding['outage'] {
   const live = new Set(brokers.filter(({ isFenced }) => !isFenced).map(({ id }) => id));
   const [worst] = [...groupBy(ids, (id) => id)]
@@ -62,7 +67,7 @@ function worstOutage({ brokers }: ClusterShape, ids: readonly number[]): Finding
   return worst === undefined ? null : { brokers: [worst[0]], rack: null };
 }
 
-/** The fields that the findings about the loss of any one replica have in common. */
+/** Returns the fields shared by all findings about partitions that cannot tolerate the loss of one replica. */
 function replicaFields(shape: ClusterShape, placed: readonly Placed[]) {
   const brokers = placed.flatMap(({ replicas }) => replicas);
   return {
@@ -138,7 +143,10 @@ const creationSettings = {
   __transaction_state: 'transaction.state.log.replication.factor',
 };
 
-/** The replication settings of internal topics matter only until the topic exists. */
+/**
+ * Reports broker settings that would create an internal topic with a single replica. Internal topics that already exist
+ * are skipped, because these settings apply only at creation.
+ */
 function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[] {
   if (gaps.some(({ part }) => part === 'topics')) return [];
   const risky = Object.entries(creationSettings)
@@ -158,11 +166,15 @@ function weakInternalDefaults({ brokers, topics, gaps }: ClusterShape): Finding[
   });
 }
 
-/** Reports the partitions that have lost replicas. A healthy partition without a spare replica has its own finding. */
+/**
+ * Reports partitions that are offline or have lost in-sync replicas. A fully replicated partition that has no spare
+ * replica is covered by a different finding.
+ */
 function checkCurrentState(shape: ClusterShape, all: readonly Placed[]): Finding[] {
   const inSync = ({ partition }: Placed) => partition.inSyncReplicas;
   const missing = (each: Placed) => each.replicas.filter((id) => !inSync(each).includes(id));
-  // Kafka caps the minimum by all assigned replicas, including those that a reassignment is adding.
+  // The number of in-sync replicas above the effective min.insync.replicas. Kafka caps that setting at the number of
+  // assigned replicas, including those that a reassignment is adding.
   const margin = ({ topic, partition }: Placed): number =>
     partition.inSyncReplicas.length - Math.min(topic.minInSyncReplicas ?? 1, partition.replicas.length);
   const offline = all.filter(({ partition }) => partition.leader < 0);

@@ -1,4 +1,4 @@
-// The sentences and tables that the terminal output and the HTML report of a check share.
+// The text and tables shared by the terminal output and the HTML report of a health check.
 
 import { checkNames, type Finding, type NotChecked } from '../../contract/findings.ts';
 import { describeVerdict, targetName, verdictLabels } from '../../rehearsal/timeline/check-words.ts';
