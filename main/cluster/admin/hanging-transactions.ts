@@ -60,9 +60,9 @@ export async function findHangingTransactionsIn(
 }
 
 /**
- * The coordinators' view of a transaction that is open in a partition. `isOngoing` is true if a coordinator also has the
- * transaction open. `doubt` is a message if a coordinator that could not be queried might own the transaction, and null
- * otherwise.
+ * The coordinators' view of a transaction that is open in a partition. `isOngoing` is true if a coordinator also has
+ * the transaction open. `doubt` is a message if a coordinator that could not be queried might own the transaction, and
+ * null otherwise.
  */
 type CoordinatorCheck = { readonly isOngoing: boolean; readonly doubt: string | null };
 

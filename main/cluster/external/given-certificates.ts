@@ -12,7 +12,9 @@ type CertificateInput = string | Uint8Array;
 const pemOf = (given: CertificateInput): string | null =>
   typeof given === 'string' ? normalizePemText(given) : fileToPem(given);
 
-/** Returns the certificates as PEM, or throws ClusterError. `sourceName` names the field or file in the error message. */
+/**
+ * Returns the certificates as PEM, or throws ClusterError. `sourceName` names the field or file in the error message.
+ */
 export function certificatesToPem(given: CertificateInput, sourceName: string): string {
   const pem = pemOf(given) ?? '';
   const found = pem.match(certificate) ?? [];

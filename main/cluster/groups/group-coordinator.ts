@@ -33,8 +33,8 @@ export class GroupCoordinatorClient {
   }
 
   /**
-   * Sends a request to the group's coordinator, with retries. The `errorSource` callback picks the element of the response
-   * whose error code shows whether the coordinator has moved or is loading.
+   * Sends a request to the group's coordinator, with retries. The `errorSource` callback picks the element of the
+   * response whose error code shows whether the coordinator has moved or is loading.
    */
   async ask<Q, P>(
     groupId: string,

@@ -10,8 +10,9 @@ const [portMin, portMax] = [20_000, 32_000];
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The search for a free port group starts at a position derived from the time. The position advances once per `rotationIntervalMs`
- * and wraps after about twelve minutes, so a stopped cluster's ports are likely to be still free when it restarts.
+ * The search for a free port group starts at a position derived from the time. The position advances once per
+ * `rotationIntervalMs` and wraps after about twelve minutes, so a stopped cluster's ports are likely to be still free
+ * when it restarts.
  */
 const rotationIntervalMs = 1000;
 /**

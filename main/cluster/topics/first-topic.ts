@@ -7,8 +7,8 @@ export type FirstTopic = {
   /** Defaults to the brokers' `default.replication.factor`. */
   readonly replicationFactor?: number;
   /**
-   * The broker ids of each partition's replicas, with the preferred leader first. It takes the place of `partitions` and
-   * `replicationFactor`.
+   * The broker ids of each partition's replicas, with the preferred leader first. It takes the place of `partitions`
+   * and `replicationFactor`.
    */
   readonly replicaAssignment?: readonly (readonly number[])[];
   readonly configs?: Readonly<Record<string, string>>;

@@ -1,4 +1,5 @@
-// Checks whether the controller quorum survives the loss of one node or one rack. Only voters that have caught up count.
+// Checks whether the controller quorum survives the loss of one node or one rack. Only voters that have caught up
+// count.
 
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { Finding } from '../../contract/findings.ts';

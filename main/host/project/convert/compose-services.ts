@@ -1,5 +1,6 @@
-// Reads the services of a compose file: their role, environment, published ports and commands. Variables are replaced by
-// their defaults only. The process environment and `.env` are not read, so no secret of this machine reaches the result.
+// Reads the services of a compose file: their role, environment, published ports and commands. Variables are replaced
+// by their defaults only. The process environment and `.env` are not read, so no secret of this machine reaches the
+// result.
 
 import type { YamlDocument, YamlPath } from '../../../serde/yaml/yaml-documents.ts';
 import {
