@@ -1,6 +1,6 @@
 // Stores the requests that brokers report, pushes them to subscribers, and decodes a request on demand. A broker
-// reports requests for only a few seconds after it is told to, so the monitor renews that instruction periodically
-// while there are subscribers.
+// reports requests for only a few seconds after each command to do so, and the monitor therefore repeats the command
+// periodically while there are subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';

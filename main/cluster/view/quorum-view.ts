@@ -7,8 +7,8 @@ import type { KnownBroker } from './known-broker.ts';
 type Brokers = ReadonlyMap<number, Pick<KnownBroker, 'quorum' | 'isAlive' | 'isWorking'>>;
 
 /**
- * Returns the active controller: the leader of the highest quorum epoch that any node reports. Returns null if that
- * epoch has no leader or the leader's process has exited.
+ * Returns the active controller: the quorum leader with the highest epoch that any node reports. Returns null if no
+ * node reports a leader, or if that leader's process has exited.
  */
 export function activeControllerOf(brokers: Brokers): number | null {
   let best: QuorumReport | null = null;

@@ -49,7 +49,7 @@ test('a partition that is being moved gets its target replicas', () => {
   expect(topicOf(planClone(clusterShape({ topics: [moving] })), 'orders')?.replicaAssignment).toEqual([[3, 2]]);
 });
 
-test('reports the topics and groups that a selection leaves out, and what could not be read', () => {
+test('the plan’s notes list the unselected topics and groups, and the data that could not be read', () => {
   const [orders, other] = [topicShape('orders'), topicShape('other')];
   const groups = [groupShape('reader', [other]), groupShape('denied', [orders], { offsets: null })];
   const gaps = [{ part: 'topic-settings', reason: 'not authorized', subjects: ['orders'] }] as const;

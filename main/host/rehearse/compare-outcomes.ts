@@ -1,4 +1,4 @@
-// Builds an outage rehearsal's result by comparing the predicted outcome with what was observed on the clone. Pure.
+// Builds an outage rehearsal's result by comparing the predicted outcome with the outcome observed on the clone. Pure.
 
 import type {
   OutageOutcome,

@@ -1,5 +1,5 @@
-// Plans an outage rehearsal: which topics to clone, which brokers to stop on the clone, and what outcome is predicted.
-// Pure.
+// Plans an outage rehearsal: it chooses the topics to clone and the brokers to stop on the clone, and predicts the
+// outcome. Pure.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { CloneNote, ClonePlan } from '../../contract/clone-views.ts';

@@ -46,7 +46,7 @@ const dependents: Readonly<Record<ShapePart | EvidencePart, Pick<NotChecked, 'wh
   'controller-racks': { what: 'Racks of controllers', level: 'critical', checks: ['fragile-quorum'] },
   quorum: { what: 'Controller quorum', level: 'critical', checks: ['fragile-quorum'] },
   'eligible-leaders': { what: 'Eligible leader replicas', level: 'info', checks: ['unsafe-to-stop'] },
-  // Without the list of reassignments, a replica that is still being copied cannot be told from a complete one.
+  // Without the list of reassignments, a replica that is still being copied is indistinguishable from a complete one.
   moves: { what: 'Reassignments', level: 'critical', checks: ['single-replica', ...placementChecks] },
   'log-dirs': {
     what: 'Log directories',

@@ -10,10 +10,7 @@ export function earlierSample(shape: ClusterShape, agoMs = 6000): Pick<Evidence,
   return { earlier: { shape: { ...shape, readWallMs: shape.readWallMs - agoMs }, logDirs: new Map() } };
 }
 
-/**
- * Runs the checks on a shape. Unless `overrides` says otherwise, nothing changed between the two samples and no record
- * is old.
- */
+/** Runs the checks on a shape. By default, the two samples are identical and no record is old. */
 export function reportOf(shape: ClusterShape, overrides: Partial<Evidence> = {}): CheckReport {
   return buildCheckReport({
     shape,
