@@ -2,7 +2,7 @@
 // number depends mainly on the number of brokers, and grows by only a few per thousand topics, partitions or groups.
 //
 // Only the first Metadata request must succeed. After any other failure, the missing values are null, and the shape's
-// `gaps` list says what could not be read and why.
+// `gaps` lists the missing data and the reasons.
 
 import type { ClusterShape, ShapePart } from '../../contract/cluster-shape.ts';
 import { partitionName } from '../../core/ids.ts';
