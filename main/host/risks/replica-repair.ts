@@ -38,6 +38,16 @@ export class RepairPlanner {
   fix(advice: string, topics: readonly ShapeTopic[]): Fix {
     const repairs = topics.map((topic) => ({ topic: topic.name, ...this.#repair(topic) }));
     const moves = repairs.flatMap((repair) => repair.moves);
+    const down = [...this.#brokers.values()].filter(({ isFenced }) => isFenced).map(({ id }) => `broker ${id}`);
+    // A plan for the remaining brokers would make a temporary outage permanent, with too few replicas and a lowered
+    // minimum. A reassignment of an offline partition would not finish, because there is no leader to copy from.
+    const isPlanLimited = this.#brokers.size >= 3 && moves.some(({ replicas }) => replicas.length < 3);
+    const movesOfflinePartition = topics.some((topic) =>
+      this.#repair(topic).moves.some(({ partition }) => topic.partitions[partition]?.leader === -1),
+    );
+    if (down.length > 0 && (isPlanLimited || movesOfflinePartition)) {
+      return fixWith(`${advice} Start ${formatList(down)} first, and then check again to get the commands.`, []);
+    }
     const changed = repairs.filter(({ settings }) => Object.keys(settings).length > 0);
     const actions: ConfigOrMoveAction[] = [
       ...(moves.length === 0 ? [] : [{ kind: 'move-replicas', moves } as const]),
