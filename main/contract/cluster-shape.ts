@@ -34,6 +34,11 @@ export type ShapeBroker = {
   readonly isRackKnown: boolean;
   /** True if the broker is down or fenced, and therefore missing from Metadata. */
   readonly isFenced: boolean;
+  /**
+   * Present if Metadata lists the broker but it did not respond. It may have died without being fenced yet, or it may
+   * be unreachable only from this client.
+   */
+  readonly isUnreachable?: true;
   /** The effective values of the settings in `shapeBrokerSettings`. */
   readonly settings: ConfigValues | null;
   readonly logDirs: readonly ShapeLogDir[] | null;

@@ -51,7 +51,7 @@ export async function readBrokers(
 ): Promise<readonly BrokerWithoutLogs[]> {
   const live = await Promise.all(
     metadata.brokers.map(async ({ nodeId: id, rack }): Promise<BrokerWithoutLogs> => {
-      return { id, rack, isRackKnown: true, isFenced: false, settings: await readSettings(client, id, gaps) };
+      return { id, rack, isRackKnown: true, isFenced: false, ...(await readSettings(client, id, gaps)) };
     }),
   );
   const brokers = new Map(live.map((broker) => [broker.id, broker]));
@@ -72,7 +72,11 @@ export async function readBrokers(
   return [...brokers.values()].sort((a, b) => a.id - b.id);
 }
 
-async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps): Promise<ShapeBroker['settings']> {
+async function readSettings(
+  client: ClusterClient,
+  id: number,
+  gaps: ShapeGaps,
+): Promise<Pick<ShapeBroker, 'settings' | 'isUnreachable'>> {
   const resourceType = configResourceType.broker;
   const resources = [{ resourceType, resourceName: String(id), configurationKeys: [...shapeBrokerSettings] }];
   const subject = `broker ${id}`;
@@ -83,11 +87,12 @@ async function readSettings(client: ClusterClient, id: number, gaps: ShapeGaps):
     throw error;
   });
   const response = await gaps.attempt('broker-settings', [subject], request);
-  if (response === null) return null;
+  if (response === null) return { settings: null, isUnreachable: true };
   const { errorCode = ErrorCode.UNKNOWN_SERVER_ERROR, configs = [] } = response.results[0] ?? {};
-  if (!gaps.accepts('broker-settings', errorCode, subject)) return null;
+  if (!gaps.accepts('broker-settings', errorCode, subject)) return { settings: null };
   // Filter the configs again, because some Kafka-compatible services ignore `configurationKeys`.
-  return toConfigValuesByName(configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name)));
+  const requested = configs.filter(({ name }) => shapeBrokerSettings.some((each) => each === name));
+  return { settings: toConfigValuesByName(requested) };
 }
 
 /** Returns the log directories by broker id. A broker that does not report them is omitted. */

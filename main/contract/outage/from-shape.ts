@@ -11,10 +11,12 @@ export function toOutageCluster(shape: ClusterShape): OutageCluster {
   // it has offsets. A group without members may still be in use by consumers that assign their own partitions.
   const partitionsOf = ({ subscribedTopics, offsets }: ShapeGroup): OutageGroup['partitions'] =>
     subscribedTopics.length > 0 ? subscribedTopics.flatMap((topic) => partitionsByTopic.get(topic) ?? []) : offsets;
+  const unreachableBrokers = shape.brokers.filter(({ isUnreachable }) => isUnreachable === true).map(({ id }) => id);
   return {
     brokers: shape.brokers.map(({ id, rack, isRackKnown, isFenced }) => ({ id, rack, isRackKnown, isUp: !isFenced })),
     voters: shape.quorum?.voters ?? null,
     isQuorumUnreachable: shape.isQuorumUnreachable === true,
+    unreachableBrokers,
     topics: shape.topics.map((topic) => ({
       ...topic,
       partitions: topic.partitions.map((partition) => ({

@@ -55,6 +55,8 @@ export type OutageCluster = {
   readonly voters: readonly OutageVoter[] | null;
   /** True if the quorum has already lost its leader, in which case its voters cannot be read. */
   readonly isQuorumUnreachable?: boolean;
+  /** The brokers that the metadata lists as live, but that did not respond. */
+  readonly unreachableBrokers?: readonly number[];
   /** All topics, including the internal ones. */
   readonly topics: readonly OutageTopic[];
   readonly groups: readonly OutageGroup[];

@@ -23,6 +23,8 @@ export type OutageTableRow = {
   readonly recoveriesDelayed: number;
   /** The number of partitions with a replica on the target whose outcome is unknown. */
   readonly unknownPartitions: number;
+  /** The other brokers that did not respond although they are listed as live. Omitted if there are none. */
+  readonly unreachableBrokers?: readonly number[];
 };
 
 export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
@@ -40,7 +42,7 @@ export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
   const areTopicsHidden = hidesOffsetsTopic(cluster) || cluster.incomplete?.includes('topics') === true;
   const areGroupsHidden = hidesOffsetsTopic(cluster) || cluster.incomplete?.includes('groups') === true;
   return listOutageTargets(cluster.brokers).map((target) => {
-    const { stoppedBrokers, quorum, conditions } = resolveOutage(cluster, [target]);
+    const { stoppedBrokers, unreachableBrokers, quorum, conditions } = resolveOutage(cluster, [target]);
     let recoveriesDelayed = 0;
     let unknownPartitions = 0;
     const after = predictEffects(cluster, conditions, (partition, outcome) => {
@@ -59,7 +61,8 @@ export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
     const groupsStopped = countAdded(after, 'groupsStopped');
     const isDown = cluster.brokers.every(({ id, isUp }) => !isUp || !stoppedBrokers.includes(id));
     const isUnsafe = quorum.isLost === true || offline + writesRefused + uncleanElections + recoveriesDelayed > 0;
-    const isUnknown = quorum.isLost === null || unknownPartitions > 0 || areTopicsHidden;
+    const isUnknown =
+      quorum.isLost === null || unknownPartitions > 0 || areTopicsHidden || unreachableBrokers.length > 0;
     return {
       target,
       verdict: isDown && quorum.isLost !== true ? 'down' : isUnsafe ? 'unsafe' : isUnknown ? 'unknown' : 'safe',
@@ -70,6 +73,7 @@ export function predictEachOutage(cluster: OutageCluster): OutageTableRow[] {
       groupsStopped: groupsStopped === 0 && (areGroupsHidden || after.unknown.groups.length > 0) ? null : groupsStopped,
       recoveriesDelayed,
       unknownPartitions,
+      ...(unreachableBrokers.length > 0 && { unreachableBrokers }),
     };
   });
 }

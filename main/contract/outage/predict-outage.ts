@@ -53,7 +53,7 @@ export type OutagePrediction = OutageEffects & {
 };
 
 export function predictOutage(cluster: OutageCluster, targets: readonly OutageTarget[]): OutagePrediction {
-  const { stoppedBrokers, quorum, conditions } = resolveOutage(cluster, targets);
+  const { stoppedBrokers, unreachableBrokers, quorum, conditions } = resolveOutage(cluster, targets);
   const effects = predictEffects(cluster, conditions);
   const before = targets.length === 0 ? effects : predictEffects(cluster, resolveOutage(cluster, []).conditions);
   return {
@@ -62,7 +62,13 @@ export function predictOutage(cluster: OutageCluster, targets: readonly OutageTa
     ...effects,
     unknown: {
       ...effects.unknown,
-      reasons: [...(quorum.isLost === null ? [quorum.reason] : []), ...effects.unknown.reasons],
+      reasons: [
+        ...unreachableBrokers.map(
+          (id) => `Broker ${id} is listed as live but did not respond. The result assumes that it is running.`,
+        ),
+        ...(quorum.isLost === null ? [quorum.reason] : []),
+        ...effects.unknown.reasons,
+      ],
     },
     already: { offline: before.offline, writesRefused: before.writesRefused, groupsStopped: before.groupsStopped },
   };
@@ -76,6 +82,8 @@ export function resolveOutage(
   targets: readonly OutageTarget[],
 ): {
   readonly stoppedBrokers: readonly number[];
+  /** The brokers that should keep running during the outage, but that did not respond and may be down already. */
+  readonly unreachableBrokers: readonly number[];
   readonly quorum: QuorumOutcome;
   readonly conditions: OutageConditions;
 } {
@@ -88,13 +96,14 @@ export function resolveOutage(
   const lostBrokers = new Set([...stopped, ...cluster.brokers.filter(({ isUp }) => !isUp).map(({ id }) => id)]);
   return {
     stoppedBrokers: [...stopped].sort((a, b) => a - b),
+    unreachableBrokers: (cluster.unreachableBrokers ?? []).filter((id) => !stopped.has(id)),
     quorum,
     conditions: { lostBrokers, hasController: quorum.isLost !== true },
   };
 }
 
 function predictQuorum(
-  { brokers, voters, isQuorumUnreachable }: OutageCluster,
+  { brokers, voters, isQuorumUnreachable, unreachableBrokers = [] }: OutageCluster,
   stopped: ReadonlySet<number>,
   losesRack: boolean,
 ): QuorumOutcome {
@@ -108,7 +117,8 @@ function predictQuorum(
   const isMajority = (count: number): boolean => count > voters.length / 2;
   const possible = voters.filter(({ id, isCaughtUp }) => !stopped.has(id) && isCaughtUp !== false);
   if (!isMajority(possible.length)) return { isLost: true };
-  const caughtUp = possible.filter(({ isCaughtUp }) => isCaughtUp === true);
+  // A voter that has just died is still reported as caught up.
+  const caughtUp = possible.filter(({ id, isCaughtUp }) => isCaughtUp === true && !unreachableBrokers.includes(id));
   // DescribeQuorum reports no racks, so a controller that is not also a broker may be in any rack.
   const placed = new Set(brokers.filter(({ isRackKnown }) => isRackKnown !== false).map(({ id }) => id));
   const certain = losesRack ? caughtUp.filter(({ id }) => placed.has(id)) : caughtUp;

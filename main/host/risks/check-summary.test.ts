@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
+import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
 import { judgeCheck, judgeOutage, summarizeCheck, summarizeOutage } from './check-summary.ts';
 import { reportOf } from './evidence.test-kit.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from './html-report.ts';
+import { outageLists } from './summary-words.ts';
 
 const broker = (id: number) => [{ kind: 'broker', id } as const];
 const tight = topicShape('orders', undefined, { 'min.insync.replicas': '3' });
@@ -28,6 +29,33 @@ test('the verdict for a predicted outage is "passed" only if nothing becomes una
   expect(judgeOutage(summarizeOutage(clusterShape({ topics: [tight] }), broker(2)))).toBe('failed');
   expect(judgeOutage(summarizeOutage(clusterShape({ quorum: null }), broker(2)))).toBe('incomplete');
   expect(summarizeOutage(clusterShape({ quorum: null, isQuorumUnreachable: true }), broker(2)).quorumLost).toBe(true);
+});
+
+test('no other broker is safe to restart while a broker that is listed as live does not respond', () => {
+  const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isUnreachable: true }), brokerShape(3, 'c')];
+  const shape = clusterShape({ brokers });
+  const outage = summarizeOutage(shape, broker(1));
+  expect(outage.quorumLost).toBeNull();
+  expect(outage.unknown.reasons[0]).toContain('Broker 2 is listed as live but did not respond');
+  expect(judgeOutage(summarizeOutage(shape, broker(2)))).toBe('passed');
+  const verdicts = summarizeCheck(reportOf(shape)).outages.map(({ verdict }) => verdict);
+  expect(verdicts.slice(0, 3)).toEqual(['unknown', 'safe', 'unknown']);
+});
+
+test('a replication fix waits for a broker that is down instead of lowering the minimum', () => {
+  const brokers = [brokerShape(1, 'a'), brokerShape(2, 'b', { isFenced: true }), brokerShape(3, 'c')];
+  for (const partition of [{ replicas: [1] }, { replicas: [2], inSyncReplicas: [] }]) {
+    const { findings } = reportOf(clusterShape({ brokers, topics: [topicShape('audit', [partition])] }));
+    const fix = findings.find(({ id }) => id === 'single-replica')?.fix;
+    expect(fix).toMatchObject({ commands: [], actions: [] });
+    expect(fix?.text).toContain('Start broker 2 first');
+  }
+});
+
+test('the lists of an outage name internal topics last', () => {
+  const topics = [topicShape('__consumer_offsets', [[2]]), topicShape('audit', [[2]])];
+  const [offline] = outageLists(summarizeOutage(clusterShape({ topics }), broker(2)));
+  expect(offline).toEqual(['Offline', ['audit-0', '__consumer_offsets-0']]);
 });
 
 test('an outage of a broker or rack that does not exist is an error', () => {

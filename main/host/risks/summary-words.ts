@@ -50,7 +50,9 @@ export function outageLists(summary: OutageSummary): readonly (readonly [string,
   const { offline, writesRefused, uncleanElections, groupCauses, groupsStarved, unknown, already } = summary;
   const marked = (names: readonly string[], before: readonly string[]): string[] => {
     const existing = new Set(before);
-    return names.map((name) => (existing.has(name) ? `${name} (already)` : name));
+    // A terminal shows only the start of a list, which the 50 partitions of an internal topic would otherwise fill.
+    const internalLast = [...names].sort((a, b) => Number(a.startsWith('__')) - Number(b.startsWith('__')));
+    return internalLast.map((name) => (existing.has(name) ? `${name} (already)` : name));
   };
   const lists: (readonly [string, readonly string[]])[] = [
     ['Offline', marked(offline, already.offline)],

@@ -29,6 +29,7 @@ export function countFindings(findings: readonly Finding[]): string {
 export function describeVerdict(row: OutageTableRow): string {
   const { quorumLost, uncleanElections, recoveriesDelayed, unknownPartitions, verdict } = row;
   const notes = [
+    ...(row.unreachableBrokers ?? []).map((id) => `Broker ${id} did not respond.`),
     quorumLost === true && 'The quorum loses its majority.',
     uncleanElections > 0 && `${plural(uncleanElections, 'partition')} may lose acknowledged records.`,
     recoveriesDelayed > 0 &&
