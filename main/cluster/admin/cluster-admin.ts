@@ -69,6 +69,7 @@ export class ClusterAdmin {
     const topicPartitions = [{ topic, partitions: [partition] }];
     const body = { electionType: preferred, topicPartitions, timeoutMs };
     const response = await this.#client.sendToController(electLeadersApi, body, timeoutMs);
+    requireOk(response.errorCode);
     const result = response.replicaElectionResults[0]?.partitionResult[0];
     if (result !== undefined) requireOk(result.errorCode, result.errorMessage);
     return null;

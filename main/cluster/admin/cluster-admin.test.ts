@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { ClusterAdmin } from './cluster-admin.ts';
+
+test('a preferred election fails if the response has only a top-level error', async () => {
+  const response = { errorCode: ErrorCode.CLUSTER_AUTHORIZATION_FAILED, replicaElectionResults: [] };
+  const client = { sendToController: () => Promise.resolve(response) } as unknown as ClusterClient;
+  const elect = new ClusterAdmin(client).handlers()['partition.electPreferred'];
+  await expect(elect({ topic: 'orders', partition: 0 })).rejects.toMatchObject({
+    code: 'CLUSTER_AUTHORIZATION_FAILED',
+  });
+});
