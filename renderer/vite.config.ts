@@ -75,6 +75,6 @@ export default defineConfig({
     // Never inline fonts and icons, because data: URLs would need a looser content security policy.
     assetsInlineLimit: 0,
     reportCompressedSize: false,
-    chunkSizeWarningLimit: 1000,
+    chunkSizeWarningLimit: 1100,
   },
 });

@@ -54,7 +54,7 @@ const defaults = {
   connectTimeoutMs: 10_000,
   requestTimeoutMs: 30_000,
   inFlightMax: 1000,
-  software: { name: 'highwater', version: '0.2.0' },
+  software: { name: 'highwater', version: '0.3.0' },
 };
 
 /** A request body, or a function that builds it for the negotiated version when its fields differ between versions. */
