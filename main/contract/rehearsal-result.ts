@@ -38,6 +38,8 @@ export type RehearsalResult = {
    * counts as a difference.
    */
   readonly differences: readonly RehearsalDifference[];
+  /** Present if the outcome depends on data of the source that could not be read, so that the clone may differ. */
+  readonly isIncomplete?: true;
   /** The numbers of partitions and groups that were tested. */
   readonly tested: { readonly partitions: number; readonly groups: number };
   /** The fixes that the clone was built with. Empty for a rehearsal of the cluster as it is. */

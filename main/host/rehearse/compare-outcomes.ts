@@ -47,6 +47,7 @@ export function compareOutcomes(plan: RehearsalPlan, observation: Observation | 
       partitions: clone.topics.reduce((sum, { replicaAssignment }) => sum + replicaAssignment.length, 0),
       groups: plan.groups.length,
     },
+    ...(prediction.unknown.reasons.length > 0 && { isIncomplete: true }),
     appliedFixes: plan.appliedFixes,
     availableFixes: plan.availableFixes,
     notes: [

@@ -3,7 +3,7 @@ import { brokerShape, clusterShape, groupShape, topicShape } from '../../contrac
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { CheckReport, Finding } from '../../contract/findings.ts';
 import type { Observation } from '../../rehearsal/outage/outage-observer.ts';
-import { buildComparisonRows } from '../../rehearsal/timeline/rehearsal-words.ts';
+import { buildComparisonRows, describeCarryOver } from '../../rehearsal/timeline/rehearsal-words.ts';
 import { compareOutcomes } from './compare-outcomes.ts';
 import { planRehearsal } from './plan-rehearsal.ts';
 import { planRehearsalLoad } from './rehearsal-drill.ts';
@@ -107,6 +107,18 @@ describe('compareOutcomes', () => {
       ['Predicted but not observed: billing'],
       ['Observed but not predicted: the loss of the quorum'],
     ]);
+  });
+
+  it('claims that the outcomes carry over only if the settings that decide them could be read', () => {
+    const unread = {
+      ...topicShape('orders'),
+      explicitSettings: null,
+      effectiveSettings: null,
+      minInSyncReplicas: null,
+    };
+    const unreadPlan = planRehearsal(reportOf(clusterShape({ topics: [unread] })), withoutBroker2, false);
+    expect(describeCarryOver(compareOutcomes(unreadPlan, nothingFails))).toContain('may not carry over');
+    expect(describeCarryOver(compareOutcomes(plan, nothingFails))).toContain('The outcomes carry over');
   });
 
   it('reports no observed outcome if the run ended before the measurement', () => {

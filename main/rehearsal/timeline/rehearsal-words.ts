@@ -4,7 +4,7 @@ import type { OutageOutcome, OutcomeList, RehearsalResult } from '../../contract
 import { formatCount, formatList, plural } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 
-export const carryOverText =
+const carryOverText =
   'The outcomes carry over to production, because they follow from the placement and settings that were cloned. ' +
   'The timings do not: the clone runs on one machine, with short timeouts and little data.';
 
@@ -80,6 +80,12 @@ export function describeOutcome(outcome: OutageOutcome): { readonly text: string
 
 export function describeScope({ tested }: RehearsalResult): string {
   return `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
+}
+
+export function describeCarryOver({ isIncomplete }: Pick<RehearsalResult, 'isIncomplete'>): string {
+  return isIncomplete === true
+    ? 'The outcomes may not carry over to production, because they depend on data that could not be read from the source.'
+    : carryOverText;
 }
 
 export function describeNotes({ notes }: RehearsalResult): string[] {

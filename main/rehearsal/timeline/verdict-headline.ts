@@ -51,9 +51,10 @@ export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
     };
   }
   if (verdict.rehearsal?.observed) {
-    const { observed, differences } = verdict.rehearsal;
+    const { observed, differences, isIncomplete } = verdict.rehearsal;
+    const agreement = isIncomplete === true ? 'Incomplete' : 'As predicted';
     return {
-      status: differences.length > 0 ? 'Not as predicted' : passed ? 'As predicted' : 'Failed',
+      status: differences.length > 0 ? 'Not as predicted' : passed ? agreement : 'Failed',
       parts: toSentence([...describeOutcome(observed), ...harms]),
       unmet,
     };

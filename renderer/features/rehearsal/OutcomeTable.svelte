@@ -3,7 +3,7 @@
   import type { RehearsalResult } from '../../../main/contract/rehearsal-result.ts';
   import {
     buildComparisonRows,
-    carryOverText,
+    describeCarryOver,
     describeNotes,
     describeScope,
   } from '../../../main/rehearsal/timeline/rehearsal-words.ts';
@@ -31,10 +31,10 @@
       {/each}
     </tbody>
   </table>
-  <p class="soft">{describeScope(result)} {carryOverText}</p>
+  <p class="soft">{describeScope(result)} {describeCarryOver(result)}</p>
   {#each result.appliedFixes as fix (fix)}<p><strong>Applied to the clone:</strong> {fix}</p>{/each}
   {#if notes.length > 0}
-    <details open={result.differences.length > 0}>
+    <details open={result.differences.length > 0 || result.isIncomplete === true}>
       <summary>Differences from the source ({notes.length})</summary>
       <ul>
         {#each notes as note (note)}<li>{note}</li>{/each}

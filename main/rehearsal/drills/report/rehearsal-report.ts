@@ -3,7 +3,12 @@
 import type { DrillVerdict } from '../../../contract/drill-views.ts';
 import type { RehearsalResult } from '../../../contract/rehearsal-result.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
-import { buildComparisonRows, carryOverText, describeNotes, describeScope } from '../../timeline/rehearsal-words.ts';
+import {
+  buildComparisonRows,
+  describeCarryOver,
+  describeNotes,
+  describeScope,
+} from '../../timeline/rehearsal-words.ts';
 import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
 
 export const rehearsalCss = `.comparison{table-layout:fixed}.comparison th,.comparison td{text-align:left;vertical-align:top;overflow-wrap:anywhere}.comparison th:first-child{width:140px}`;
@@ -19,7 +24,7 @@ export function rehearsalHtml(result: RehearsalResult): string {
   const list = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : `<h2>${title}</h2><ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
   return `<table class="comparison"><tr><th></th><th>Predicted</th><th>Observed on the clone</th></tr>${rows.join('')}</table>
-<p class="soft">${text(describeScope(result))} ${text(carryOverText)}</p>
+<p class="soft">${text(describeScope(result))} ${text(describeCarryOver(result))}</p>
 ${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences from the source', describeNotes(result))}`;
 }
 
@@ -42,6 +47,6 @@ export function rehearsalText(verdict: DrillVerdict, result: RehearsalResult): s
     ...list('Differences from the source', describeNotes(result)),
     '',
     describeScope(result),
-    carryOverText,
+    describeCarryOver(result),
   ].join('\n');
 }
