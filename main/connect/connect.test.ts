@@ -2,17 +2,21 @@
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { getTestCertificates } from '../../tests/support/certificates.ts';
-import { RecordedWorker, recordedPassword, type RecordedStatus } from '../../tests/support/connect/recorded-worker.ts';
-import { recorded } from '../../tests/support/connect/recordings.ts';
+import {
+  FakeConnectWorker,
+  recordedPassword,
+  type RecordedConnectorStatus,
+} from '../../tests/support/connect/recorded-worker.ts';
+import { findRecordedExchange } from '../../tests/support/connect/recordings.ts';
 import type { ConnectAccess, ConnectSettings } from '../contract/connect-views.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { createConnectHandlers } from './connect-handlers.ts';
 import { testConnectWorkers } from './test-connect.ts';
 
-let worker: RecordedWorker;
-let other: RecordedWorker;
+let worker: FakeConnectWorker;
+let other: FakeConnectWorker;
 beforeEach(async () => {
-  [worker, other] = await Promise.all([RecordedWorker.start(), RecordedWorker.start()]);
+  [worker, other] = await Promise.all([FakeConnectWorker.start(), FakeConnectWorker.start()]);
 });
 afterEach(() => Promise.all([worker.stop(), other.stop()]));
 
@@ -48,7 +52,7 @@ describe('state', () => {
     ['a record that the converter cannot read', 'failed', "JsonParseException: Unrecognized token 'line'"],
     ['10 s after /health was 200 again: not yet settled', 'unassigned', 'No worker runs'],
   ])('the recorded status "%s" is shown as %s, with its root cause', async (note, state, reason) => {
-    worker.connector('db').status = recorded<RecordedStatus>(note).body;
+    worker.connector('db').status = findRecordedExchange<RecordedConnectorStatus>(note).body;
     worker.connector('db').info.tasks = [];
     const { connector } = await describeConnector('db');
     expect(connector.state).toBe(state);
@@ -56,7 +60,7 @@ describe('state', () => {
   });
 
   test('a RUNNING connector is shown as unknown while no worker passes its health check', async () => {
-    for (const each of [worker, other]) each.override('GET /health', recorded('Kafka is down', '/health'));
+    for (const each of [worker, other]) each.override('GET /health', findRecordedExchange('Kafka is down', '/health'));
     const { connector, workers } = await describeConnector('fw');
     expect(connector.state).toBe('unknown');
     expect(workers[0]?.problem).toContain('flushing updates to the status topic');
@@ -71,14 +75,14 @@ describe('state', () => {
   });
 
   test('a RUNNING status is trusted if the worker has no health endpoint', async () => {
-    worker.override('GET /health', recorded('removed in 4.0'));
+    worker.override('GET /health', findRecordedExchange('removed in 4.0'));
     const { connector } = await open(accessTo({ url: worker.url }))['connect.describe']({ name: 'fw' });
     expect(connector.state).toBe('running');
   });
 
   test('a worker that is still starting is unhealthy, so requests go to the next worker', async () => {
     for (const route of ['GET /health', 'GET /connectors', 'PUT /connectors/fw/pause']) {
-      worker.override(route, recorded('while the worker starts, accepting JSON'));
+      worker.override(route, findRecordedExchange('while the worker starts, accepting JSON'));
     }
     expect((await open()['connect.list']({})).workers[0]?.problem).toContain('still starting');
     await open()['connect.pause']({ name: 'fw' });
@@ -109,13 +113,13 @@ describe('errors', () => {
     ['forwarding switched off', ''],
     ['leader killed: a write', ''],
   ])('a change is retried after the recorded response "%s" %s', async (note, path) => {
-    worker.override(restartRoute, recorded(note, path), 1);
+    worker.override(restartRoute, findRecordedExchange(note, path), 1);
     expect(await open()['connect.restart']({ name: 'db', scope: 'failed' })).toEqual({ restarting: 1 });
     expect(worker.changes).toHaveLength(2);
   });
 
   test('a change is sent to the next worker if the first worker is starting or down', async () => {
-    worker.override('PUT /connectors/fw/pause', recorded('while the worker starts'));
+    worker.override('PUT /connectors/fw/pause', findRecordedExchange('while the worker starts'));
     await open()['connect.pause']({ name: 'fw' });
     await worker.stop();
     await open()['connect.resume']({ name: 'fw' });
@@ -123,7 +127,7 @@ describe('errors', () => {
   });
 
   test.each([
-    ['a timeout', recorded('Kafka is down', 'late/config')],
+    ['a timeout', findRecordedExchange('Kafka is down', 'late/config')],
     ['a closed connection', 'hang up' as const],
     ['a gateway timeout', { status: 504, body: '' }],
   ])('after %s, the outcome is unknown and the change is not repeated', async (_, response) => {
@@ -138,7 +142,7 @@ describe('errors', () => {
     ['create: unknown class', /^Failed to find any class .* Nope$/],
     ['validate: no class in the body', /contains no connector type/],
   ])('the recorded error "%s" is reported without a retry', async (note, message) => {
-    worker.override('POST /connectors', recorded(note));
+    worker.override('POST /connectors', findRecordedExchange(note));
     await expect(create()).rejects.toThrow(message);
     expect([...worker.changes, ...other.changes]).toHaveLength(1);
   });
@@ -214,7 +218,7 @@ describe('passwords', () => {
   });
 
   test('all of a plugin’s settings are hidden if its definitions cannot be read', async () => {
-    worker.override('GET /connector-plugins/demo.DemoSource/config', recorded('unknown plugin'));
+    worker.override('GET /connector-plugins/demo.DemoSource/config', findRecordedExchange('unknown plugin'));
     const { config, maskingNote } = await describeConnector('db');
     expect(config).toMatchObject({ fail: '[hidden]', topic: 'rows', 'tasks.max': '2' });
     expect(maskingNote).toContain('demo.DemoSource');
@@ -234,7 +238,7 @@ describe('passwords', () => {
   });
 
   test('an update keeps the stored password on a worker that does not support PATCH', async () => {
-    worker.override('PATCH /connectors/db/config', recorded('wrong method'));
+    worker.override('PATCH /connectors/db/config', findRecordedExchange('wrong method'));
     await open()['connect.update']({ name: 'db', changes: { topic: 'orders' } });
     expect(worker.connector('db').info.config).toMatchObject({ topic: 'orders', 'db.password': recordedPassword });
   });
@@ -249,13 +253,13 @@ describe('passwords', () => {
   });
 
   test('validation does not reveal what a placeholder resolves to', async () => {
-    const recording = recorded('validate: a provider is resolved and echoed');
+    const recording = findRecordedExchange('validate: a provider is resolved and echoed');
     worker.override(validateRoute, recording);
     const result = await open()['connect.validate']({ config: recording.request.body ?? {}, existing: null });
     expect(JSON.stringify(recording.body)).toContain('made-up-from-env');
     expect(JSON.stringify(result)).not.toContain('made-up-from-env');
 
-    const invalid = recorded('validate: wrong types, a password, an unknown key');
+    const invalid = findRecordedExchange('validate: wrong types, a password, an unknown key');
     worker.override(validateRoute, invalid);
     const { fields } = await open()['connect.validate']({
       config: { ...source, 'db.port': '${env:X}' },
@@ -267,7 +271,7 @@ describe('passwords', () => {
   });
 
   test('validation reports a single error for a value of the wrong type, and reports misspelled keys', async () => {
-    const recording = recorded('validate: wrong types, a password, an unknown key');
+    const recording = findRecordedExchange('validate: wrong types, a password, an unknown key');
     worker.override(validateRoute, recording);
     const config = { ...recording.request.body, 'tasks.maxx': '1', 'value.converter.schemas.enable': 'false' };
     const { fields, unknownKeys } = await open()['connect.validate']({ config, existing: null });
@@ -300,7 +304,7 @@ describe('offsets', () => {
   });
 
   test('deleting a connector with its offsets stops it first, and keeps the connector if removing the offsets fails', async () => {
-    worker.override('DELETE /connectors/db/offsets', recorded('alter: the plugin refuses'), 1);
+    worker.override('DELETE /connectors/db/offsets', findRecordedExchange('alter: the plugin refuses'), 1);
     const remove = () => open()['connect.delete']({ name: 'db', withOffsets: true });
     await expect(remove()).rejects.toThrow('db was stopped, but the next step failed');
     expect(worker.connectors.has('db')).toBe(true);
@@ -312,7 +316,7 @@ describe('offsets', () => {
 test('the connection test names the missing certificate authority or login of a secured worker', async () => {
   const { authority, broker } = await getTestCertificates();
   await worker.stop();
-  worker = await RecordedWorker.start({ cert: broker.certificate, key: broker.privateKey });
+  worker = await FakeConnectWorker.start({ cert: broker.certificate, key: broker.privateKey });
   worker.authorization = `Basic ${btoa('ann:hush')}`;
   const tls = { authority: authority.certificate, certificate: null };
   const messageOf = async (access: ConnectAccess) =>

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { serveJson } from '../../tests/support/loopback-http.ts';
-import { createSkippingClock } from '../../tests/support/skipping-clock.ts';
+import { createAdvanceableClock } from '../../tests/support/skipping-clock.ts';
 import { SimulatedCluster } from '../broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
@@ -94,7 +94,7 @@ async function startTokenEndpoint(outageStatus: () => number | null = () => null
 
 /** Returns a clock that skips login backoffs, and a function that creates clients with shared credentials. */
 function createClients() {
-  const clock = createSkippingClock(1500);
+  const clock = createAdvanceableClock(1500);
   const runtime = { ...nodeRuntime(), clock };
   const clientsOf = (settings: Partial<ExternalSettings>, password = secrets.password) => {
     const sources = { clock, variable: () => undefined, readFile: () => new Uint8Array() };
@@ -252,7 +252,7 @@ test.each([
 });
 
 test('the clients of one external connection together start at most two logins per second on a broker', async () => {
-  const clock = createSkippingClock(1000);
+  const clock = createAdvanceableClock(1000);
   const real = nodeRuntime();
   const opened: number[] = [];
   const network: Network = {

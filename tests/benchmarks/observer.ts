@@ -10,7 +10,7 @@ import { metadataApi, type MetadataResponse } from '../../main/wire/protocol/mes
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { pollUntil, type NodeAddress } from './clusters/cluster.ts';
 
-export type TopicView = {
+export type ObservedTopicMetadata = {
   readonly topicId: string;
   readonly partitions: MetadataResponse['topics'][number]['partitions'];
 };
@@ -67,7 +67,7 @@ export class ClusterObserver {
   }
 
   /** Returns null if the topic does not exist or one of its partitions has no leader. */
-  async topic(name: string, from?: number): Promise<TopicView | null> {
+  async topic(name: string, from?: number): Promise<ObservedTopicMetadata | null> {
     const view = (await this.metadata(name, from)).topics[0];
     if (view === undefined || view.errorCode !== 0) return null;
     if (view.partitions.some(({ leaderId, errorCode }) => leaderId < 0 || (errorCode !== 0 && errorCode !== 9))) {
@@ -81,7 +81,7 @@ export class ClusterObserver {
     name: string,
     partitions: number,
     configs: Readonly<Record<string, string>> = {},
-  ): Promise<TopicView> {
+  ): Promise<ObservedTopicMetadata> {
     await this.requestTopic(name, partitions, configs);
     const view = await this.untilInSync(name);
     // Wait until every leader answers an offset request. Kafka's metadata can name a leader shortly before that broker
@@ -114,8 +114,8 @@ export class ClusterObserver {
   }
 
   /** Waits until every broker reports all replicas of the topic as in sync. */
-  async untilInSync(name: string, timeoutMs = 120_000): Promise<TopicView> {
-    const isWhole = (view: TopicView | null): boolean =>
+  async untilInSync(name: string, timeoutMs = 120_000): Promise<ObservedTopicMetadata> {
+    const isWhole = (view: ObservedTopicMetadata | null): boolean =>
       view !== null && view.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
     return pollUntil(`every replica of ${name} in sync`, timeoutMs, async () => {
       try {

@@ -10,7 +10,7 @@ import { type BenchmarkCluster, type ProductName } from './clusters/cluster.ts';
 import { startHighwater } from './clusters/highwater-cluster.ts';
 import { ClusterObserver } from './observer.ts';
 import { hasKafkaTools } from './load/kafka-tools.ts';
-import { coldAndWarmBenchmark } from './parts/cold-and-warm.ts';
+import { coldVersusWarmBenchmark } from './parts/cold-and-warm.ts';
 import { compactionBenchmark } from './parts/compaction.ts';
 import { failoverBenchmark } from './parts/failover.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkOptions, SamplesByMetric } from './parts/figures.ts';
@@ -27,10 +27,10 @@ import { throughputBenchmark } from './parts/throughput.ts';
 import { measureMachineCpuPercent } from './processes.ts';
 import { formatResultsAsJson, formatResultTable } from './report.ts';
 
-// The benchmarks in the order in which they run. Those after `coldAndWarmBenchmark` find a warm cluster.
+// The benchmarks in the order in which they run. Those after `coldVersusWarmBenchmark` find a warm cluster.
 const parts: readonly Benchmark[] = [
   idleClusterBenchmark,
-  coldAndWarmBenchmark,
+  coldVersusWarmBenchmark,
   throughputBenchmark,
   latencyBenchmark,
   startupBenchmark,
@@ -105,7 +105,7 @@ async function main(): Promise<number> {
   const chosen = partsNamed(values.only);
   const libs = values['kafka-libs'];
   const kafkaTools = libs !== undefined && hasKafkaTools(libs) ? resolve(libs) : null;
-  if (kafkaTools === null && chosen.includes(coldAndWarmBenchmark))
+  if (kafkaTools === null && chosen.includes(coldVersusWarmBenchmark))
     console.error('Kafka’s own tools are not used, because --kafka-libs names no directory with the kafka-tools jar.');
   const options: BenchmarkOptions = {
     kafkaTools,

@@ -12,7 +12,7 @@ import { ConnectorsPage } from '../e2e/pages/connectors-page.ts';
 import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { ConnectWorker, prepareClassPath } from './connect-worker.ts';
-import { steps, type Campaign } from './steps.ts';
+import { connectCampaignSteps, type ConnectCampaignContext } from './steps.ts';
 
 const { values } = parseArgs({
   options: {
@@ -51,7 +51,7 @@ try {
   cleanUps.push(() => browser.close());
   const page = await (await browser.newContext()).newPage();
   page.setDefaultTimeout(60_000);
-  const campaign: Campaign = {
+  const campaign: ConnectCampaignContext = {
     cluster,
     workers,
     directory,
@@ -66,7 +66,7 @@ try {
     socket.on('framereceived', ({ payload }) => campaign.received.push(String(payload))),
   );
 
-  for (const [title, step] of Object.entries(steps)) {
+  for (const [title, step] of Object.entries(connectCampaignSteps)) {
     const startedMs = performance.now();
     await step(campaign).catch(async (error: unknown) => {
       console.error(`FAILED  ${title}\n${await page.locator('body').ariaSnapshot()}`);

@@ -10,7 +10,7 @@ import { runHighwaterCli, type TestCluster } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import type { ConnectWorker } from './connect-worker.ts';
 
-export type Campaign = {
+export type ConnectCampaignContext = {
   readonly cluster: TestCluster;
   /** Only the first is running at the start, so it becomes the leader. */
   readonly workers: readonly [ConnectWorker, ConnectWorker];
@@ -30,21 +30,25 @@ const fileConnectors = 'org.apache.kafka.connect.file';
 const linesOf = (path: string): string[] =>
   existsSync(path) ? readFileSync(path, 'utf8').split('\n').slice(0, -1) : [];
 
-async function startCreating({ connectors }: Campaign, name: string, className: string): Promise<void> {
+async function startCreating({ connectors }: ConnectCampaignContext, name: string, className: string): Promise<void> {
   await connectors.openList();
   await connectors.click('Create connector…');
   await connectors.field('Name').fill(name);
   await connectors.field('Plugin').selectOption(className);
 }
 
-async function pasteConfig({ connectors }: Campaign, name: string, config: Record<string, string>): Promise<void> {
+async function pasteConfig(
+  { connectors }: ConnectCampaignContext,
+  name: string,
+  config: Record<string, string>,
+): Promise<void> {
   await connectors.openList();
   await connectors.click('Create connector…');
   await connectors.field('Config as JSON').fill(JSON.stringify({ name, config }, null, 2));
   await expect(connectors.dialog).toContainText('Valid.');
 }
 
-export const steps: Readonly<Record<string, (campaign: Campaign) => Promise<void>>> = {
+export const connectCampaignSteps: Readonly<Record<string, (campaign: ConnectCampaignContext) => Promise<void>>> = {
   async 'add the workers to a running local cluster'({ page, connectors, cluster, workers, capture }) {
     await page.goto(`${cluster.ready.uiUrl}#/connectors`);
     await connectors.click('Add workers…');

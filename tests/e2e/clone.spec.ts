@@ -3,7 +3,7 @@
 import { expect, test as base } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { commandsOn } from '../support/terminal-commands.ts';
+import { createCommandRunner } from '../support/terminal-commands.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const test = base.extend<{ source: TestCluster }>({
@@ -18,7 +18,7 @@ test('clones a cluster with masked records, stops and resumes, and compares the 
   page,
   source,
 }) => {
-  const run = commandsOn('--data', source.ready.dataDir);
+  const run = createCommandRunner('--data', source.ready.dataDir);
   await run('topic create people --config preallocate=true');
   const people = Array.from({ length: 2000 }, (_, index) => JSON.stringify({ email: `user${index}@private.test` }));
   await run('produce people', { stdin: people.join('\n') });
@@ -48,7 +48,7 @@ test('clones a cluster with masked records, stops and resumes, and compares the 
   await expect(dialog).toContainText('2,000 records copied', { timeout: 90_000 });
   await dialog.getByRole('button', { name: 'Start cluster' }).click();
   await expect(clusters.row('Copy')).toContainText('Ready', { timeout: 90_000 });
-  const { stdout } = await commandsOn('--bootstrap', await clusters.bootstrapOf('Copy'))('consume people');
+  const { stdout } = await createCommandRunner('--bootstrap', await clusters.bootstrapOf('Copy'))('consume people');
   expect(stdout.match(/"email"/g)).toHaveLength(2000);
   expect(stdout).not.toContain('@private.test');
 

@@ -265,4 +265,7 @@ class HostileSession {
   }
 }
 
-export const brokerWireTarget: FuzzTarget = { name: 'wire:broker', run: (random) => new HostileSession(random).run() };
+export const brokerWireFuzzTarget: FuzzTarget = {
+  name: 'wire:broker',
+  run: (random) => new HostileSession(random).run(),
+};

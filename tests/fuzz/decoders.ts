@@ -238,4 +238,4 @@ const framing: FuzzTarget = {
   },
 };
 
-export const decoderTargets: readonly FuzzTarget[] = [wireMessages, everyVersion, rawBytes, recordFrames, framing];
+export const decoderFuzzTargets: readonly FuzzTarget[] = [wireMessages, everyVersion, rawBytes, recordFrames, framing];

@@ -148,7 +148,7 @@ async function judge(broker: LoneBroker, list: List): Promise<number> {
   return asked;
 }
 
-export const requestSizeScalingTarget: FuzzTarget = {
+export const requestSizeScalingFuzzTarget: FuzzTarget = {
   name: 'cost:doubled-lists',
   run: async (random: Random) => {
     const broker = new LoneBroker();

@@ -344,7 +344,7 @@ function openAndExamine(
   again.abandon();
 }
 
-export const logRecoveryTarget: FuzzTarget = {
+export const logRecoveryFuzzTarget: FuzzTarget = {
   name: 'recovery:log-directory',
   run: async (random) => {
     await prepareCompression('zstd');

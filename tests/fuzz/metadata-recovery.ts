@@ -124,4 +124,4 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
   if (listener.records.get(last) !== 'after') throw new FuzzFinding(`what was appended at ${last} is not there`);
 }
 
-export const metadataRecoveryTarget: FuzzTarget = { name: 'recovery:metadata', run: runOnce };
+export const metadataRecoveryFuzzTarget: FuzzTarget = { name: 'recovery:metadata', run: runOnce };

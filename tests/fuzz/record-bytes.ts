@@ -229,4 +229,4 @@ const bombs: FuzzTarget = {
   },
 };
 
-export const recordTargets: readonly FuzzTarget[] = [batches, compression, bombs];
+export const recordBatchFuzzTargets: readonly FuzzTarget[] = [batches, compression, bombs];

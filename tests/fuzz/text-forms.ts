@@ -412,4 +412,4 @@ const files: FuzzTarget = {
   },
 };
 
-export const textParserTargets: readonly FuzzTarget[] = [drillFiles, filters, regexes, configValues, links, files];
+export const textParserFuzzTargets: readonly FuzzTarget[] = [drillFiles, filters, regexes, configValues, links, files];

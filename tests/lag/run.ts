@@ -17,7 +17,7 @@ import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
 import { buildClusterOptions } from '../compatibility/answers/settings.ts';
 import { retry } from '../compatibility/kafka-opens/wire.ts';
-import { retentionMs, seededGroups, seedGroups, shareGroupId, type Seeded } from './seed.ts';
+import { retentionMs, seededGroups, seedGroups, shareGroupId, type SeededGroupsFixture } from './seed.ts';
 
 const extraGroups = 2000;
 const toolTimeoutMs = 600_000;
@@ -76,7 +76,7 @@ async function compareWithTools(jars: string, bootstrap: string, { request }: Br
 }
 
 /** Checks the figures that Kafka's tools lack against what the seed wrote. */
-async function checkTimes({ request }: Bridge, seeded: Seeded): Promise<void> {
+async function checkTimes({ request }: Bridge, seeded: SeededGroupsFixture): Promise<void> {
   const timesOf = async (groupId: string) =>
     present((await request('groups.lagTimes', { groupIds: [groupId] }))[0], groupId);
   for (const { groupId, topic, unread } of [...seededGroups, { groupId: shareGroupId, topic: 'plain', unread: 25 }]) {

@@ -25,10 +25,10 @@ export const seededGroups = [
   { groupId: 'g-open', topic: 'open', committed: 3, unread: 3 },
 ] as const;
 
-export type Seeded = { timestampAt(offset: number): number; close(): Promise<void> };
+export type SeededGroupsFixture = { timestampAt(offset: number): number; close(): Promise<void> };
 
 /** Besides `seededGroups`, it creates a share group, `g-two` with a live member, and `extraGroups` idle groups. */
-export async function seedGroups(bootstrap: string, extraGroups: number): Promise<Seeded> {
+export async function seedGroups(bootstrap: string, extraGroups: number): Promise<SeededGroupsFixture> {
   const kafka = createKafkaJsClient(bootstrap);
   const firstMs = Date.now() - 2 * hourMs;
   const timestampAt = (offset: number): number => firstMs + offset * 1000;

@@ -12,7 +12,7 @@ import { runCaptured } from '../../app/cli/console.test-kit.ts';
 import { cliPath, createTemporaryDirectory, eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
-import { commandsOn } from '../support/terminal-commands.ts';
+import { createCommandRunner } from '../support/terminal-commands.ts';
 
 const project = `
 cluster:
@@ -43,7 +43,7 @@ async function up(...args: string[]): Promise<TestCluster> {
 }
 
 async function output(cluster: TestCluster, line: string, stdin = ''): Promise<string> {
-  const { code, stdout, stderr } = await commandsOn('--data', cluster.ready.dataDir)(line, { stdin });
+  const { code, stdout, stderr } = await createCommandRunner('--data', cluster.ready.dataDir)(line, { stdin });
   expect(code, stderr).toBe(0);
   return stdout;
 }

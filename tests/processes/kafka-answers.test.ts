@@ -10,11 +10,11 @@ import { findKnownDifferenceReason } from '../compatibility/answers/reasons.ts';
 import { readRecording, resolveRecordingPath } from '../compatibility/answers/recording.ts';
 import { scenarios } from '../compatibility/answers/scenarios/index.ts';
 import { buildClusterOptions, clusterSetups, type ClusterSetup } from '../compatibility/answers/settings.ts';
-import { ScenarioClient, type Scenario } from '../compatibility/answers/side.ts';
+import { ScenarioClient, type RequestScenario } from '../compatibility/answers/side.ts';
 
 const recording = readRecording(resolveRecordingPath());
 
-const placeOf = ({ place }: Scenario): ClusterSetup => place ?? 'one node';
+const placeOf = ({ place }: RequestScenario): ClusterSetup => place ?? 'one node';
 const asked = clusterSetups.filter((place) => scenarios.some((scenario) => placeOf(scenario) === place));
 
 describe.each(asked)('on the cluster setup "%s"', (place) => {

@@ -19,19 +19,19 @@ import { cliPath, eventually, runHighwaterCli, TestCluster } from '../support/cl
 import { serveJson } from '../support/loopback-http.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { connectMessageHandlers, readPartition } from '../support/messages.ts';
-import { commandsOn, type RunCommand } from '../support/terminal-commands.ts';
+import { createCommandRunner, type CommandRunner } from '../support/terminal-commands.ts';
 
 const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 const orderSchema = '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}';
 let cluster: TestCluster;
-let run: RunCommand;
+let run: CommandRunner;
 let direct: ReturnType<typeof connectMessageHandlers>;
 
 beforeAll(async () => {
   const settings = [authorizer, 'offsets.topic.num.partitions=1', 'transaction.state.log.num.partitions=1'];
   const configs = settings.flatMap((setting) => ['--config', setting]);
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...configs);
-  run = commandsOn('--data', cluster.ready.dataDir);
+  run = createCommandRunner('--data', cluster.ready.dataDir);
   direct = connectMessageHandlers(cluster);
 });
 
@@ -41,7 +41,7 @@ afterAll(async () => {
 });
 
 /** Runs a command that must succeed, and returns its output. */
-async function output(...args: Parameters<RunCommand>): Promise<string> {
+async function output(...args: Parameters<CommandRunner>): Promise<string> {
   const { code, stdout, stderr } = await run(...args);
   expect(code, stderr).toBe(0);
   return stdout;
@@ -220,10 +220,10 @@ test('schemas are checked, registered and used by produce, consume and generate'
   );
   expect(keys).toEqual(['0000000002', '0000000002', '0000000002']);
   expect((await run('generate orders --count 1')).stderr).toContain('keys are plain text');
-  const withoutRegistry = await commandsOn('--bootstrap', cluster.ready.bootstrap)('consume orders');
+  const withoutRegistry = await createCommandRunner('--bootstrap', cluster.ready.bootstrap)('consume orders');
   expect(withoutRegistry.stderr).toContain('records not decoded');
   const refusing = await serveJson(() => ({ status: 401 }));
-  const withRefusingRegistry = commandsOn('--bootstrap', cluster.ready.bootstrap, '--registry', refusing);
+  const withRefusingRegistry = createCommandRunner('--bootstrap', cluster.ready.bootstrap, '--registry', refusing);
   expect(await withRefusingRegistry('consume orders --filter value=="none"')).toMatchObject({ code: 1, stdout: '' });
 });
 

@@ -21,7 +21,7 @@ import { readCommittedOffsets, readTopic, type IsolationLevelName } from './clie
 import { recreatedTopic, TopicRecreator } from './clients/recreator.ts';
 import { LogDirReplicaMover } from './clients/replica-mover.ts';
 import { SettingsAdmin } from './clients/settings-admin.ts';
-import { ShareGroup } from './clients/share-group.ts';
+import { ShareGroupWorkload } from './clients/share-group.ts';
 import { SimulatedClient } from './clients/simulated-client.ts';
 import { TailReader } from './clients/tail-reader.ts';
 import { RecordDeleter } from './clients/trimmer.ts';
@@ -122,7 +122,7 @@ export class ClientFleet {
   #recreatorLoop: Promise<void> = Promise.resolve();
   #settings: SettingsAdmin | null = null;
   #settingsLoop: Promise<void> = Promise.resolve();
-  #shareGroup: ShareGroup | null = null;
+  #shareGroup: ShareGroupWorkload | null = null;
   #voterAdmin: VoterAdmin | null = null;
   #voterLoop: Promise<void> = Promise.resolve();
   /** A description of the condition that the run is waiting for, used in the error message if the wait times out. */
@@ -190,7 +190,7 @@ export class ClientFleet {
   async #startSharing(replicationFactor: number): Promise<void> {
     const numPartitions = 1 + this.#watcher.random.below(2);
     await this.#create({ name: jobsTopic, numPartitions, replicationFactor });
-    this.#shareGroup = new ShareGroup(jobsTopic, (name) => this.#client(name), this.#options.note);
+    this.#shareGroup = new ShareGroupWorkload(jobsTopic, (name) => this.#client(name), this.#options.note);
     await this.#shareGroup.begin();
     this.#startProducer('safe-jobs', jobsTopic, 'all', true);
   }

@@ -1,6 +1,6 @@
 // The seeds are split across two files so that they run on two cores.
 
 import { defineSeedTests } from './seed-tests.ts';
-import { repeatedSeed, testedSeeds } from './tested-seeds.ts';
+import { determinismCheckSeed, testedSeeds } from './tested-seeds.ts';
 
-defineSeedTests(testedSeeds.slice(0, testedSeeds.length / 2).filter((seed) => seed !== repeatedSeed));
+defineSeedTests(testedSeeds.slice(0, testedSeeds.length / 2).filter((seed) => seed !== determinismCheckSeed));

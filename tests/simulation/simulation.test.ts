@@ -6,14 +6,14 @@ import { planFaults, type FaultPlan } from './fault-plan.ts';
 import { seedsTimeoutMs } from './seed-tests.ts';
 import { runSeed } from './run-seed.ts';
 import { shrinkFaultPlan } from './shrink.ts';
-import { repeatedSeed } from './tested-seeds.ts';
+import { determinismCheckSeed } from './tested-seeds.ts';
 
 it(
   'a seed has no violations and produces an identical journal when run again',
   async () => {
-    const options = { seed: repeatedSeed, isTraced: true };
+    const options = { seed: determinismCheckSeed, isTraced: true };
     const [first, second] = [await runSeed(options), await runSeed(options)];
-    expect(first.violations, `npm run simulate -- --seed ${repeatedSeed} --trace`).toEqual([]);
+    expect(first.violations, `npm run simulate -- --seed ${determinismCheckSeed} --trace`).toEqual([]);
     expect(second.journal.lines).toEqual(first.journal.lines);
     expect(second.eventCount).toBe(first.eventCount);
     expect(first.journal.lineCount).toBeGreaterThan(1000);

@@ -2,4 +2,4 @@
 export const testedSeeds = [1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 18, 19, 27, 37, 45, 46, 50] as const;
 
 /** The seed that simulation.test.ts runs twice. */
-export const repeatedSeed = 2;
+export const determinismCheckSeed = 2;

@@ -60,7 +60,7 @@ export class NodeMetadataView implements ClusterMetadata {
   }
 }
 
-export type ControlledNode = {
+export type ScriptedControllerNode = {
   readonly id: BrokerId;
   readonly view: NodeMetadataView;
   isAlive(): boolean;
@@ -81,7 +81,7 @@ export class ScriptedController {
   alterPartitionCount = 0;
   private readonly world: SimulatedWorld;
   private readonly topicNames = new Map<TopicId, string>();
-  private readonly nodes = new Map<BrokerId, { node: ControlledNode; told: number }>();
+  private readonly nodes = new Map<BrokerId, { node: ScriptedControllerNode; told: number }>();
   private readonly config: LogConfig;
   private nextEpoch = 100;
 
@@ -95,7 +95,7 @@ export class ScriptedController {
   /**
    * Registers a new incarnation of a broker as unfenced, and replays the whole history to it. Returns its broker epoch.
    */
-  register(node: ControlledNode, endpoint: BrokerEndpoint): number {
+  register(node: ScriptedControllerNode, endpoint: BrokerEndpoint): number {
     const epoch = this.nextEpoch++;
     node.view.config = this.config;
     this.nodes.set(node.id, { node, told: 0 });

@@ -3,7 +3,7 @@
 import { nodeClock } from '../../main/runtime/node/node-clock.ts';
 import type { Clock } from '../../main/runtime/runtime.ts';
 
-export type SkippingClock = Clock & {
+export type AdvanceableClock = Clock & {
   /** Advances both clocks. */
   advance(ms: number): void;
   /** Advances only the wall clock, as when the machine sleeps. */
@@ -14,7 +14,7 @@ export type SkippingClock = Clock & {
  * Time stands still, except that a timer of up to `skippedMsMax` fires at once and moves the clock to its deadline.
  * Longer timers, such as request timeouts, fire only when `advance` passes them.
  */
-export function createSkippingClock(skippedMsMax: number): SkippingClock {
+export function createAdvanceableClock(skippedMsMax: number): AdvanceableClock {
   const real = nodeClock();
   const timers = new Set<{ readonly deadlineMs: number; readonly action: () => void }>();
   let nowMs = 0;

@@ -11,13 +11,13 @@ import { runCaptured, type CapturedRun } from '../../app/cli/console.test-kit.ts
 
 const runners = { acl, consume, generate, group, produce, schema, topic };
 
-export type RunCommand = (
+export type CommandRunner = (
   line: string | readonly string[],
   io?: Parameters<typeof runCaptured>[2],
 ) => Promise<CapturedRun>;
 
 /** Returns a function that runs a command line on a cluster. A line given as a string is split at spaces. */
-export function commandsOn(...target: string[]): RunCommand {
+export function createCommandRunner(...target: string[]): CommandRunner {
   return (line, io) => {
     const [name, ...args] = typeof line === 'string' ? line.split(' ') : line;
     const run = Object.entries(runners).find(([each]) => each === name)?.[1];

@@ -12,7 +12,7 @@ import { ClusterPage } from '../e2e/pages/cluster-page.ts';
 import { eventually } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 import { SmokeTestCluster } from './cluster.ts';
-import { removeData, runHighwaterCommand, createHostSystem } from './system.ts';
+import { removeDataDirectory, runHighwaterCommand, createHostSystem } from './system.ts';
 import { defaultWineFolder, setUpWineSystem } from './wine.ts';
 
 const { values } = parseArgs({ options: { wine: { type: 'boolean' }, folder: { type: 'string' } } });
@@ -161,7 +161,7 @@ try {
   });
 } finally {
   await (cluster as SmokeTestCluster | null)?.kill();
-  removeData(system);
+  removeDataDirectory(system);
 }
 console.log(`\n${passed} passed, ${failures.length} failed`);
 process.exit(failures.length === 0 ? 0 : 1);

@@ -64,6 +64,6 @@ export async function runHighwaterCommand(system: SystemUnderTest, ...args: stri
   return running.output();
 }
 
-export function removeData({ folder }: SystemUnderTest): void {
+export function removeDataDirectory({ folder }: SystemUnderTest): void {
   rmSync(folder.here, { recursive: true, force: true, maxRetries: 20 });
 }

@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { errorMessage } from '../../main/core/error-message.ts';
 import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import { createTemporaryDirectory, runHighwaterCli, TestCluster } from '../support/cluster.ts';
-import { commandsOn } from '../support/terminal-commands.ts';
+import { createCommandRunner } from '../support/terminal-commands.ts';
 
 const jars = parseArgs({ options: { kafka: { type: 'string' } } }).values.kafka;
 if (jars === undefined) throw new Error('--kafka needs the directory with the jars of Apache Kafka');
@@ -30,7 +30,7 @@ const configs = {
 const kafka = await startApacheKafka(jars, { nodeCount: 1, heapMegabytes: 400, users: { ann: 'secret' }, configs });
 const { bootstrap } = kafka;
 const directory = createTemporaryDirectory();
-const run = commandsOn('--bootstrap', bootstrap);
+const run = createCommandRunner('--bootstrap', bootstrap);
 
 async function highwater(line: string, stdin = ''): Promise<string> {
   const { code, stdout, stderr } = await run(line, { stdin });
@@ -122,7 +122,7 @@ const checks: Readonly<Record<string, () => Promise<void>>> = {
       file,
       `bootstrap.servers=${address}\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${login}\n`,
     );
-    const asAnn = commandsOn('--config-file', file);
+    const asAnn = createCommandRunner('--config-file', file);
     assert.equal(linesOf((await asAnn('consume java')).stdout).length, 100);
     const [read, write] = [await asAnn('consume orders'), await asAnn('produce java --value a')];
     assert.deepEqual([read.code, write.code], [1, 1]);

@@ -3,7 +3,7 @@
 import { groupId, groupTopicName, longTopicName } from './large-cluster.ts';
 
 /** Each `ready` selector must match only on its own screen, so that the previous screen cannot satisfy it. */
-export const screens: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
+export const measuredScreens: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
   { name: 'Topics', hash: '#/topics', ready: row1('Topics') },
   {
     name: 'A topic of 50 partitions',
@@ -46,7 +46,7 @@ export const screens: readonly { readonly name: string; readonly hash: string; r
 ];
 
 /** The lists that are longer than the window, each with the selector of its scroll container. */
-export const longLists: readonly { readonly name: string; readonly hash: string; readonly scroller: string }[] = [
+export const scrollableLists: readonly { readonly name: string; readonly hash: string; readonly scroller: string }[] = [
   { name: 'the matrix', hash: '#/cluster?view=table', scroller: `.matrix:has(> [aria-label="Partitions by broker"])` },
   { name: 'the topics', hash: '#/topics', scroller: tableOf('Topics') },
   {

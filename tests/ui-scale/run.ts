@@ -34,7 +34,7 @@ import {
   readPageCpuAndHeap,
   untilScrollable,
 } from './measure-page.ts';
-import { longLists, screens } from './places.ts';
+import { scrollableLists, measuredScreens } from './places.ts';
 
 const cliPath = resolve('dist/cli/main.js');
 const overMs = 10_000;
@@ -111,7 +111,7 @@ try {
   row('Page, main thread', `${((100 * (after.taskSeconds - before.taskSeconds)) / seconds).toFixed(1)} % of a core`);
   row('Page, heap', `${(after.heapBytes / 1024 / 1024).toFixed(0)} MB`);
 
-  for (const { name, hash, scroller } of longLists) {
+  for (const { name, hash, scroller } of scrollableLists) {
     await navigateToHash(page, hash);
     await page.locator(`${scroller} .row`).nth(10).waitFor({ state: 'attached' });
     await scrolling(page, session, `Scrolling ${name}`, scroller);
@@ -149,9 +149,9 @@ async function scrolling(page: Page, session: CDPSession, name: string, selector
  * separately from the median of the others.
  */
 async function opening(page: Page, session: CDPSession): Promise<void> {
-  const times = new Map(screens.map(({ name }) => [name, { took: [] as number[], work: [] as number[] }]));
+  const times = new Map(measuredScreens.map(({ name }) => [name, { took: [] as number[], work: [] as number[] }]));
   for (let round = 0; round <= openingRounds; round++) {
-    for (const { name, hash, ready } of screens) {
+    for (const { name, hash, ready } of measuredScreens) {
       const before = await readPageCpuAndHeap(session);
       times.get(name)?.took.push(await measureOpenMs(page, hash, ready));
       times.get(name)?.work.push(1000 * ((await readPageCpuAndHeap(session)).taskSeconds - before.taskSeconds));

@@ -6,15 +6,15 @@ import { writeConnectAccess } from '../../../main/connect/connect-file.ts';
 import type { ExternalSettings } from '../../../main/contract/connection-views.ts';
 import { serializeWorkspaceFile } from '../../../main/host/workspaces/workspace-file.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { RecordedWorker, recordedPassword } from '../../../tests/support/connect/recorded-worker.ts';
+import { FakeConnectWorker, recordedPassword } from '../../../tests/support/connect/recorded-worker.ts';
 import { runCaptured } from '../console.test-kit.ts';
 import { plaintextConnection } from '../target/login-options.ts';
 import { run } from './connector.ts';
 
-let worker: RecordedWorker;
+let worker: FakeConnectWorker;
 let directory: string;
 beforeEach(async () => {
-  worker = await RecordedWorker.start();
+  worker = await FakeConnectWorker.start();
   directory = mkdtempSync(join(tmpdir(), 'highwater-connector-'));
 });
 afterEach(async () => {

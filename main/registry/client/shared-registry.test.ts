@@ -2,14 +2,14 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { serveJson } from '../../../tests/support/loopback-http.ts';
-import { createSkippingClock } from '../../../tests/support/skipping-clock.ts';
+import { createAdvanceableClock } from '../../../tests/support/skipping-clock.ts';
 import { createRemoteSchemaHandlers } from './open-registry.ts';
 import { createTestRegistryAccess, startTestRegistry, stopTestRegistries } from './registry.test-kit.ts';
 
 afterEach(stopTestRegistries);
 
 function open(...given: Parameters<typeof createTestRegistryAccess>) {
-  const clock = createSkippingClock(Infinity);
+  const clock = createAdvanceableClock(Infinity);
   return { clock, handlers: createRemoteSchemaHandlers({ ...createTestRegistryAccess(...given), clock }) };
 }
 

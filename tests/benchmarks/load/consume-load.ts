@@ -6,16 +6,21 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../main/wire/protocol/messages/fetch.ts';
 import { RecordBatch, logOverheadBytes, recordBatchOverheadBytes } from '../../../main/wire/records/record-batch.ts';
 import type { NodeAddress } from '../clusters/cluster.ts';
-import { connectClient, type TopicView } from '../observer.ts';
+import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
 
-export const fetchSizes = { maxWaitMs: 500, minBytes: 1, maxBytes: 50 * 1024 * 1024, partitionMaxBytes: 1024 * 1024 };
+export const fetchRequestLimits = {
+  maxWaitMs: 500,
+  minBytes: 1,
+  maxBytes: 50 * 1024 * 1024,
+  partitionMaxBytes: 1024 * 1024,
+};
 const timeoutMs = 30_000;
 
 export type ConsumeResult = { readonly records: number; readonly seconds: number };
 
 /** Reads every partition from its beginning to its end. */
 export async function runConsumeLoad(
-  view: TopicView,
+  view: ObservedTopicMetadata,
   nodes: readonly NodeAddress[],
   ends: ReadonlyMap<number, number>,
 ): Promise<ConsumeResult> {
@@ -65,7 +70,7 @@ export async function fetchPartitions(
   topicId: string,
   positions: ReadonlyMap<number, number>,
 ): Promise<FetchedPartition[]> {
-  const { maxWaitMs, minBytes, maxBytes, partitionMaxBytes } = fetchSizes;
+  const { maxWaitMs, minBytes, maxBytes, partitionMaxBytes } = fetchRequestLimits;
   const partitions = [...positions].map(([partition, fetchOffset]) => ({ partition, fetchOffset, partitionMaxBytes }));
   const topics = [{ topicId, partitions }];
   const answer: FetchResponse = await connection.send(fetchApi, { maxWaitMs, minBytes, maxBytes, topics });

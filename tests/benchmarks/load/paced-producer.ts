@@ -6,7 +6,7 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type NewRecord } from '../../../main/wire/records/batch-builder.ts';
 import type { NodeAddress } from '../clusters/cluster.ts';
-import { connectClient, type TopicView } from '../observer.ts';
+import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
 import { startPreciseTicker } from './metronome.ts';
 
 const inFlightMax = 5;
@@ -66,7 +66,11 @@ export class PacedProducer {
     this.#laneOf = laneOf;
   }
 
-  static async connect(topic: string, view: TopicView, nodes: readonly NodeAddress[]): Promise<PacedProducer> {
+  static async connect(
+    topic: string,
+    view: ObservedTopicMetadata,
+    nodes: readonly NodeAddress[],
+  ): Promise<PacedProducer> {
     const lanes: Lane[] = [];
     const laneOf: Lane[] = [];
     for (const node of nodes) {

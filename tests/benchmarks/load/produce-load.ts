@@ -5,12 +5,12 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import type { NodeAddress } from '../clusters/cluster.ts';
-import { connectClient, type TopicView } from '../observer.ts';
+import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
 import { recordBytes, type PreparedBatch } from './values.ts';
 
 export type ProduceLoadOptions = {
   readonly topic: string;
-  readonly view: TopicView;
+  readonly view: ObservedTopicMetadata;
   readonly nodes: readonly NodeAddress[];
   readonly batches: readonly PreparedBatch[];
   readonly acks: 1 | -1;

@@ -5,7 +5,7 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import type { NodeAddress } from '../clusters/cluster.ts';
-import { connectClient, type TopicView } from '../observer.ts';
+import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
 import { startPreciseTicker } from './metronome.ts';
 
 const connectionsPerBroker = 48;
@@ -13,7 +13,7 @@ const timeoutMs = 30_000;
 
 export type SteadyLoadOptions = {
   readonly topic: string;
-  readonly view: TopicView;
+  readonly view: ObservedTopicMetadata;
   readonly nodes: readonly NodeAddress[];
   readonly requests: number;
   readonly perSecond: number;

@@ -23,7 +23,10 @@ class Uncounted extends ResponseMemoryLimiter {
 }
 
 /** Returns the median CPU seconds per GB sent, with and without the limit on response memory. */
-export async function measureResponseLimitCost(): Promise<{ readonly bounded: number; readonly unbounded: number }> {
+export async function measureResponseMemoryLimitCpuCost(): Promise<{
+  readonly bounded: number;
+  readonly unbounded: number;
+}> {
   const bounded: number[] = [];
   const unbounded: number[] = [];
   for (let turn = 0; turn < turns * 2; turn++) {

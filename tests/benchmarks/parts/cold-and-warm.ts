@@ -26,7 +26,7 @@ function inPhase(phase: 'cold' | 'warm', figure: BenchmarkMetric): BenchmarkMetr
   return { ...figure, key: `${phase}-${figure.key}`, title: `${phase}: ${figure.title}` };
 }
 
-export const coldAndWarmBenchmark: Benchmark = {
+export const coldVersusWarmBenchmark: Benchmark = {
   name: 'cold-and-warm',
   profile: 'kafka',
   needsNewCluster: true,

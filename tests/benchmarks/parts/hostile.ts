@@ -16,7 +16,7 @@ import { pause } from '../clusters/cluster.ts';
 import { measureLongestResponseWaitMs, openSocket } from '../load/bystander.ts';
 import { connectClient } from '../observer.ts';
 import { readCpuSeconds, readProportionalSetBytes } from '../processes.ts';
-import { measureResponseLimitCost } from './bound-cost.ts';
+import { measureResponseMemoryLimitCpuCost } from './bound-cost.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const mebibyte = 1024 * 1024;
@@ -142,7 +142,7 @@ export const hostileClientsBenchmark: Benchmark = {
     note(refusing, readCpuSeconds(cluster.brokerPids().values()) - before);
     await observer.deleteTopic(topic);
     if (cluster.name !== 'highwater') return;
-    const cost = await measureResponseLimitCost();
+    const cost = await measureResponseMemoryLimitCpuCost();
     note(bounded, cost.bounded);
     note(unbounded, cost.unbounded);
   },

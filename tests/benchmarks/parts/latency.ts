@@ -8,7 +8,7 @@ import { pollUntil } from '../clusters/cluster.ts';
 import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
 import { PacedProducer } from '../load/paced-producer.ts';
 import { createRecordValue } from '../load/values.ts';
-import { connectClient, type TopicView } from '../observer.ts';
+import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
 import { quantile, type BenchmarkMetric, type Benchmark, type BenchmarkContext } from './figures.ts';
 
 const figure = (key: string, title: string): BenchmarkMetric => ({
@@ -89,7 +89,12 @@ class Arrivals {
   }
 }
 
-async function readLeaderOf(node: number, connection: RpcClient, view: TopicView, arrivals: Arrivals): Promise<void> {
+async function readLeaderOf(
+  node: number,
+  connection: RpcClient,
+  view: ObservedTopicMetadata,
+  arrivals: Arrivals,
+): Promise<void> {
   const led = view.partitions.filter(({ leaderId }) => leaderId === node);
   const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
   if (positions.size === 0) return;

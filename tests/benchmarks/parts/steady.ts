@@ -6,7 +6,7 @@ import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
 import { runSteadyLoad, type SteadyLoadOptions } from '../load/steady-load.ts';
 import { createRecordValue, recordBytes } from '../load/values.ts';
-import { connectClient, type TopicView } from '../observer.ts';
+import { connectClient, type ObservedTopicMetadata } from '../observer.ts';
 import { readCpuSeconds } from '../processes.ts';
 import { pretouchMemoryPages } from '../warm-memory.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
@@ -83,13 +83,13 @@ class Reader {
   #isOver = false;
   readonly #loops: Promise<unknown>;
 
-  private constructor(clients: ReadonlyMap<number, RpcClient>, view: TopicView) {
+  private constructor(clients: ReadonlyMap<number, RpcClient>, view: ObservedTopicMetadata) {
     this.#clients = [...clients.values()];
     this.#loops = Promise.all([...clients].map(([id, client]) => this.#follow(id, client, view)));
     this.#loops.catch(() => undefined);
   }
 
-  static async start(nodes: BenchmarkContext['cluster']['nodes'], view: TopicView): Promise<Reader> {
+  static async start(nodes: BenchmarkContext['cluster']['nodes'], view: ObservedTopicMetadata): Promise<Reader> {
     const clients = new Map<number, RpcClient>();
     for (const node of nodes) clients.set(node.id, await connectClient(node));
     return new Reader(clients, view);
@@ -103,7 +103,7 @@ class Reader {
     if (this.#records !== expected) throw new Error(`${this.#records} records were read, not ${expected}`);
   }
 
-  async #follow(id: number, client: RpcClient, view: TopicView): Promise<void> {
+  async #follow(id: number, client: RpcClient, view: ObservedTopicMetadata): Promise<void> {
     const led = view.partitions.filter(({ leaderId }) => leaderId === id);
     const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
     if (positions.size === 0) return;

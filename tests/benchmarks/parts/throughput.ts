@@ -6,7 +6,7 @@ import { pollUntil } from '../clusters/cluster.ts';
 import { runConsumeLoad } from '../load/consume-load.ts';
 import { runProduceLoad } from '../load/produce-load.ts';
 import { prepareBatches, recordBytes, type PreparedBatch } from '../load/values.ts';
-import type { ClusterObserver, TopicView } from '../observer.ts';
+import type { ClusterObserver, ObservedTopicMetadata } from '../observer.ts';
 import { readCpuSeconds } from '../processes.ts';
 import { pretouchMemoryPages } from '../warm-memory.ts';
 import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
@@ -132,6 +132,6 @@ async function untilReplicated(
   return ends;
 }
 
-async function leadersNow(observer: ClusterObserver, topic: string): Promise<TopicView> {
+async function leadersNow(observer: ClusterObserver, topic: string): Promise<ObservedTopicMetadata> {
   return pollUntil(`leaders of ${topic}`, 30_000, () => observer.topic(topic));
 }

@@ -14,7 +14,7 @@ import { scenarios } from './scenarios/index.ts';
 import { generateRandomRequestScenario } from './scenarios/generated.ts';
 import { randomSequences } from './sequences/index.ts';
 import { buildClusterOptions, clusterSetups, type ClusterSetup } from './settings.ts';
-import { ScenarioClient, type RecordedStep, type Scenario } from './side.ts';
+import { ScenarioClient, type RecordedStep, type RequestScenario } from './side.ts';
 
 const usage = `usage: npm run differ -- [options]
   --kafka-libs DIR   start Apache Kafka 4.3.1 from these jars (default: use its recorded responses)
@@ -64,7 +64,7 @@ async function main(): Promise<number> {
 
 type Wanted = { readonly seeds?: string; readonly count: string; readonly sequences?: string };
 
-function scenariosOf({ seeds, count, sequences: wanted }: Wanted): readonly Scenario[] {
+function scenariosOf({ seeds, count, sequences: wanted }: Wanted): readonly RequestScenario[] {
   if (wanted !== undefined) return seedsIn(wanted).flatMap((seed) => randomSequences.map((each) => each(seed)));
   return seeds === undefined
     ? scenarios
@@ -78,7 +78,7 @@ function seedsIn(range: string): number[] {
 
 type Start = (place: ClusterSetup) => Promise<BenchmarkCluster>;
 
-async function answersOf(start: Start, chosen: readonly Scenario[]): Promise<RecordedStepsByScenario> {
+async function answersOf(start: Start, chosen: readonly RequestScenario[]): Promise<RecordedStepsByScenario> {
   const recording = new Map<string, readonly RecordedStep[]>();
   for (const place of clusterSetups) {
     const those = chosen.filter((scenario) => (scenario.place ?? 'one node') === place);
@@ -89,7 +89,7 @@ async function answersOf(start: Start, chosen: readonly Scenario[]): Promise<Rec
 
 async function askAll(
   cluster: BenchmarkCluster,
-  chosen: readonly Scenario[],
+  chosen: readonly RequestScenario[],
   recording: Map<string, readonly RecordedStep[]>,
 ): Promise<void> {
   try {

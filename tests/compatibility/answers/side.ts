@@ -22,7 +22,7 @@ import { guestCredentials, type ClusterSetup } from './settings.ts';
  */
 export type RecordedStep = { readonly step: string; readonly answer: unknown };
 
-export type Scenario = {
+export type RequestScenario = {
   readonly name: string;
   /** The cluster setup to run on. Defaults to one node. */
   readonly place?: ClusterSetup;
@@ -63,7 +63,7 @@ export class ScenarioClient {
     this.#form = new ResponseNormalizer(nodes);
   }
 
-  static async answersTo(scenario: Scenario, nodes: readonly NodeAddress[]): Promise<readonly RecordedStep[]> {
+  static async answersTo(scenario: RequestScenario, nodes: readonly NodeAddress[]): Promise<readonly RecordedStep[]> {
     const side = new ScenarioClient(nodes, scenario.asker);
     try {
       await scenario.run(side);

@@ -3,7 +3,13 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { ConformanceSuite } from '../suite.ts';
-import { appendSuite, batchesSuite, invalidBatchesSuite, kraftControlSuite, legacyFormatsSuite } from './suite.ts';
+import {
+  leaderAppendSuite,
+  batchesSuite,
+  invalidBatchesSuite,
+  kraftControlSuite,
+  legacyFormatsSuite,
+} from './suite.ts';
 
 const vectors = fileURLToPath(new URL('../vectors', import.meta.url));
 
@@ -25,7 +31,7 @@ test.each([
   },
   { suite: legacyFormatsSuite, count: 28, fact: 'message formats 0 and 1 are read, compressed or not' },
   { suite: kraftControlSuite, count: 15, fact: 'control records of the metadata log are read and written' },
-  { suite: appendSuite, count: 27, fact: 'a leader stores the bytes that Kafka stores' },
+  { suite: leaderAppendSuite, count: 27, fact: 'a leader stores the bytes that Kafka stores' },
   { suite: invalidBatchesSuite, count: 129, fact: 'rejects invalid batches with Kafka’s error codes and messages' },
 ])('$fact', ({ suite, count }) => {
   const { passed, failures } = outcome(suite);

@@ -62,14 +62,14 @@ export const legacyFormatsSuite = suiteOf('old message formats', 'legacy.jsonl.g
 export const kraftControlSuite = suiteOf('kraft control records', 'kraft-control.jsonl.gz', (line) => {
   return checkBatches(line) ?? checkControlRewrite(line);
 });
-export const appendSuite = suiteOf('append as leader', 'append.jsonl.gz', checkAppend);
+export const leaderAppendSuite = suiteOf('append as leader', 'append.jsonl.gz', checkAppend);
 export const invalidBatchesSuite = suiteOf('refused records', 'invalid.jsonl.gz', checkInvalid);
 
 export const recordSuites: readonly ConformanceSuite[] = [
   batchesSuite,
   legacyFormatsSuite,
   kraftControlSuite,
-  appendSuite,
+  leaderAppendSuite,
   invalidBatchesSuite,
 ];
 

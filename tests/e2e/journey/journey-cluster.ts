@@ -5,7 +5,7 @@
 import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { TestCluster } from '../../support/cluster.ts';
-import { RecordedWorker } from '../../support/connect/recorded-worker.ts';
+import { FakeConnectWorker } from '../../support/connect/recorded-worker.ts';
 import { ContractClient } from '../../support/contract-client.ts';
 import { createTopic, connectDurableProducer } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
@@ -18,9 +18,9 @@ const country = { name: 'country', type: 'string', default: '' };
 const customerSchemas = [[name], [name, country]].map((fields) => ({ type: 'record', name: 'Customer', fields }));
 
 /**
- * The records of the `customers` topic. The first half is written with schema version 1, which has no country field.
+ * The records of the `customerRecords` topic. The first half is written with schema version 1, which has no country field.
  */
-export const customers = Array.from({ length: 60 }, (_, index) => ({
+export const customerRecords = Array.from({ length: 60 }, (_, index) => ({
   name: `customer-${index}`,
   ...(index < 30 ? {} : { country: index % 5 === 0 ? 'NO' : 'SE' }),
 }));
@@ -39,9 +39,9 @@ export class JourneyCluster {
   /** A third-party client, logged in as a user. */
   readonly kafka: Kafka;
   readonly admin: Admin;
-  readonly connectWorker: RecordedWorker;
+  readonly connectWorker: FakeConnectWorker;
 
-  private constructor(cluster: TestCluster, connectWorker: RecordedWorker) {
+  private constructor(cluster: TestCluster, connectWorker: FakeConnectWorker) {
     this.connectWorker = connectWorker;
     this.cluster = cluster;
     const brokers = (cluster.ready.securedBootstrap ?? '').split(',');
@@ -52,7 +52,7 @@ export class JourneyCluster {
   static async start(): Promise<JourneyCluster> {
     const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
     const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
-    return new JourneyCluster(await TestCluster.start(...app, ...features), await RecordedWorker.start());
+    return new JourneyCluster(await TestCluster.start(...app, ...features), await FakeConnectWorker.start());
   }
 
   get url(): string {
@@ -60,7 +60,7 @@ export class JourneyCluster {
   }
 
   /**
-   * Fills the topics `customers` and `accounts`, and commits offsets for the group `audit` that leave some records
+   * Fills the topics `customerRecords` and `accounts`, and commits offsets for the group `audit` that leave some records
    * unread.
    */
   async seed(): Promise<void> {
@@ -72,7 +72,7 @@ export class JourneyCluster {
       const registry = this.cluster.ready.schemaRegistryUrl ?? '';
       ids.push(await registerSchema(registry, 'customers-value', { schema: JSON.stringify(schema) }));
     }
-    const messages = customers.map((customer) => ({
+    const messages = customerRecords.map((customer) => ({
       key: customer.name,
       value: framed(ids[customer.country === undefined ? 0 : 1] ?? 0, Object.values(customer)),
     }));
@@ -106,7 +106,7 @@ export class JourneyCluster {
     await this.#addConnectWorker();
   }
 
-  /** Gives both clusters a Connect address. The sink `json` reads `customers` as the group `audit`. */
+  /** Gives both clusters a Connect address. The sink `json` reads `customerRecords` as the group `audit`. */
   async #addConnectWorker(): Promise<void> {
     this.connectWorker.kafkaClusterId = this.cluster.ready.clusterId;
     Object.assign(this.connectWorker.connector('json').info.config, {

@@ -8,7 +8,7 @@ import { navigateToHash } from '../../support/go-in-page.ts';
 import { recordedPassword } from '../../support/connect/recorded-worker.ts';
 import { ConnectorsPage } from '../pages/connectors-page.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
-import { customers, JourneyCluster } from './journey-cluster.ts';
+import { customerRecords, JourneyCluster } from './journey-cluster.ts';
 import { PageErrorWatcher } from './page-watch.ts';
 
 const test = base.extend<{ watch: PageErrorWatcher }, { journey: JourneyCluster }>({
@@ -196,7 +196,7 @@ for (const [kind, prefix] of [
       const leaders = byPartition(metadata?.partitions ?? [], (row) => row.partitionId).map(({ leader }) => leader);
       const [offsets] = await admin.fetchOffsets({ groupId: 'audit', topics: ['customers'] });
       const committed = byPartition(offsets?.partitions ?? [], (row) => row.partition).map(({ offset }) => offset);
-      expect(ends.reduce((sum, { high }) => sum + Number(high), 0)).toBe(customers.length);
+      expect(ends.reduce((sum, { high }) => sum + Number(high), 0)).toBe(customerRecords.length);
 
       const grid = page.getByRole('grid');
       await open(page, journey, 'topics/customers');
@@ -221,11 +221,11 @@ for (const [kind, prefix] of [
       // Start past the last record, so that no record is decoded before the search and the search must look up both
       // schema versions itself.
       await open(page, journey, 'messages/customers?from=offset&offset=1000');
-      const wanted = customers.filter(({ name, country }) => country === 'NO' || name === 'customer-7');
+      const wanted = customerRecords.filter(({ name, country }) => country === 'NO' || name === 'customer-7');
       await page.getByLabel('Filter expression').fill('value.country == "NO" or value.name == "customer-7"');
       await page.keyboard.press('Enter');
       await page.getByRole('button', { name: 'Newest', exact: true }).click();
-      await expect(page.getByText(`${wanted.length} of ${customers.length} scanned match`)).toBeVisible();
+      await expect(page.getByText(`${wanted.length} of ${customerRecords.length} scanned match`)).toBeVisible();
       for (const customer of wanted) {
         await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();
       }
@@ -293,7 +293,7 @@ for (const [kind, prefix] of [
     });
 
     test('records of both schema versions are decoded', async ({ page, journey }) => {
-      for (const customer of [customers[29], customers[55]]) {
+      for (const customer of [customerRecords[29], customerRecords[55]]) {
         await open(page, journey, `messages/customers?text=${customer?.name}`);
         await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();
       }

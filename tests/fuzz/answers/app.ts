@@ -300,4 +300,4 @@ async function run(random: Random): Promise<number> {
   return cluster.answers;
 }
 
-export const externalClusterTarget: FuzzTarget = { name: 'answers:app', run };
+export const externalClusterFuzzTarget: FuzzTarget = { name: 'answers:app', run };

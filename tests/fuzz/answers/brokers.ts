@@ -84,4 +84,4 @@ async function run(random: Random): Promise<number> {
   return corrupter.count;
 }
 
-export const interBrokerTarget: FuzzTarget = { name: 'answers:brokers', run };
+export const interBrokerFuzzTarget: FuzzTarget = { name: 'answers:brokers', run };

@@ -66,4 +66,4 @@ async function run(random: Random): Promise<number> {
   return corrupter.count;
 }
 
-export const doctorTarget: FuzzTarget = { name: 'answers:doctor', run };
+export const doctorFuzzTarget: FuzzTarget = { name: 'answers:doctor', run };

@@ -132,7 +132,7 @@ async function run(random: Random): Promise<number> {
   return corrupter.count;
 }
 
-export const drillClientsTarget: FuzzTarget = {
+export const drillClientsFuzzTarget: FuzzTarget = {
   name: 'answers:drills',
   run: (random) => run(random),
 };

@@ -126,4 +126,4 @@ async function run(random: Random): Promise<number> {
   return corrupter.count;
 }
 
-export const kafkajsTarget: FuzzTarget = { name: 'answers:kafkajs', run };
+export const kafkajsFuzzTarget: FuzzTarget = { name: 'answers:kafkajs', run };

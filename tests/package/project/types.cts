@@ -5,4 +5,4 @@ export const bootstrap = async (): Promise<string> => (await highwater.startClus
 export const clusterId = (view: highwater.ClusterView): string => view.clusterId;
 
 // @ts-expect-error: a misspelled option must be rejected, which proves that the types are not `any`.
-export const wrong = () => highwater.startCluster({ broker: 1 });
+export const startWithMisspelledOption = () => highwater.startCluster({ broker: 1 });

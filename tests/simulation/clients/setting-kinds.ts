@@ -16,7 +16,7 @@ import type { Random } from '../../../main/runtime/runtime.ts';
 /** Sends a request and resolves to its response, or null if there was none. */
 export type SendRequest = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promise<P | null>;
 
-export type SettingKind = {
+export type ClusterSettingKind = {
   readonly name: string;
   /** True if the cluster has only one setting of this kind, which therefore needs no key. */
   readonly isSingle?: boolean;
@@ -27,7 +27,7 @@ export type SettingKind = {
   get(send: SendRequest, key: string): Promise<string | null | undefined>;
 };
 
-const quota: SettingKind = {
+const quota: ClusterSettingKind = {
   name: 'quota of user',
   draw: (random) => String(1_000_000 + random.below(1000)),
   async set(send, key, value) {
@@ -45,7 +45,7 @@ const quota: SettingKind = {
 };
 
 const scramSha256 = 1;
-const scram: SettingKind = {
+const scram: ClusterSettingKind = {
   name: 'SCRAM iterations of user',
   draw: (random) => String(4096 + random.below(1000)),
   async set(send, name, value) {
@@ -75,7 +75,7 @@ const anyPermission = 1;
  * A setting backed by an ACL, whose value is the ACL's host. The value never varies, because a different host would add
  * a second ACL instead of replacing the first.
  */
-const acl: SettingKind = {
+const acl: ClusterSettingKind = {
   name: 'ACL of topic',
   draw: () => '10.0.0.1',
   async set(send, key, value) {
@@ -98,7 +98,7 @@ const acl: SettingKind = {
   },
 };
 
-function config(name: string, resourceType: number, setting: string, least: number): SettingKind {
+function config(name: string, resourceType: number, setting: string, least: number): ClusterSettingKind {
   // The broker resource with an empty name applies to all brokers.
   const isSingle = resourceType === brokerResource;
   return {
@@ -129,7 +129,7 @@ const groupResource = 32;
 /** The DescribeConfigs sources that are not dynamic: STATIC_BROKER_CONFIG and DEFAULT_CONFIG. */
 const defaultSources: ReadonlySet<number> = new Set([4, 5]);
 
-export const settingKinds: readonly SettingKind[] = [
+export const clusterSettingKinds: readonly ClusterSettingKind[] = [
   quota,
   scram,
   acl,

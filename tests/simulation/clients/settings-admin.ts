@@ -3,13 +3,13 @@
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import type { SimulatedClient } from './simulated-client.ts';
-import { settingKinds, type SendRequest, type SettingKind } from './setting-kinds.ts';
+import { clusterSettingKinds, type SendRequest, type ClusterSettingKind } from './setting-kinds.ts';
 
 /**
  * One setting and the values that it may currently have. It has several possible values when a change was not
  * confirmed, and the client then never changes it again.
  */
-type Setting = { readonly kind: SettingKind; readonly key: string; possible: readonly (string | null)[] };
+type Setting = { readonly kind: ClusterSettingKind; readonly key: string; possible: readonly (string | null)[] };
 
 const retryMs = 50;
 const changeOneIn = 2;
@@ -35,7 +35,7 @@ export class SettingsAdmin {
   }
 
   #begin(): Setting {
-    const kind = settingKinds[this.#client.random.below(settingKinds.length)];
+    const kind = clusterSettingKinds[this.#client.random.below(clusterSettingKinds.length)];
     if (kind === undefined) throw new Error('there are kinds of settings');
     const count = this.#settings.filter((each) => each.kind === kind).length;
     const setting: Setting = { kind, key: kind.isSingle ? '' : `kept-${count}`, possible: [null] };
@@ -77,7 +77,7 @@ export class SettingsAdmin {
   }
 
   /** Reads a setting, retrying until the broker responds. The caller enforces the timeout. */
-  async #read(broker: number, kind: SettingKind, key: string): Promise<string | null> {
+  async #read(broker: number, kind: ClusterSettingKind, key: string): Promise<string | null> {
     for (;;) {
       const value = await kind.get(this.#asking(broker), key);
       if (value !== undefined) return value;

@@ -14,7 +14,7 @@ const setOperation = 0;
 const retryMs = 50;
 const changesMax = 4;
 
-export class ShareGroup {
+export class ShareGroupWorkload {
   readonly ledger = new ShareDeliveryTracker();
   readonly #topic: string;
   readonly #newClient: (name: string) => SimulatedClient;

@@ -6,12 +6,12 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { recorded } from './recordings.ts';
+import { findRecordedExchange } from './recordings.ts';
 
 type Config = Record<string, string>;
 type Instance = { id?: number; state: string; worker_id: string; trace?: string };
-export type RecordedStatus = { connector: Instance; tasks: Instance[]; type: string };
-type Connector = { status: RecordedStatus; info: { config: Config; tasks: { task: number }[]; type: string } };
+export type RecordedConnectorStatus = { connector: Instance; tasks: Instance[]; type: string };
+type Connector = { status: RecordedConnectorStatus; info: { config: Config; tasks: { task: number }[]; type: string } };
 type Definition = { name: string; required: boolean };
 /** A string body is sent as it is. `hang up` closes the connection without a response. */
 type Response = { readonly status: number; readonly body: unknown } | 'hang up';
@@ -26,13 +26,15 @@ export const recordedPassword = 'made-up-secret';
 
 const ok = (body: unknown, status = 200): Response => ({ status, body });
 
-export class RecordedWorker {
-  readonly connectors = new Map(Object.entries(recorded<Record<string, Connector>>('Kafka is down', 'info').body));
+export class FakeConnectWorker {
+  readonly connectors = new Map(
+    Object.entries(findRecordedExchange<Record<string, Connector>>('Kafka is down', 'info').body),
+  );
   readonly requests: ReceivedRequest[] = [];
   /** The body of each connector's offsets, as text, because it has numbers above 2^53. */
   readonly offsets = new Map([
     ['db', '{"offsets":[{"partition":{"table":"t0"},"offset":{"lsn":9007199254740993}}]}'],
-    ['snk', JSON.stringify(recorded('running', 'snk/offsets').body)],
+    ['snk', JSON.stringify(findRecordedExchange('running', 'snk/offsets').body)],
   ]);
   kafkaClusterId: string | null = null;
   /** If set, requests without this `Authorization` header get 401. */
@@ -45,12 +47,12 @@ export class RecordedWorker {
     const serve = (request: IncomingMessage, response: ServerResponse) => void this.#serve(request, response);
     this.#server = tls === undefined ? createServer(serve) : createTlsServer(tls, serve);
     const db = this.connector('db');
-    db.status = recorded<RecordedStatus>('connector runs, task failed').body;
-    db.info.config = recorded<Config>('password in clear').body;
+    db.status = findRecordedExchange<RecordedConnectorStatus>('connector runs, task failed').body;
+    db.info.config = findRecordedExchange<Config>('password in clear').body;
   }
 
-  static async start(tls?: ServerOptions): Promise<RecordedWorker> {
-    const worker = new RecordedWorker(tls);
+  static async start(tls?: ServerOptions): Promise<FakeConnectWorker> {
+    const worker = new FakeConnectWorker(tls);
     await once(worker.#server.listen(0, '127.0.0.1'), 'listening');
     worker.url = `http${tls ? 's' : ''}://127.0.0.1:${(worker.#server.address() as AddressInfo).port}`;
     return worker;
@@ -95,15 +97,17 @@ export class RecordedWorker {
 
   #respond(method: string, url: string, body: string): Response {
     const [resource, name, ...rest] = url.slice(1).split('?')[0]?.split('/').map(decodeURIComponent) ?? [];
-    if (resource === '') return ok({ ...recorded<object>('who').body, kafka_cluster_id: this.kafkaClusterId });
-    if (resource === 'health') return recorded('ready');
-    if (resource === 'connector-plugins') return name === undefined ? recorded('plugins') : plugin(name, body);
-    if (resource !== 'connectors') return recorded('removed in 4.0');
+    if (resource === '')
+      return ok({ ...findRecordedExchange<object>('who').body, kafka_cluster_id: this.kafkaClusterId });
+    if (resource === 'health') return findRecordedExchange('ready');
+    if (resource === 'connector-plugins')
+      return name === undefined ? findRecordedExchange('plugins') : plugin(name, body);
+    if (resource !== 'connectors') return findRecordedExchange('removed in 4.0');
     if (name !== undefined) return this.#respondFor(name, `${method} ${rest.join('/')}`, url, body);
     if (method === 'GET')
       return ok(url.includes('expand') ? Object.fromEntries(this.connectors) : [...this.connectors.keys()]);
     const created = JSON.parse(body) as { name: string; config: Config; initial_state?: string };
-    if (this.connectors.has(created.name)) return recorded('create twice');
+    if (this.connectors.has(created.name)) return findRecordedExchange('create twice');
     const type = created.config['connector.class']?.includes('Sink') ? 'sink' : 'source';
     const status = { connector: { state: '', worker_id: 'worker-1:8083' }, tasks: [], type };
     this.connectors.set(created.name, { status, info: { config: created.config, tasks: [], type } });
@@ -113,7 +117,7 @@ export class RecordedWorker {
 
   #respondFor(name: string, route: string, url: string, body: string): Response {
     const connector = this.connectors.get(name);
-    if (connector === undefined) return recorded('unknown connector');
+    if (connector === undefined) return findRecordedExchange('unknown connector');
     const { status, info } = connector;
     switch (route) {
       case 'GET status':
@@ -139,14 +143,14 @@ export class RecordedWorker {
         return restart(status, new URLSearchParams(url.split('?')[1]));
       case 'PATCH offsets':
       case 'DELETE offsets':
-        if (status.connector.state !== 'STOPPED') return recorded('reset while running');
+        if (status.connector.state !== 'STOPPED') return findRecordedExchange('reset while running');
         this.offsets.set(name, body || '{"offsets":[]}');
-        return recorded(body ? 'alter a sink' : 'reset a sink');
+        return findRecordedExchange(body ? 'alter a sink' : 'reset a sink');
       case 'DELETE ':
         this.connectors.delete(name);
         return ok('', 204);
       default:
-        return /^POST tasks\/\d+\/restart$/.test(route) ? ok('', 204) : recorded('removed in 4.0');
+        return /^POST tasks\/\d+\/restart$/.test(route) ? ok('', 204) : findRecordedExchange('removed in 4.0');
     }
   }
 }
@@ -160,7 +164,7 @@ function setState({ status, info }: Connector, state: string): void {
   info.tasks = status.tasks.map(({ id = 0 }) => ({ task: id }));
 }
 
-function restart(status: RecordedStatus, query: URLSearchParams): Response {
+function restart(status: RecordedConnectorStatus, query: URLSearchParams): Response {
   const instances = [status.connector, ...(query.get('includeTasks') === 'true' ? status.tasks : [])];
   const restarted = instances.filter(({ state }) => query.get('onlyFailed') !== 'true' || state === 'FAILED');
   for (const instance of restarted) Object.assign(instance, { state: 'RESTARTING', trace: undefined });
@@ -176,8 +180,8 @@ function plugin(className: string, body: string): Response {
     'org.apache.kafka.connect.file.FileStreamSinkConnector': 'settings of a plugin',
   };
   const note = notes[className];
-  if (note === undefined) return recorded('unknown plugin');
-  const definitions = recorded<Definition[]>(note).body;
+  if (note === undefined) return findRecordedExchange('unknown plugin');
+  const definitions = findRecordedExchange<Definition[]>(note).body;
   if (body === '') return ok(definitions);
   const config = JSON.parse(body) as Config;
   const configs = definitions.map((definition) => {
@@ -187,7 +191,7 @@ function plugin(className: string, body: string): Response {
     return { definition, value: { name, value: config[name] ?? null, recommended_values: [], errors, visible: true } };
   });
   return ok({
-    groups: recorded<{ groups: string[] }>('validate: a provider is resolved and echoed').body.groups,
+    groups: findRecordedExchange<{ groups: string[] }>('validate: a provider is resolved and echoed').body.groups,
     configs,
   });
 }

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 
-export type Recording<Body = unknown> = {
+export type RecordedHttpExchange<Body = unknown> = {
   readonly note: string;
   readonly request: { readonly method: string; readonly path: string; readonly body?: Record<string, string> };
   readonly status: number;
@@ -15,9 +15,9 @@ const recordings = readFileSync(new URL('recorded-responses.jsonl', import.meta.
   .split('\n');
 
 /** Returns a new copy of the first recording that has this note, and whose path ends with `pathEnd`. */
-export function recorded<Body = unknown>(note: string, pathEnd = ''): Recording<Body> {
+export function findRecordedExchange<Body = unknown>(note: string, pathEnd = ''): RecordedHttpExchange<Body> {
   for (const line of recordings.filter((each) => each.includes(JSON.stringify(note)))) {
-    const recording = JSON.parse(line) as Recording<Body>;
+    const recording = JSON.parse(line) as RecordedHttpExchange<Body>;
     if (recording.note === note && recording.request.path.endsWith(pathEnd)) return recording;
   }
   throw new Error(`no recording "${note}" for a path that ends with "${pathEnd}"`);

@@ -10,7 +10,7 @@ import { PreventableEvent } from './events.ts';
 import { wrapPreloadScript } from './preload-page.ts';
 
 type Bounds = { x: number; y: number; width: number; height: number };
-export const wholeScreen: Bounds = { x: 0, y: 0, width: 1920, height: 1080 };
+export const screenBounds: Bounds = { x: 0, y: 0, width: 1920, height: 1080 };
 type WebPreferences = { preload?: string } & Record<string, unknown>;
 type WindowOptions = Partial<Bounds> & { show?: boolean; title?: string; webPreferences?: WebPreferences };
 type World = { readonly app: ElectronAppDouble; readonly chromium: ChromiumHost; readonly ipcMain: EventEmitter };
@@ -235,7 +235,7 @@ export function createBrowserWindowClass(world: World) {
       this.#bounds = { ...this.#bounds, ...bounds };
     }
     getBounds(): Bounds {
-      return this.#maximized ? { ...wholeScreen } : { ...this.#bounds };
+      return this.#maximized ? { ...screenBounds } : { ...this.#bounds };
     }
     getNormalBounds(): Bounds {
       return this.getBounds();

@@ -2,7 +2,7 @@
 
 import { EventEmitter } from 'node:events';
 import { existsSync } from 'node:fs';
-import { wholeScreen } from './browser-window.ts';
+import { screenBounds } from './browser-window.ts';
 
 type Box = { readonly message?: string; readonly detail?: string; readonly buttons?: readonly string[] };
 type BoxAnswer = { readonly response: number; readonly checkboxChecked: boolean };
@@ -84,7 +84,7 @@ export function createNativeUiDoubles() {
     },
     clipboard: { writeText: (text: string) => void (clipboardText = text), readText: () => clipboardText },
     nativeImage: { createFromPath: (path: string): Image => ({ path, isEmpty: () => !existsSync(path) }) },
-    screen: { getAllDisplays: () => [{ workArea: wholeScreen }] },
+    screen: { getAllDisplays: () => [{ workArea: screenBounds }] },
     powerMonitor: new EventEmitter(),
     /** Squirrel.Mac's interface, to which electron-updater subscribes on macOS. */
     autoUpdater: new EventEmitter(),

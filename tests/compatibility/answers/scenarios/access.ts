@@ -9,9 +9,9 @@ import { describeAclsApi } from '../../../../main/wire/protocol/messages/describ
 import { describeClientQuotasApi } from '../../../../main/wire/protocol/messages/describe-client-quotas.ts';
 import { describeDelegationTokenApi } from '../../../../main/wire/protocol/messages/describe-delegation-token.ts';
 import { describeUserScramCredentialsApi } from '../../../../main/wire/protocol/messages/describe-user-scram-credentials.ts';
-import type { Scenario } from '../side.ts';
+import type { RequestScenario } from '../side.ts';
 
-const acls: Scenario = {
+const acls: RequestScenario = {
   name: 'Access control lists',
   async run(side) {
     const entry = {
@@ -66,7 +66,7 @@ const acls: Scenario = {
   },
 };
 
-const quotas: Scenario = {
+const quotas: RequestScenario = {
   name: 'Quotas',
   async run(side) {
     type Entity = readonly (readonly [string, string | null])[];
@@ -134,7 +134,7 @@ const quotas: Scenario = {
   },
 };
 
-const credentials: Scenario = {
+const credentials: RequestScenario = {
   name: 'SCRAM credentials and tokens',
   async run(side) {
     const good = {
@@ -182,4 +182,4 @@ const credentials: Scenario = {
   },
 };
 
-export const accessScenarios: readonly Scenario[] = [acls, quotas, credentials];
+export const accessScenarios: readonly RequestScenario[] = [acls, quotas, credentials];

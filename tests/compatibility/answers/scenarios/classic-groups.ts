@@ -10,7 +10,7 @@ import { leaveGroupApi } from '../../../../main/wire/protocol/messages/leave-gro
 import { listGroupsApi } from '../../../../main/wire/protocol/messages/list-groups.ts';
 import { syncGroupApi, type SyncGroupRequest } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const protocols = [{ name: 'range', metadata: Buffer.from('m') }];
 
@@ -40,7 +40,7 @@ export async function createStableGroup(
   return side.registerId(joined.memberId);
 }
 
-const joining: Scenario = {
+const joining: RequestScenario = {
   name: 'Classic groups: joining',
   async run(side) {
     await createStableGroup(side, 'warm');
@@ -68,7 +68,7 @@ const joining: Scenario = {
   },
 };
 
-const living: Scenario = {
+const living: RequestScenario = {
   name: 'Classic groups: a member',
   async run(side) {
     const groupId = 'lived-in';
@@ -118,7 +118,7 @@ const living: Scenario = {
   },
 };
 
-const lists: Scenario = {
+const lists: RequestScenario = {
   name: 'Classic groups: lists and coordinators',
   async run(side) {
     await createStableGroup(side, 'listed-group');
@@ -159,7 +159,7 @@ const lists: Scenario = {
   },
 };
 
-const instances: Scenario = {
+const instances: RequestScenario = {
   name: 'Classic groups: static members',
   async run(side) {
     const groupId = 'static';
@@ -187,7 +187,7 @@ const instances: Scenario = {
 };
 
 /** A scenario that records the responses which each of two group members receives during a rebalance. */
-const rebalance: Scenario = {
+const rebalance: RequestScenario = {
   name: 'Classic groups: two members',
   async run(side) {
     const groupId = 'two-members';
@@ -221,4 +221,4 @@ const rebalance: Scenario = {
   },
 };
 
-export const classicGroupScenarios: readonly Scenario[] = [joining, living, lists, instances, rebalance];
+export const classicGroupScenarios: readonly RequestScenario[] = [joining, living, lists, instances, rebalance];

@@ -38,11 +38,11 @@ import { unregisterBrokerApi } from '../../../../main/wire/protocol/messages/unr
 import { updateFeaturesApi } from '../../../../main/wire/protocol/messages/update-features.ts';
 import { writeShareGroupStateApi } from '../../../../main/wire/protocol/messages/write-share-group-state.ts';
 import { writeTxnMarkersApi } from '../../../../main/wire/protocol/messages/write-txn-markers.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const directoryId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 
-const outside: Scenario = {
+const outside: RequestScenario = {
   name: 'Guests: the cluster',
   place: 'one node with guests',
   asker: 'guest',
@@ -184,4 +184,4 @@ async function tokens(side: ScenarioClient): Promise<void> {
   await side.ask('none such expired', expireDelegationTokenApi, 2, { hmac: unknown, expiryTimePeriodMs: -1 });
 }
 
-export const clusterAuthorizationScenarios: readonly Scenario[] = [outside];
+export const clusterAuthorizationScenarios: readonly RequestScenario[] = [outside];

@@ -12,9 +12,9 @@ import { saslAuthenticateApi } from '../../../../main/wire/protocol/messages/sas
 import { saslHandshakeApi } from '../../../../main/wire/protocol/messages/sasl-handshake.ts';
 import { unregisterBrokerApi } from '../../../../main/wire/protocol/messages/unregister-broker.ts';
 import { updateFeaturesApi } from '../../../../main/wire/protocol/messages/update-features.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 
-const nodes: Scenario = {
+const nodes: RequestScenario = {
   name: 'The cluster',
   async run(side) {
     const software = { clientSoftwareName: 'asker', clientSoftwareVersion: '1' };
@@ -47,7 +47,7 @@ const nodes: Scenario = {
   },
 };
 
-const moves: Scenario = {
+const moves: RequestScenario = {
   name: 'Elections and reassignments',
   async run(side) {
     await side.createTopic('moved', 2);
@@ -96,7 +96,7 @@ const moves: Scenario = {
   },
 };
 
-const features: Scenario = {
+const features: RequestScenario = {
   name: 'Features',
   async run(side) {
     const update = (what: string, feature: string, maxVersionLevel: number, upgradeType = 1, version = 2) =>
@@ -134,4 +134,4 @@ async function both(side: ScenarioClient): Promise<void> {
   await ask('none', []);
 }
 
-export const clusterScenarios: readonly Scenario[] = [nodes, moves, features];
+export const clusterScenarios: readonly RequestScenario[] = [nodes, moves, features];

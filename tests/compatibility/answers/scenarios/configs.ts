@@ -8,7 +8,7 @@ import {
 } from '../../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { listConfigResourcesApi } from '../../../../main/wire/protocol/messages/list-config-resources.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const types = { topic: 2, broker: 4, clientMetrics: 16, group: 32 } as const;
 
@@ -16,7 +16,7 @@ function about(resourceType: number, resourceName: string, configurationKeys: re
   return { resources: [{ resourceType, resourceName, configurationKeys }], includeSynonyms: true };
 }
 
-const descriptions: Scenario = {
+const descriptions: RequestScenario = {
   name: 'DescribeConfigs',
   async run(side) {
     await side.createTopic('described', 1, { 'retention.ms': '5000', 'cleanup.policy': 'compact' });
@@ -48,7 +48,7 @@ const descriptions: Scenario = {
 type Changes = Writable<IncrementalAlterConfigsRequest['resources'][number]['configs']>;
 const operations = { set: 0, remove: 1, append: 2, subtract: 3 } as const;
 
-const changes: Scenario = {
+const changes: RequestScenario = {
   name: 'IncrementalAlterConfigs',
   async run(side) {
     await side.createTopic('changed');
@@ -186,4 +186,4 @@ async function atOnce(side: ScenarioClient): Promise<void> {
   }
 }
 
-export const configScenarios: readonly Scenario[] = [descriptions, changes];
+export const configScenarios: readonly RequestScenario[] = [descriptions, changes];

@@ -15,11 +15,11 @@ import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts
 import { saslHandshakeApi } from '../../../../main/wire/protocol/messages/sasl-handshake.ts';
 import { unregisterBrokerApi } from '../../../../main/wire/protocol/messages/unregister-broker.ts';
 import { updateFeaturesApi } from '../../../../main/wire/protocol/messages/update-features.ts';
-import type { Scenario } from '../side.ts';
+import type { RequestScenario } from '../side.ts';
 
 const at = { listener: 'controller' } as const;
 
-export const controllerScenarios: readonly Scenario[] = [
+export const controllerScenarios: readonly RequestScenario[] = [
   {
     name: 'The controller’s listener',
     async run(side) {

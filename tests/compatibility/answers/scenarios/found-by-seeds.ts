@@ -12,9 +12,9 @@ import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
-import type { Scenario } from '../side.ts';
+import type { RequestScenario } from '../side.ts';
 
-const decisions: Scenario = {
+const decisions: RequestScenario = {
   name: 'Found by seeds: the controller',
   async run(side) {
     const timeoutMs = 1000;
@@ -48,7 +48,7 @@ const loading: ReadonlySet<number> = new Set([
   ErrorCode.NOT_COORDINATOR,
 ]);
 
-const brokers: Scenario = {
+const brokers: RequestScenario = {
   name: 'Found by seeds: brokers',
   async run(side) {
     const topicId = await side.createTopic('seeded');
@@ -102,7 +102,7 @@ const brokers: Scenario = {
 };
 
 /** A scenario that must run before all others, while no group exists. It deletes its topic afterwards. */
-export const noGroupsScenario: Scenario = {
+export const noGroupsScenario: RequestScenario = {
   name: 'Found by seeds: before any group',
   async run(side) {
     await side.createTopic('early');
@@ -122,4 +122,4 @@ export const noGroupsScenario: Scenario = {
   },
 };
 
-export const seedRegressionScenarios: readonly Scenario[] = [decisions, brokers];
+export const seedRegressionScenarios: readonly RequestScenario[] = [decisions, brokers];

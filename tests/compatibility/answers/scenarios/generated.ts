@@ -9,7 +9,7 @@ import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
 import type { Random } from '../../../../main/runtime/runtime.ts';
 import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 import { buildSmallBatch } from './records.ts';
 
@@ -40,7 +40,7 @@ const left: ReadonlySet<number> = new Set([
 const asked = listKafkaAdvertisedVersions('broker').filter(({ api }) => !left.has(api.key));
 
 /** Builds a scenario of `count` requests generated from the seed. */
-export function generateRandomRequestScenario(seed: number, count: number): Scenario {
+export function generateRandomRequestScenario(seed: number, count: number): RequestScenario {
   return {
     name: `Seed ${seed}`,
     async run(side) {

@@ -46,7 +46,7 @@ import { streamsGroupDescribeApi } from '../../../../main/wire/protocol/messages
 import { streamsGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 import { guestCredentials } from '../settings.ts';
 import { buildSmallBatch } from './records.ts';
@@ -89,7 +89,7 @@ async function topicsOf(side: ScenarioClient): Promise<readonly Topic[]> {
   return topics;
 }
 
-const outside: Scenario = {
+const outside: RequestScenario = {
   name: 'Guests: what belongs to others',
   place: 'one node with guests',
   asker: 'guest',
@@ -318,4 +318,4 @@ async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): P
   });
 }
 
-export const resourceAuthorizationScenarios: readonly Scenario[] = [outside];
+export const resourceAuthorizationScenarios: readonly RequestScenario[] = [outside];

@@ -1,6 +1,6 @@
 // All scenarios in running order. Scenarios that list all topics or groups must run before others create more.
 
-import type { Scenario } from '../side.ts';
+import type { RequestScenario } from '../side.ts';
 import { accessScenarios } from './access.ts';
 import { classicGroupScenarios } from './classic-groups.ts';
 import { clusterAuthorizationScenarios } from './cluster-guests.ts';
@@ -21,7 +21,7 @@ import { transactionReadScenarios } from './transaction-reads.ts';
 import { transactionScenarios } from './transactions.ts';
 import { wireScenarios } from './wire.ts';
 
-export const scenarios: readonly Scenario[] = [
+export const scenarios: readonly RequestScenario[] = [
   noGroupsScenario,
   ...wireScenarios,
   ...produceScenarios,

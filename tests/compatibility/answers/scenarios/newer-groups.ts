@@ -20,7 +20,7 @@ import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/
 import { streamsGroupDescribeApi } from '../../../../main/wire/protocol/messages/streams-group-describe.ts';
 import { streamsGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 
 const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
@@ -29,7 +29,7 @@ type Beat = Writable<ConsumerGroupHeartbeatRequest>;
 
 const joining = { memberEpoch: 0, rebalanceTimeoutMs: 30_000, topicPartitions: [] };
 
-const consumers: Scenario = {
+const consumers: RequestScenario = {
   name: 'Consumer groups',
   async run(side) {
     const groupId = 'consumers';
@@ -116,7 +116,7 @@ async function offsetsOf(side: ScenarioClient, groupId: string, topicId: string)
   await fetch('reads without a member', null, -1);
 }
 
-const shares: Scenario = {
+const shares: RequestScenario = {
   name: 'Share groups',
   async run(side) {
     const groupId = 'sharers';
@@ -201,7 +201,7 @@ const shares: Scenario = {
   },
 };
 
-const streams: Scenario = {
+const streams: RequestScenario = {
   name: 'Streams groups',
   async run(side) {
     await side.createTopic('streamed', 2);
@@ -248,4 +248,4 @@ const streams: Scenario = {
   },
 };
 
-export const heartbeatProtocolGroupScenarios: readonly Scenario[] = [consumers, shares, streams];
+export const heartbeatProtocolGroupScenarios: readonly RequestScenario[] = [consumers, shares, streams];

@@ -4,7 +4,7 @@ import { offsetCommitApi, type OffsetCommitRequest } from '../../../../main/wire
 import { offsetDeleteApi } from '../../../../main/wire/protocol/messages/offset-delete.ts';
 import { offsetFetchApi, type OffsetFetchRequest } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario } from '../side.ts';
+import type { RequestScenario } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 
 type Topic = { readonly name: string; readonly topicId: string };
@@ -37,7 +37,7 @@ function committed(
   };
 }
 
-const simple: Scenario = {
+const simple: RequestScenario = {
   name: 'Offsets: without members',
   async run(side) {
     const topic = { name: 'committed', topicId: await side.createTopic('committed', 2) };
@@ -124,7 +124,7 @@ const simple: Scenario = {
   },
 };
 
-const members: Scenario = {
+const members: RequestScenario = {
   name: 'Offsets: of a classic member',
   async run(side) {
     const topic = { name: 'members-offsets', topicId: await side.createTopic('members-offsets', 1) };
@@ -148,4 +148,4 @@ const members: Scenario = {
   },
 };
 
-export const offsetScenarios: readonly Scenario[] = [simple, members];
+export const offsetScenarios: readonly RequestScenario[] = [simple, members];

@@ -6,7 +6,7 @@ import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-
 import { produceApi, type ProduceRequest } from '../../../../main/wire/protocol/messages/produce.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import {
   buildSmallBatch,
   buildModifiedBatch,
@@ -34,7 +34,7 @@ function to(
   });
 }
 
-const refusals: Scenario = {
+const refusals: RequestScenario = {
   name: 'Produce: what is refused',
   async run(side) {
     const topic = { name: 'refusals', topicId: await side.createTopic('refusals', 2) };
@@ -112,7 +112,7 @@ async function withoutAcks(side: ScenarioClient, topic: Target): Promise<void> {
   }
 }
 
-const settings: Scenario = {
+const settings: RequestScenario = {
   name: 'Produce: what a topic allows',
   async run(side) {
     const make = async (name: string, configs: Record<string, string>): Promise<Target> => ({
@@ -172,7 +172,7 @@ async function newProducerId(side: ScenarioClient): Promise<number> {
   });
 }
 
-const sequences: Scenario = {
+const sequences: RequestScenario = {
   name: 'Produce: sequences',
   async run(side) {
     const topic = { name: 'sequences', topicId: await side.createTopic('sequences', 3) };
@@ -225,7 +225,7 @@ const sequences: Scenario = {
 };
 
 /** Batches with inconsistent contents but a valid checksum. */
-const contents: Scenario = {
+const contents: RequestScenario = {
   name: 'Produce: odd batches',
   async run(side) {
     const topic = { name: 'odd', topicId: await side.createTopic('odd') };
@@ -259,4 +259,4 @@ const contents: Scenario = {
   },
 };
 
-export const produceScenarios: readonly Scenario[] = [refusals, settings, sequences, contents];
+export const produceScenarios: readonly RequestScenario[] = [refusals, settings, sequences, contents];

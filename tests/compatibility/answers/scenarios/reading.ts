@@ -12,7 +12,7 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { buildSmallBatch, pastTimestampMs } from './records.ts';
 
 type Topic = { readonly name: string; readonly topicId: string };
@@ -42,7 +42,7 @@ function from(
   });
 }
 
-const fetches: Scenario = {
+const fetches: RequestScenario = {
   name: 'Fetch',
   async run(side) {
     const topic = await filledTopic(side, 'fetched');
@@ -117,7 +117,7 @@ async function asReplica(side: ScenarioClient, topic: Topic): Promise<void> {
   }
 }
 
-const sessions: Scenario = {
+const sessions: RequestScenario = {
   name: 'Fetch: sessions',
   async run(side) {
     const topic = await filledTopic(side, 'sessions');
@@ -160,7 +160,7 @@ const sessions: Scenario = {
   },
 };
 
-const offsets: Scenario = {
+const offsets: RequestScenario = {
   name: 'ListOffsets',
   async run(side) {
     const topic = await filledTopic(side, 'listed');
@@ -226,7 +226,7 @@ async function epochs(side: ScenarioClient, topic: Topic): Promise<void> {
   await ask('no such topic', 'nowhere', 0, 0);
 }
 
-const deletions: Scenario = {
+const deletions: RequestScenario = {
   name: 'DeleteRecords, DescribeProducers, log directories',
   async run(side) {
     const topic = await filledTopic(side, 'shortened');
@@ -267,4 +267,4 @@ const deletions: Scenario = {
   },
 };
 
-export const partitionReadScenarios: readonly Scenario[] = [fetches, sessions, offsets, deletions];
+export const partitionReadScenarios: readonly RequestScenario[] = [fetches, sessions, offsets, deletions];

@@ -17,7 +17,7 @@ import {
 } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 
 const first = 'bWVtYmVyLW9uZS1mb3ItYQ';
@@ -28,7 +28,7 @@ const third = 'bWVtYmVyLTMtZm9yLWEtZw';
  * The coordinator recomputes assignments at most once per second, so each step of this scenario polls for the state
  * that it needs.
  */
-const consumers: Scenario = {
+const consumers: RequestScenario = {
   name: 'Consumer groups: several members',
   async run(side) {
     const groupId = 'reconciled';
@@ -98,7 +98,7 @@ const consumers: Scenario = {
 };
 
 /** A classic-protocol member joins a KIP-848 group. */
-const migration: Scenario = {
+const migration: RequestScenario = {
   name: 'Consumer groups: a classic member',
   async run(side) {
     const groupId = 'mixed';
@@ -144,7 +144,7 @@ const migration: Scenario = {
   },
 };
 
-const streams: Scenario = {
+const streams: RequestScenario = {
   name: 'Streams groups: topologies',
   async run(side) {
     await side.createTopic('source-of-two', 2);
@@ -215,4 +215,4 @@ async function ofTwo(
   await beat('the first hears of it', { groupId, memberId: first, memberEpoch: 1 });
 }
 
-export const reconciliationScenarios: readonly Scenario[] = [consumers, migration, streams];
+export const reconciliationScenarios: readonly RequestScenario[] = [consumers, migration, streams];

@@ -11,7 +11,7 @@ import { shareAcknowledgeApi } from '../../../../main/wire/protocol/messages/sha
 import { shareFetchApi, type ShareFetchRequest } from '../../../../main/wire/protocol/messages/share-fetch.ts';
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { buildSmallBatch } from './records.ts';
 
 const groupId = 'takers';
@@ -37,7 +37,7 @@ async function fromTheStart(side: ScenarioClient): Promise<void> {
   });
 }
 
-const taking: Scenario = {
+const taking: RequestScenario = {
   name: 'Share groups: records',
   async run(side) {
     const topicId = await side.createTopic('taken');
@@ -132,7 +132,7 @@ async function changes(side: ScenarioClient): Promise<void> {
   await offsets(side, 'deleted');
 }
 
-const idle: Scenario = {
+const idle: RequestScenario = {
   name: 'Share groups: nothing to take',
   async run(side) {
     const topicId = await side.createTopic('untaken', 2);
@@ -166,4 +166,4 @@ const idle: Scenario = {
   },
 };
 
-export const shareFetchScenarios: readonly Scenario[] = [taking, idle];
+export const shareFetchScenarios: readonly RequestScenario[] = [taking, idle];

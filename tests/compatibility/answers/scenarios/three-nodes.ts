@@ -30,7 +30,7 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { buildSmallBatch } from './records.ts';
 
 /** Creates a topic with one partition per entry of `rows`, assigned to the listed brokers. Returns the topic id. */
@@ -51,7 +51,7 @@ async function untilInSync(side: ScenarioClient, name: string): Promise<void> {
   });
 }
 
-const strangers: Scenario = {
+const strangers: RequestScenario = {
   name: 'Three nodes: not the leader',
   place: 'three nodes',
   async run(side) {
@@ -112,7 +112,7 @@ const strangers: Scenario = {
   },
 };
 
-const coordinators: Scenario = {
+const coordinators: RequestScenario = {
   name: 'Three nodes: not the coordinator',
   place: 'three nodes',
   async run(side) {
@@ -203,7 +203,7 @@ async function ofTransactions(side: ScenarioClient): Promise<void> {
   });
 }
 
-const moves: Scenario = {
+const moves: RequestScenario = {
   name: 'Three nodes: reassignments and elections',
   place: 'three nodes',
   async run(side) {
@@ -265,4 +265,4 @@ const moves: Scenario = {
   },
 };
 
-export const threeNodeScenarios: readonly Scenario[] = [strangers, coordinators, moves];
+export const threeNodeScenarios: readonly RequestScenario[] = [strangers, coordinators, moves];

@@ -8,14 +8,14 @@ import { describeTopicPartitionsApi } from '../../../../main/wire/protocol/messa
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 const unknownId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 const oddNames = ['', '.', '..', 'a/b', 'a b', 'größe', 'x'.repeat(249), 'x'.repeat(250), '__cluster_metadata'];
 
 const named = (name: string): string => (name.length > 40 ? `${name.length} letters` : `"${name}"`);
 
-const metadata: Scenario = {
+const metadata: RequestScenario = {
   name: 'Metadata',
   async run(side) {
     const topicId = await side.createTopic('known', 2);
@@ -85,7 +85,7 @@ async function describeInPages(side: ScenarioClient): Promise<void> {
 
 type NewTopic = Writable<CreateTopicsRequest['topics'][number]>;
 
-const creations: Scenario = {
+const creations: RequestScenario = {
   name: 'CreateTopics',
   async run(side) {
     const ask = (what: string, topics: readonly NewTopic[], validateOnly = false, version = 7) =>
@@ -236,7 +236,7 @@ async function configs(ask: Ask, plain: object): Promise<void> {
   await ask('one setting twice', [{ name: 'double', ...plain, configs: twice }], true);
 }
 
-const deletions: Scenario = {
+const deletions: RequestScenario = {
   name: 'DeleteTopics',
   async run(side) {
     for (let version = 1; version <= 5; version++) {
@@ -265,7 +265,7 @@ const deletions: Scenario = {
   },
 };
 
-const growth: Scenario = {
+const growth: RequestScenario = {
   name: 'CreatePartitions',
   async run(side) {
     await side.createTopic('growing', 2);
@@ -304,4 +304,4 @@ const growth: Scenario = {
   },
 };
 
-export const topicScenarios: readonly Scenario[] = [metadata, creations, deletions, growth];
+export const topicScenarios: readonly RequestScenario[] = [metadata, creations, deletions, growth];

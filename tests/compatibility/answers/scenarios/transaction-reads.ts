@@ -14,7 +14,7 @@ import { offsetDeleteApi } from '../../../../main/wire/protocol/messages/offset-
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 import { buildSmallBatch } from './records.ts';
 import {
@@ -43,7 +43,7 @@ async function end(side: ScenarioClient, producer: TransactionalProducerIdentity
   await untilMarkersWritten(side, producer);
 }
 
-const records: Scenario = {
+const records: RequestScenario = {
   name: 'Transactions: what readers see',
   async run(side) {
     // The records have old timestamps and the markers current ones. A huge segment.ms keeps that gap from rolling a
@@ -96,7 +96,7 @@ async function looked(side: ScenarioClient, what: string, topicId: string): Prom
 
 const groupId = 'offsets-within';
 
-const offsets: Scenario = {
+const offsets: RequestScenario = {
   name: 'Transactions: offsets within',
   async run(side) {
     const topicId = await side.createTopic('offsets-seen', 2);
@@ -142,4 +142,4 @@ const offsets: Scenario = {
   },
 };
 
-export const transactionReadScenarios: readonly Scenario[] = [records, offsets];
+export const transactionReadScenarios: readonly RequestScenario[] = [records, offsets];

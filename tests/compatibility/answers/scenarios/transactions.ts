@@ -8,7 +8,7 @@ import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-
 import { listTransactionsApi } from '../../../../main/wire/protocol/messages/list-transactions.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
 import { buildSmallBatch } from './records.ts';
 
@@ -31,7 +31,7 @@ export async function initProducer(
   });
 }
 
-const inits: Scenario = {
+const inits: RequestScenario = {
   name: 'Transactions: InitProducerId',
   async run(side) {
     const { producerId, producerEpoch } = await initProducer(side, 'initiated');
@@ -66,7 +66,7 @@ const inits: Scenario = {
  * This scenario uses a separate transactional id for each combination of request and state, so that the cases are
  * independent.
  */
-const states: Scenario = {
+const states: RequestScenario = {
   name: 'Transactions: requests in every state',
   async run(side) {
     await side.createTopic('transacted', 2);
@@ -200,7 +200,7 @@ function written({ transactionalId, producerId, producerEpoch }: TransactionalPr
   };
 }
 
-const unknown: Scenario = {
+const unknown: RequestScenario = {
   name: 'Transactions: of nobody, and lists',
   async run(side) {
     const producer = await initProducer(side, 'listed-transaction');
@@ -249,4 +249,4 @@ const unknown: Scenario = {
   },
 };
 
-export const transactionScenarios: readonly Scenario[] = [inits, states, unknown];
+export const transactionScenarios: readonly RequestScenario[] = [inits, states, unknown];

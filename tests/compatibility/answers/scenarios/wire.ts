@@ -5,7 +5,7 @@ import { encodeRequest } from '../../../../main/wire/protocol/headers.ts';
 import { apiVersionsApi } from '../../../../main/wire/protocol/messages/api-versions.ts';
 import { heartbeatApi } from '../../../../main/wire/protocol/messages/heartbeat.ts';
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
-import type { Scenario } from '../side.ts';
+import type { RequestScenario } from '../side.ts';
 
 /** Builds a request frame: length, API key, version, correlation id and client id "raw", followed by `rest`. */
 function frame(apiKey: number, version: number, rest: Buffer = Buffer.alloc(0)): Buffer {
@@ -40,7 +40,7 @@ function resized(whole: Buffer, size: number): Buffer {
 const controllersOnly = [52, 53, 56, 58, 59, 62, 63, 67, 70, 73, 82];
 const gone = [4, 5, 6, 7, 71, 72];
 
-export const wireScenarios: readonly Scenario[] = [
+export const wireScenarios: readonly RequestScenario[] = [
   {
     name: 'The wire',
     async run(side) {

@@ -11,7 +11,7 @@ import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { ErrorCode, errorName } from '../../../../main/wire/protocol/errors.ts';
-import { defineSequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 type Member = {
   readonly name: string;
@@ -32,13 +32,13 @@ const subscription = (userData: string): Buffer =>
   ]);
 
 class Group {
-  readonly #walk: RandomWalk;
+  readonly #walk: RandomRequestSequence;
   readonly #topic: string;
   readonly #groupId: string;
   readonly #members: Member[] = [];
   #count = 0;
 
-  constructor(walk: RandomWalk, topic: string) {
+  constructor(walk: RandomRequestSequence, topic: string) {
     this.#walk = walk;
     this.#topic = topic;
     this.#groupId = walk.mark;

@@ -14,7 +14,7 @@ import { createPartitionsApi } from '../../../../main/wire/protocol/messages/cre
 import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import { defineSequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 type Member = {
   readonly name: string;
@@ -31,7 +31,7 @@ const evenly = 12;
 const idOf = (index: number): string => `bWVtYmVyLSR7aW5kZXg${String(index).padStart(3, '0')}`;
 
 class Group {
-  readonly #walk: RandomWalk;
+  readonly #walk: RandomRequestSequence;
   readonly #topic: string;
   readonly #topicId: string;
   #partitions = evenly;
@@ -40,7 +40,7 @@ class Group {
   readonly #away: Member[] = [];
   #count = 0;
 
-  constructor(walk: RandomWalk, topicId: string) {
+  constructor(walk: RandomRequestSequence, topicId: string) {
     this.#walk = walk;
     this.#topic = walk.mark;
     this.#topicId = topicId;

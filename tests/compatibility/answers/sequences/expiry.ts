@@ -11,7 +11,7 @@ import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-f
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import type { ScenarioClient } from '../side.ts';
-import { defineSequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 const briefMs = 1000;
 /** The time to wait for offsets to expire: the broker's offset retention of one minute, plus a margin. */
@@ -95,7 +95,7 @@ async function joinClassic(side: ScenarioClient, groupId: string, topic: string)
   return memberId;
 }
 
-async function look(walk: RandomWalk, groupIds: readonly string[]): Promise<void> {
+async function look(walk: RandomRequestSequence, groupIds: readonly string[]): Promise<void> {
   const { side, mark } = walk;
   const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
   await side.ask(walk.stepName('what is kept'), offsetFetchApi, 9, { groups });

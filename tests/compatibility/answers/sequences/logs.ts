@@ -26,7 +26,7 @@ import {
   recordActiveProducers,
   type PartitionRef,
 } from './reading.ts';
-import { defineSequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 const hourMs = 3_600_000;
 
@@ -46,7 +46,7 @@ const settings: Readonly<Record<string, readonly string[]>> = {
 const isStrict = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
 
 class Log {
-  readonly #walk: RandomWalk;
+  readonly #walk: RandomRequestSequence;
   readonly #place: PartitionRef;
   readonly #transactional: TransactionalProducerIdentity;
   #sequence = 0;
@@ -57,7 +57,7 @@ class Log {
   #clockMs = pastTimestampMs;
 
   constructor(
-    walk: RandomWalk,
+    walk: RandomRequestSequence,
     place: PartitionRef,
     transactional: TransactionalProducerIdentity,
     idempotent: { producerId: number; producerEpoch: number },

@@ -11,7 +11,7 @@ import { shareFetchApi } from '../../../../main/wire/protocol/messages/share-fet
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { buildSmallBatch } from '../scenarios/records.ts';
-import { defineSequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 const accept = 1;
 const release = 2;
@@ -25,7 +25,7 @@ type Member = { readonly name: string; readonly memberId: string; session: numbe
 type Rows = readonly { firstOffset: number; lastOffset: number; acknowledgeTypes: readonly number[] }[];
 
 class Group {
-  readonly #walk: RandomWalk;
+  readonly #walk: RandomRequestSequence;
   readonly #topicId: string;
   readonly #groupId: string;
   readonly #members: readonly Member[] = [
@@ -33,7 +33,7 @@ class Group {
     { name: 'two', memberId: 'bWVtYmVyLXR3by1mb3ItYQ', session: 0, held: [] },
   ];
 
-  constructor(walk: RandomWalk, topicId: string) {
+  constructor(walk: RandomRequestSequence, topicId: string) {
     this.#walk = walk;
     this.#topicId = topicId;
     this.#groupId = walk.mark;

@@ -10,7 +10,7 @@ import {
   type StreamsGroupHeartbeatRequest,
 } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import { defineSequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 type Tasks = readonly { readonly subtopologyId: string; readonly partitions: readonly number[] }[];
 type Member = {
@@ -28,12 +28,12 @@ const count = (tasks: Tasks | null): number | null =>
   tasks === null ? null : tasks.reduce((sum, { partitions }) => sum + partitions.length, 0);
 
 class Group {
-  readonly #walk: RandomWalk;
+  readonly #walk: RandomRequestSequence;
   readonly #groupId: string;
   readonly #members: Member[] = [];
   #count = 0;
 
-  constructor(walk: RandomWalk) {
+  constructor(walk: RandomRequestSequence) {
     this.#walk = walk;
     this.#groupId = walk.mark;
   }

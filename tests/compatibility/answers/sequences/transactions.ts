@@ -16,7 +16,7 @@ import { createStableGroup } from '../scenarios/classic-groups.ts';
 import { buildSmallBatch } from '../scenarios/records.ts';
 import { untilMarkersWritten } from '../scenarios/transactions.ts';
 import { recordLogContents, recordActiveProducers } from './reading.ts';
-import { defineSequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 type Producer = {
   readonly name: string;
@@ -40,14 +40,14 @@ const again: ReadonlySet<number> = new Set([
 ]);
 
 class Producers {
-  readonly #walk: RandomWalk;
+  readonly #walk: RandomRequestSequence;
   readonly #topic: string;
   readonly #topicId: string;
   readonly #group: string;
   readonly #ids: readonly string[];
   readonly #producers: Producer[] = [];
 
-  constructor(walk: RandomWalk, topic: string, topicId: string) {
+  constructor(walk: RandomRequestSequence, topic: string, topicId: string) {
     this.#walk = walk;
     this.#topic = topic;
     this.#topicId = topicId;

@@ -5,7 +5,7 @@ import { pickRandom } from '../../../fuzz/fuzz-target.ts';
 import type { Random } from '../../../../main/runtime/runtime.ts';
 import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.ts';
 import type { ClusterSetup } from '../settings.ts';
-import type { Scenario, ScenarioClient } from '../side.ts';
+import type { RequestScenario, ScenarioClient } from '../side.ts';
 
 /**
  * One action of a random sequence. An action that is not possible in the current state resolves with false, and the
@@ -13,7 +13,7 @@ import type { Scenario, ScenarioClient } from '../side.ts';
  */
 export type SequenceAction = () => Promise<boolean | void>;
 
-export class RandomWalk {
+export class RandomRequestSequence {
   readonly side: ScenarioClient;
   readonly random: Random;
   /** A prefix that makes topic and group names unique to this sequence and seed. */
@@ -48,17 +48,17 @@ export class RandomWalk {
   }
 }
 
-export type SeededScenarioFactory = (seed: number) => Scenario;
+export type SeededScenarioFactory = (seed: number) => RequestScenario;
 
 /** Defines a sequence. By default it runs on a cluster with short timeouts (see settings.ts). */
 export function defineSequence(
   name: string,
-  run: (walk: RandomWalk) => Promise<void>,
+  run: (walk: RandomRequestSequence) => Promise<void>,
   place: ClusterSetup = 'one node in a hurry',
 ): SeededScenarioFactory {
   return (seed) => ({
     name: `${name}, seed ${seed}`,
     place,
-    run: (side) => run(new RandomWalk(side, name.toLowerCase().replaceAll(/\W+/g, '-'), seed)),
+    run: (side) => run(new RandomRequestSequence(side, name.toLowerCase().replaceAll(/\W+/g, '-'), seed)),
   });
 }

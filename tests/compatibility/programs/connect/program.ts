@@ -10,7 +10,7 @@ import {
   expectEqual,
   expectThat,
   withClusterObserver,
-  type CaseContext,
+  type ProgramCaseContext,
   type ProgramTestCase,
   type ThirdPartyProgram,
 } from '../program.ts';
@@ -27,7 +27,7 @@ export const connectProgram: ThirdPartyProgram = {
   },
 };
 
-function fileToFile(classPath: string, around: CaseContext): ProgramTestCase {
+function fileToFile(classPath: string, around: ProgramCaseContext): ProgramTestCase {
   return {
     name: 'file source, file sink, stopped and started again',
     run: async () => {

@@ -2,9 +2,15 @@
 // records, and then two members that share a partition.
 
 import { runJava } from '../jvm.ts';
-import { expectEqual, expectThat, withClusterObserver, type CaseContext, type ProgramTestCase } from '../program.ts';
+import {
+  expectEqual,
+  expectThat,
+  withClusterObserver,
+  type ProgramCaseContext,
+  type ProgramTestCase,
+} from '../program.ts';
 
-export function createShareConsumerCase(classPath: string, around: CaseContext): ProgramTestCase {
+export function createShareConsumerCase(classPath: string, around: ProgramCaseContext): ProgramTestCase {
   return {
     name: 'ShareConsumer: accept, release, reject; two members',
     run: async () => {

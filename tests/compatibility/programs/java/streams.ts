@@ -4,21 +4,31 @@
 import { join } from 'node:path';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { JvmProcess, runJava } from '../jvm.ts';
-import { expectEqual, expectThat, withClusterObserver, type CaseContext, type ProgramTestCase } from '../program.ts';
+import {
+  expectEqual,
+  expectThat,
+  withClusterObserver,
+  type ProgramCaseContext,
+  type ProgramTestCase,
+} from '../program.ts';
 
 const linesBefore = 4000;
 const linesAfter = 2000;
 const wordCount = (linesBefore + linesAfter) * 5;
 const patienceMs = 180_000;
 
-export function createKafkaStreamsCases(classPath: string, around: CaseContext): readonly ProgramTestCase[] {
+export function createKafkaStreamsCases(classPath: string, around: ProgramCaseContext): readonly ProgramTestCase[] {
   return (['classic', 'streams'] as const).map((protocol) => ({
     name: `Streams: exactly_once_v2, killed half-way, protocol ${protocol}`,
     run: () => countKilled(classPath, around, protocol),
   }));
 }
 
-async function countKilled(classPath: string, around: CaseContext, protocol: 'classic' | 'streams'): Promise<string> {
+async function countKilled(
+  classPath: string,
+  around: ProgramCaseContext,
+  protocol: 'classic' | 'streams',
+): Promise<string> {
   const [input, output, application] = [`lines-${protocol}`, `counts-${protocol}`, `word-count-${protocol}`];
   await withClusterObserver(around, async (observer) => {
     await observer.createTopic(input, 4);
@@ -57,7 +67,7 @@ async function countKilled(classPath: string, around: CaseContext, protocol: 'cl
   return `${wordCount} words counted once each`;
 }
 
-async function counts(classPath: string, { bootstrap }: CaseContext, output: string): Promise<string[]> {
+async function counts(classPath: string, { bootstrap }: ProgramCaseContext, output: string): Promise<string[]> {
   const out = await wordCounter(classPath, ['read', bootstrap, output]);
   return out.split('\n').filter(Boolean);
 }

@@ -2,7 +2,7 @@
 
 import { JvmProcess, runJava, type JvmExit, type JavaOptions } from '../jvm.ts';
 import { normalizeOutput } from '../normal.ts';
-import { expectThat, type CaseContext } from '../program.ts';
+import { expectThat, type ProgramCaseContext } from '../program.ts';
 
 const classes = {
   acls: 'org.apache.kafka.tools.AclCommand',
@@ -46,10 +46,10 @@ type Typed = string | readonly string[];
 const listOf = (args: Typed): readonly string[] => (typeof args === 'string' ? args.split(' ').filter(Boolean) : args);
 
 export class KafkaCliTools {
-  readonly around: CaseContext;
+  readonly around: ProgramCaseContext;
   readonly #classPath: string;
 
-  constructor(classPath: string, around: CaseContext) {
+  constructor(classPath: string, around: ProgramCaseContext) {
     this.#classPath = classPath;
     this.around = around;
   }
