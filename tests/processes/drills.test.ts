@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
 import { generateRebalanceLabDrill, rebalanceEvents } from '../../main/rehearsal/labs/models/rebalance-lab.ts';
-import { rebalancesOfRun } from '../../main/rehearsal/timeline/rebalance-comparison.ts';
+import { findRunRebalances } from '../../main/rehearsal/timeline/rebalance-comparison.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
@@ -95,7 +95,7 @@ test('the rebalance lab and the drill verdict agree on how long partitions were 
   writeFileSync(file, generateRebalanceLabDrill(death));
   const run = await engine.runDrill(file, 1);
   expect(run.state).toBe('passed');
-  const turns = rebalancesOfRun(run);
+  const turns = findRunRebalances(run);
   expect(turns).toHaveLength(3);
   const crashes = run.marks.filter(({ kind }) => kind === 'crashed');
   expect(crashes).toHaveLength(3);

@@ -17,7 +17,7 @@ import {
   type GuardVerdict,
 } from '../../../main/host/risks/check-summary.ts';
 import { renderCheckReportHtml, renderOutageReportHtml } from '../../../main/host/risks/html-report.ts';
-import { durationMs } from '../../../main/rehearsal/drills/drill-values.ts';
+import { parseDurationMs } from '../../../main/rehearsal/drills/drill-values.ts';
 import { commands } from '../command-table.ts';
 import { printResult, processConsole, type CommandConsole } from '../console.ts';
 import { withCluster } from '../open-cluster.ts';
@@ -120,7 +120,7 @@ function ignoredIds(parsed: ParsedArguments): readonly string[] {
 function observeOption(parsed: ParsedArguments): number | undefined {
   const written = stringOption(parsed, 'observe');
   if (written === undefined) return undefined;
-  const ms = /^(0|\d+(ms|s|m))$/.test(written) ? durationMs(written) : NaN;
+  const ms = /^(0|\d+(ms|s|m))$/.test(written) ? parseDurationMs(written) : NaN;
   if (ms <= observeMsMax) return ms;
   throw new UsageError(`--observe must be a duration like 60s, up to ${observeMsMax / 60_000}m, not "${written}"`);
 }

@@ -6,7 +6,7 @@ import type {
   RehearsalDifference,
   RehearsalResult,
 } from '../../contract/rehearsal-result.ts';
-import { canProbeWrites, type Observation } from '../../rehearsal/outage/outage-observer.ts';
+import { canProbeWrites, type OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
 import type { RehearsalPlan } from './plan-rehearsal.ts';
 
 const sorted = (names: Iterable<string>): string[] =>
@@ -16,7 +16,7 @@ const sorted = (names: Iterable<string>): string[] =>
  * Compares the predicted and the observed outcome of an outage. `observation` is null if the rehearsal ended before the
  * outcome was measured.
  */
-export function compareOutcomes(plan: RehearsalPlan, observation: Observation | null): RehearsalResult {
+export function compareOutcomes(plan: RehearsalPlan, observation: OutageObservation | null): RehearsalResult {
   const { prediction, clone } = plan;
   const untestable = clone.topics.map(({ name }) => name).filter((name) => !canProbeWrites(name));
   const predicted: OutageOutcome = {
@@ -59,7 +59,7 @@ export function compareOutcomes(plan: RehearsalPlan, observation: Observation | 
 }
 
 /** A group is stopped if its commit failed, or if a partition that it reads could not be read. */
-function findStoppedGroups(groups: RehearsalPlan['groups'], observation: Observation): [string, string][] {
+function findStoppedGroups(groups: RehearsalPlan['groups'], observation: OutageObservation): [string, string][] {
   return groups.flatMap(({ groupId, partitions }): [string, string][] => {
     const response = observation.cannotCommit.get(groupId);
     if (response !== undefined) return [[groupId, `commit failed with ${response}`]];

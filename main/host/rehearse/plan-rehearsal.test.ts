@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { brokerShape, clusterShape, groupShape, topicShape } from '../../contract/cluster-shape.test-kit.ts';
 import type { ClusterShape } from '../../contract/cluster-shape.ts';
 import type { CheckReport, Finding } from '../../contract/findings.ts';
-import type { Observation } from '../../rehearsal/outage/outage-observer.ts';
+import type { OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
 import { buildComparisonRows, describeCarryOver } from '../../rehearsal/timeline/rehearsal-words.ts';
 import { compareOutcomes } from './compare-outcomes.ts';
 import { planRehearsal } from './plan-rehearsal.ts';
@@ -26,7 +26,7 @@ const singleReplica: Finding = {
   },
 };
 const withoutBroker2 = { without: ['broker:2'] };
-const nothingFails: Observation = {
+const nothingFails: OutageObservation = {
   isQuorumLost: false,
   unreadable: new Map(),
   unwritable: new Map(),

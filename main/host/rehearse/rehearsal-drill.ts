@@ -5,7 +5,7 @@ import { present } from '../../core/assert.ts';
 import type { GroupPlan, ProducerPlan } from '../../rehearsal/clients/client-plans.ts';
 import { findProducerPreset } from '../../rehearsal/clients/producer-presets.ts';
 import type { DrillAction, DrillPlan, PlannedStep, TopicPlan } from '../../rehearsal/drills/drill-plan.ts';
-import { stepText } from '../../rehearsal/drills/step-text.ts';
+import { describeStep } from '../../rehearsal/drills/step-text.ts';
 import { describeTargets } from '../../rehearsal/timeline/rehearsal-words.ts';
 import type { RehearsalPlan } from './plan-rehearsal.ts';
 
@@ -64,7 +64,7 @@ export function planRehearsalDrill(
   measurements: RehearsalMeasurements,
 ): DrillPlan {
   const { downIds, stoppedIds, without, appliedFixes } = plan;
-  const step = (action: DrillAction): PlannedStep => ({ action, as: null, text: stepText(action) });
+  const step = (action: DrillAction): PlannedStep => ({ action, as: null, text: describeStep(action) });
   const measure = (text: string, run: () => Promise<string>) => step({ kind: 'measure', text, run });
   const kill = (id: number) => step({ kind: 'broker', verb: 'kill', who: { kind: 'id', id } });
   const react = (ids: readonly number[]) =>

@@ -6,12 +6,12 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillProgress, DrillRunRecord } from '../../contract/drill-views.ts';
 import type { RehearsalResult } from '../../contract/rehearsal-result.ts';
 import type { DrillEnvironment } from '../../rehearsal/drill-environment.ts';
-import { limitToTopics } from '../../rehearsal/drills/drill-progress.ts';
+import { filterViewByTopics } from '../../rehearsal/drills/drill-progress.ts';
 import { DrillRun } from '../../rehearsal/drills/drill-run.ts';
 import type { TemporaryCluster } from '../../rehearsal/drills/fresh-cluster.ts';
-import { OutageObserver, type Observation } from '../../rehearsal/outage/outage-observer.ts';
+import { OutageObserver, type OutageObservation } from '../../rehearsal/outage/outage-observer.ts';
 import { plural } from '../../rehearsal/timeline/format.ts';
-import { describeOutcome } from '../../rehearsal/timeline/rehearsal-words.ts';
+import { describeRehearsalOutcome } from '../../rehearsal/timeline/rehearsal-words.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { cloneLaunchOptions, createCloneTopics } from '../clone/apply-plan.ts';
 import { compareOutcomes } from './compare-outcomes.ts';
@@ -86,7 +86,7 @@ async function runOutage(plan: RehearsalPlan, world: DrillEnvironment, options: 
       hasMembers: load.groups.some(({ name }) => name === groupId),
     })),
   });
-  let observation: Observation | null = null;
+  let observation: OutageObservation | null = null;
   const drill = planRehearsalDrill(plan, load, {
     checkBaseline: () => observer.requireAvailable().then(() => 'all requests succeeded'),
     waitForReaction: async (downIds) =>
@@ -103,7 +103,7 @@ async function runOutage(plan: RehearsalPlan, world: DrillEnvironment, options: 
     seed: 0,
     skipsSettlingOnAbort: true,
     onProgress: (progress) =>
-      onProgress({ ...progress, isOnOwnCluster: true, ownCluster: limitToTopics(world.view(), progress.topics) }),
+      onProgress({ ...progress, isOnOwnCluster: true, ownCluster: filterViewByTopics(world.view(), progress.topics) }),
   });
   const abort = (): void => run.abort();
   signal.addEventListener('abort', abort);
@@ -117,7 +117,7 @@ async function runOutage(plan: RehearsalPlan, world: DrillEnvironment, options: 
 }
 
 function summarize({ observed }: RehearsalResult): string {
-  return (observed === null ? [] : describeOutcome(observed)).map(({ text }) => text).join(', ');
+  return (observed === null ? [] : describeRehearsalOutcome(observed)).map(({ text }) => text).join(', ');
 }
 
 /**

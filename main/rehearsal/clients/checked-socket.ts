@@ -22,25 +22,25 @@ export class ResponseValidatingSocket extends Socket {
   override emit(event: string | symbol, ...details: unknown[]): boolean {
     const [chunk] = details;
     if (event !== 'data' || !Buffer.isBuffer(chunk)) return super.emit(event as 'data', ...(details as [Buffer]));
-    for (const answer of this.#completeResponses(chunk)) super.emit('data', answer);
+    for (const response of this.#completeResponses(chunk)) super.emit('data', response);
     return true;
   }
 
   /** Returns the responses that `chunk` completes, each with its length prefix. */
   #completeResponses(chunk: Buffer): readonly Buffer[] {
     if (this.destroyed) return [];
-    const answers: Buffer[] = [];
+    const responses: Buffer[] = [];
     try {
-      this.#splitter.push(chunk, (answer) => {
-        if (answer.length < correlationIdBytes)
-          throw new NetworkError('damaged', `a response of ${answer.length} bytes`);
+      this.#splitter.push(chunk, (response) => {
+        if (response.length < correlationIdBytes)
+          throw new NetworkError('damaged', `a response of ${response.length} bytes`);
         const length = Buffer.alloc(4);
-        length.writeInt32BE(answer.length);
-        answers.push(Buffer.concat([length, answer]));
+        length.writeInt32BE(response.length);
+        responses.push(Buffer.concat([length, response]));
       });
     } catch (error) {
       this.destroy(error as Error);
     }
-    return answers;
+    return responses;
   }
 }

@@ -3,7 +3,7 @@
 import type { ProducerSettings } from './producer-presets.ts';
 
 /** The keys that a producer writes: none, a number of evenly used keys, or a distribution with hot keys. */
-export type KeysSetting =
+export type ProducerKeyPlan =
   | 'none'
   | number
   | {
@@ -19,7 +19,7 @@ export type ProducerPlan = {
   readonly preset: string;
   readonly settings: ProducerSettings;
   readonly rate: number;
-  readonly keys: KeysSetting;
+  readonly keys: ProducerKeyPlan;
   readonly valueBytes: number;
   readonly atStart: boolean;
 };

@@ -93,8 +93,8 @@ export class ClientProducer {
     const entry: NewRecord = { key, value, timestamp, ...(headers === undefined ? {} : { headers }) };
     const recordBytes = BatchBuilder.sizeOfRecordMax(entry);
     const partition = record.partition ?? this.#partitionFor(record, recordBytes);
-    const place = { topic, partition };
-    const dueMs = this.#accumulator.append(place, entry, recordBytes, settled, clock.monotonicMs());
+    const topicPartition = { topic, partition };
+    const dueMs = this.#accumulator.append(topicPartition, entry, recordBytes, settled, clock.monotonicMs());
     this.#sentCount += 1;
     if (dueMs !== null) this.#sender.wakeAt(dueMs);
     return true;

@@ -114,7 +114,7 @@ export class CopierLoad {
     const reader = new MessageReader(client, clock);
     let positions = [...(client.topic(to)?.partitions.keys() ?? [])].map((partition) => ({ partition, offset: 0 }));
     for (let atEnd = false; !atEnd;) {
-      const answer = await reader.read({
+      const page = await reader.read({
         topic: to,
         positions,
         until: [],
@@ -125,14 +125,14 @@ export class CopierLoad {
         control: false,
         previewBytes: valueBytes,
       });
-      for (const { value, offset } of answer.messages) {
+      for (const { value, offset } of page.messages) {
         const origin = parseCopyOrigin(Buffer.from(value ?? '', 'base64').toString('utf8'));
         if (origin !== null) found.set(origin, [...(found.get(origin) ?? []), offset]);
       }
-      const [problem] = answer.problems;
+      const [problem] = page.problems;
       if (problem !== undefined) throw new Error(`${to}-${problem.partition} could not be read: ${problem.message}`);
-      positions = [...answer.positions];
-      ({ atEnd } = answer);
+      positions = [...page.positions];
+      ({ atEnd } = page);
     }
     this.fates = inputs
       .filter(({ topic }) => topic === from)

@@ -96,7 +96,7 @@ export class Copier {
         },
         toLeader: (topic, partition, request, version) =>
           this.#client.send(this.#client.leaderOf(topic, partition), produceApi, request, { version }),
-        retry: (step, attempt) => this.#retried(step, attempt),
+        retry: (step, attempt) => this.#withRetries(step, attempt),
       },
       {
         transactionalId: identity,
@@ -183,18 +183,18 @@ export class Copier {
     const { from, to, plan } = this.#options;
     await this.#client.refresh([from, to]);
     if (plan.mode === 'exactly-once') await this.#transactions.init();
-    await this.#retried('OffsetFetch', () => this.#fetchPositions());
+    await this.#withRetries('OffsetFetch', () => this.#fetchPositions());
   }
 
   async #fetchPositions(): Promise<number> {
     const { from, identity } = this.#options;
     const known = this.#client.topic(from);
     const partitionIndexes = [...(known?.partitions.keys() ?? [])];
-    const answer = await this.#client.send(await this.#client.coordinatorOf(identity), offsetFetchApi, {
+    const response = await this.#client.send(await this.#client.coordinatorOf(identity), offsetFetchApi, {
       groups: [{ groupId: identity, topics: [{ name: from, topicId: known?.topicId ?? '', partitionIndexes }] }],
       requireStable: true,
     });
-    const group = answer.groups[0];
+    const group = response.groups[0];
     const partitions = group?.topics[0]?.partitions ?? [];
     const failed = partitions.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
     if (group !== undefined && group.errorCode !== ErrorCode.NONE) return group.errorCode;
@@ -210,15 +210,15 @@ export class Copier {
     let any = false;
     for (const partition of [...this.#positions.keys()]) {
       if (this.#state !== 'running') return any;
-      const turn = await this.#read(partition);
-      if (turn === null) {
+      const copyBatch = await this.#read(partition);
+      if (copyBatch === null) {
         this.#seenEmpty.add(partition);
         continue;
       }
       any = true;
-      await this.#copy(turn);
-      this.#positions.set(partition, turn.next);
-      this.#options.copied(turn.offsets.length);
+      await this.#copy(copyBatch);
+      this.#positions.set(partition, copyBatch.next);
+      this.#options.copied(copyBatch.offsets.length);
     }
     return any;
   }
@@ -227,15 +227,15 @@ export class Copier {
     const { from, plan } = this.#options;
     const fetchOffset = this.#positions.get(partition) ?? 0;
     const topicId = this.#client.topic(from)?.topicId ?? '';
-    const answer = await this.#client.send(this.#client.leaderOf(from, partition), fetchApi, {
+    const response = await this.#client.send(this.#client.leaderOf(from, partition), fetchApi, {
       maxWaitMs: 0,
       minBytes: 0,
       maxBytes: partitionMaxBytes,
       isolationLevel: 1,
       topics: [{ topic: from, topicId, partitions: [{ partition, fetchOffset, partitionMaxBytes }] }],
     });
-    const part = answer.responses[0]?.partitions[0];
-    const code = part?.errorCode ?? answer.errorCode;
+    const part = response.responses[0]?.partitions[0];
+    const code = part?.errorCode ?? response.errorCode;
     if (code !== ErrorCode.NONE) throw new Error(`${errorName(code)} from ${from}-${partition}`);
     const offsets: number[] = [];
     for (const batch of iterateBatches(part?.records ?? Buffer.alloc(0))) {
@@ -247,24 +247,24 @@ export class Copier {
     return last === undefined ? null : { partition, offsets, next: last + 1 };
   }
 
-  async #copy(turn: CopyBatch): Promise<void> {
+  async #copy(copyBatch: CopyBatch): Promise<void> {
     switch (this.#options.plan.mode) {
       case 'at-most-once':
-        await this.#commit(turn);
+        await this.#commit(copyBatch);
         await this.#betweenWrites();
-        this.#work(turn);
+        this.#work(copyBatch);
         // Do not retry the produce request in at-most-once mode, because a second attempt could write a duplicate.
-        await this.#produceOnce(turn).catch((error: unknown) => this.#addMark('error', String(error)));
+        await this.#produceOnce(copyBatch).catch((error: unknown) => this.#addMark('error', String(error)));
         return;
       case 'at-least-once':
-        this.#work(turn);
-        await this.#retried('Produce', () => this.#produceOnce(turn));
+        this.#work(copyBatch);
+        await this.#withRetries('Produce', () => this.#produceOnce(copyBatch));
         await this.#betweenWrites();
-        await this.#commit(turn);
+        await this.#commit(copyBatch);
         return;
       case 'exactly-once':
-        this.#work(turn);
-        await this.#writeInTransaction(turn);
+        this.#work(copyBatch);
+        await this.#writeInTransaction(copyBatch);
         await this.#betweenWrites();
         await this.#transactions.end(true);
         return;
@@ -299,9 +299,9 @@ export class Copier {
     return { index, values, timestamp: runtime.clock.wallMs() };
   }
 
-  async #produceOnce(turn: CopyBatch): Promise<number | null> {
+  async #produceOnce(copyBatch: CopyBatch): Promise<number | null> {
     const { to } = this.#options;
-    const { index, values, timestamp } = this.#copiesOf(turn);
+    const { index, values, timestamp } = this.#copiesOf(copyBatch);
     const rows = values.map((value) => ({ key: null, value, timestamp }));
     const partitionData = [{ index, records: buildBatch({}, rows) }];
     const topicData = [{ name: to, topicId: this.#client.topic(to)?.topicId ?? '', partitionData }];
@@ -310,32 +310,34 @@ export class Copier {
   }
 
   /** Commits without group membership, like a consumer that assigns its partitions manually. */
-  async #commit(turn: CopyBatch): Promise<void> {
+  async #commit(copyBatch: CopyBatch): Promise<void> {
     const { from, identity } = this.#options;
-    await this.#retried('OffsetCommit', async () => {
-      const partitions = [{ partitionIndex: turn.partition, committedOffset: turn.next, committedMetadata: '' }];
-      const answer = await this.#client.send(await this.#client.coordinatorOf(identity), offsetCommitApi, {
+    await this.#withRetries('OffsetCommit', async () => {
+      const partitions = [
+        { partitionIndex: copyBatch.partition, committedOffset: copyBatch.next, committedMetadata: '' },
+      ];
+      const response = await this.#client.send(await this.#client.coordinatorOf(identity), offsetCommitApi, {
         groupId: identity,
         generationIdOrMemberEpoch: -1,
         memberId: '',
         topics: [{ name: from, topicId: this.#client.topic(from)?.topicId ?? '', partitions }],
       });
-      return answer.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
+      return response.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
     });
   }
 
-  async #writeInTransaction(turn: CopyBatch): Promise<void> {
+  async #writeInTransaction(copyBatch: CopyBatch): Promise<void> {
     const { from, to, identity } = this.#options;
-    const { index, values, timestamp } = this.#copiesOf(turn);
+    const { index, values, timestamp } = this.#copiesOf(copyBatch);
     await this.#transactions.produce(to, index, values, timestamp);
-    const offsets = [{ partitionIndex: turn.partition, committedOffset: turn.next }];
+    const offsets = [{ partitionIndex: copyBatch.partition, committedOffset: copyBatch.next }];
     await this.#transactions.commitOffsets(identity, from, offsets);
   }
 
   async #transactionCoordinator(): Promise<number> {
     const coordinatorKeys = [this.#options.identity];
-    const answer = await this.#client.sendToAny(findCoordinatorApi, { keyType: 1, coordinatorKeys });
-    const found = answer.coordinators[0] ?? answer;
+    const response = await this.#client.sendToAny(findCoordinatorApi, { keyType: 1, coordinatorKeys });
+    const found = response.coordinators[0] ?? response;
     if (found.errorCode !== ErrorCode.NONE) throw new Error(errorName(found.errorCode));
     return found.nodeId;
   }
@@ -344,20 +346,20 @@ export class Copier {
    * Repeats `attempt` while it returns a retriable error code or throws. Gives up and throws if the process is fenced
    * or has ended. In at-most-once mode, an exception or a non-retriable error code is not retried either.
    */
-  async #retried(what: string, attempt: () => Promise<number | null>): Promise<void> {
+  async #withRetries(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#state !== 'ended') {
-      let said: string;
+      let failure: string;
       try {
         const code = (await attempt()) ?? ErrorCode.UNKNOWN_SERVER_ERROR;
         if (code === ErrorCode.NONE) return;
         if (fencing.has(code)) throw new Fenced(`${what} was refused with ${errorName(code)}`);
         if (!isRetriable(code)) throw new Error(`${what}: ${errorName(code)}`);
-        said = errorName(code);
+        failure = errorName(code);
       } catch (error) {
         if (error instanceof Fenced || this.#options.plan.mode === 'at-most-once') throw error;
-        said = errorMessage(error);
+        failure = errorMessage(error);
       }
-      this.#addMark('error', `${what}: ${said}`);
+      this.#addMark('error', `${what}: ${failure}`);
       await pause(this.#options.runtime.clock, retryMs);
       const { from, to, identity } = this.#options;
       this.#client.forgetCoordinator(identity);

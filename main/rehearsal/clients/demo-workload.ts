@@ -187,7 +187,7 @@ export class DemoWorkload {
     this.#lastBatchMs = sentMs;
     this.#unansweredSinceMs ??= sentMs;
     void this.#send(client, messages).then(
-      () => this.#answered(sentMs, count),
+      () => this.#onAcknowledged(sentMs, count),
       (error: unknown) => {
         this.#isSending = false;
         this.#failed += count;
@@ -225,7 +225,7 @@ export class DemoWorkload {
     }
   }
 
-  #answered(sentMs: number, count: number): void {
+  #onAcknowledged(sentMs: number, count: number): void {
     const nowMs = this.#options.clock.monotonicMs();
     const unavailableMs = nowMs - (this.#unansweredSinceMs ?? nowMs);
     this.#isSending = false;

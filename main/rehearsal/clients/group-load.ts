@@ -59,7 +59,7 @@ export class GroupLoad {
   #isStopped = false;
   #replacements: Promise<void> = Promise.resolve();
   /** The processed offsets of each partition. */
-  readonly #done = new Map<number, OffsetSet>();
+  readonly #processedOffsets = new Map<number, OffsetSet>();
   #consumed = 0;
   #deliveredAgain = 0;
   #partitionsMoved = 0;
@@ -143,7 +143,7 @@ export class GroupLoad {
     const member: GroupMember = new GroupMember({
       ...this.#options,
       name,
-      owns: (partitions, generation) => this.#onOwns(member, partitions, generation),
+      owns: (partitions, generation) => this.#onAssignment(member, partitions, generation),
       read: (partition, offsets, position, highWatermark) => this.#onRead(partition, offsets, position, highWatermark),
       fetched: (brokerId, bytes) => this.fetchedBytes.set(brokerId, (this.fetchedBytes.get(brokerId) ?? 0) + bytes),
       workPerRecordMs: () => this.#workPerRecordMs,
@@ -187,7 +187,7 @@ export class GroupLoad {
 
   /** Counts the records below the group's position that were never processed. */
   skippedIn({ partition, records }: FinalLog): number {
-    const done = this.#done.get(partition);
+    const done = this.#processedOffsets.get(partition);
     const { nextOffset = 0 } = this.#partitions.get(partition) ?? {};
     return records.filter(({ offset }) => offset < nextOffset && done?.has(offset) !== true).length;
   }
@@ -288,7 +288,7 @@ export class GroupLoad {
     return progress;
   }
 
-  #onOwns(member: GroupMember, partitions: readonly number[], generation: number): void {
+  #onAssignment(member: GroupMember, partitions: readonly number[], generation: number): void {
     const nowMs = this.#nowMs;
     if (generation >= 0 && partitions.length > 0) this.#generations.add(generation);
     for (const partition of partitions) {
@@ -320,8 +320,8 @@ export class GroupLoad {
     for (const offset of offsets) if (offset < firstUnread) this.#deliveredAgain += 1;
     const last = offsets.at(-1);
     if (last !== undefined) {
-      const done = this.#done.get(partition) ?? new OffsetSet();
-      this.#done.set(partition, done);
+      const done = this.#processedOffsets.get(partition) ?? new OffsetSet();
+      this.#processedOffsets.set(partition, done);
       for (const offset of offsets) done.add(offset);
       this.#firstUnread.set(partition, Math.max(firstUnread, last + 1));
       this.#consumed += offsets.length;

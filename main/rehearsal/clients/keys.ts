@@ -2,11 +2,11 @@
 // over composite keys.
 
 import type { Random } from '../../runtime/runtime.ts';
-import type { KeysSetting } from './client-plans.ts';
+import type { ProducerKeyPlan } from './client-plans.ts';
 
 export type KeyGenerator = () => Buffer | null;
 
-export function createKeyGenerator(keys: KeysSetting, random: Random): KeyGenerator {
+export function createKeyGenerator(keys: ProducerKeyPlan, random: Random): KeyGenerator {
   if (keys === 'none') return () => null;
   const { count, hot = [], suffixes } = typeof keys === 'number' ? { count: keys } : keys;
   return () => {

@@ -6,7 +6,7 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
 import { ClientProducer, type ProducerEvent } from './client-producer.ts';
 import { formatRecordName, type HistoryEvent } from '../delivery-checks/history.ts';
-import type { KeysSetting, ProducerPlan } from './client-plans.ts';
+import type { ProducerKeyPlan, ProducerPlan } from './client-plans.ts';
 import { createKeyGenerator, type KeyGenerator, keyWithoutSuffix } from './keys.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
@@ -40,7 +40,7 @@ export type PacedProducerOptions = {
 const tickMs = 10;
 const restartMs = 1000;
 /** How far back `isAnswered` checks for late or failed records. */
-const answeredWindowMs = 1000;
+const responseWindowMs = 1000;
 /** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;
 /** The maximum number of unacknowledged records. At this point a real application would block in send(). */
@@ -54,7 +54,7 @@ export class PacedProducer {
   /** Producers replaced by a restart that are still delivering their last records. */
   readonly #closing: Promise<void>[] = [];
   #nextKey: KeyGenerator;
-  #keys: KeysSetting;
+  #keys: ProducerKeyPlan;
   #rate: number;
   #timer: Timer | null = null;
   #recordsDue = 0;
@@ -125,7 +125,7 @@ export class PacedProducer {
     this.#rate = perSecond;
   }
 
-  setKeys(keys: KeysSetting): void {
+  setKeys(keys: ProducerKeyPlan): void {
     this.#keys = keys;
     this.#nextKey = createKeyGenerator(keys, this.#options.random);
   }
@@ -155,7 +155,7 @@ export class PacedProducer {
     if (this.unansweredMs(nowMs) > withinMs) return false;
     for (let index = this.sentRecords.length - 1; index >= 0; index--) {
       const { sentMs, endMs, outcome } = this.sentRecords[index] ?? { sentMs: 0, endMs: 0, outcome: 'pending' };
-      if (sentMs < nowMs - withinMs - answeredWindowMs) return true;
+      if (sentMs < nowMs - withinMs - responseWindowMs) return true;
       if (outcome === 'failed' || (endMs ?? nowMs) - sentMs > withinMs) return false;
     }
     return true;
@@ -237,17 +237,17 @@ export class PacedProducer {
       sending.partition = outcome.partition;
       sending.outcome = outcome.type;
       sending.attempts = outcome.attempts;
-      const place = { ...name, topic, partition: outcome.partition, atMs };
+      const eventFields = { ...name, topic, partition: outcome.partition, atMs };
       if (outcome.type === 'acknowledged') {
         this.#acknowledged += 1;
         this.#recentLatencies.push(atMs - sentMs);
         sending.offset = outcome.offset < 0 ? null : outcome.offset;
-        history.push({ type: 'acknowledged', ...place, offset: sending.offset, leader: null });
+        history.push({ type: 'acknowledged', ...eventFields, offset: sending.offset, leader: null });
       } else {
         this.#failed += 1;
         sending.error = outcome.error;
         sending.isRefused = !outcome.mayBeWritten;
-        history.push({ type: 'failed', ...place, error: outcome.error, isRefused: !outcome.mayBeWritten });
+        history.push({ type: 'failed', ...eventFields, error: outcome.error, isRefused: !outcome.mayBeWritten });
       }
     });
     if (!isTaken) return false;

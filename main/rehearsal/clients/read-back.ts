@@ -71,30 +71,34 @@ type PartitionRead = {
   readonly deadlineMs: number;
 };
 
-async function readPartition(place: PartitionRead): Promise<FinalLog> {
-  const { topic, partition } = place;
-  const logStartOffset = await retried(place, (leader) => listOffsetForTimestamp(place, leader, earliest));
-  const highWatermark = await retried(place, (leader) => listOffsetForTimestamp(place, leader, latest));
+async function readPartition(partitionRead: PartitionRead): Promise<FinalLog> {
+  const { topic, partition } = partitionRead;
+  const logStartOffset = await withRetries(partitionRead, (leader) =>
+    listOffsetForTimestamp(partitionRead, leader, earliest),
+  );
+  const highWatermark = await withRetries(partitionRead, (leader) =>
+    listOffsetForTimestamp(partitionRead, leader, latest),
+  );
   const records: StoredRecord[] = [];
   let offset = logStartOffset;
   while (offset < highWatermark) {
-    const fetched = await retried(place, (leader) => fetchFrom(place, leader, offset));
+    const fetched = await withRetries(partitionRead, (leader) => fetchFrom(partitionRead, leader, offset));
     const { names, nextOffset } = await readRecordNames(fetched, offset);
-    if (nextOffset === offset) throw unreadable(place, `nothing at offset ${offset}`);
+    if (nextOffset === offset) throw unreadable(partitionRead, `nothing at offset ${offset}`);
     for (const name of names) if (name.offset < highWatermark) records.push(name);
     offset = nextOffset;
   }
   return { topic, partition, logStartOffset, highWatermark, isCompacted: false, records };
 }
 
-async function retried<T>(place: PartitionRead, ask: (leader: number) => Promise<T>): Promise<T> {
-  const { client, clock, topic, partition, deadlineMs } = place;
+async function withRetries<T>(partitionRead: PartitionRead, request: (leader: number) => Promise<T>): Promise<T> {
+  const { client, clock, topic, partition, deadlineMs } = partitionRead;
   for (;;) {
     try {
-      return await ask(client.leaderOf(topic, partition));
+      return await request(client.leaderOf(topic, partition));
     } catch (error) {
       if (clock.monotonicMs() >= deadlineMs)
-        throw unreadable(place, error instanceof Error ? error.message : '', error);
+        throw unreadable(partitionRead, error instanceof Error ? error.message : '', error);
     }
     await pause(clock, retryMs);
     await client.refresh([topic]).catch(() => undefined);
@@ -107,8 +111,8 @@ export async function listOffsetForTimestamp(
   timestamp: number,
 ): Promise<number> {
   const topics = [{ name: topic, partitions: [{ partitionIndex: partition, timestamp }] }];
-  const answer = await client.send(leader, listOffsetsApi, { replicaId: -1, topics });
-  const found = answer.topics[0]?.partitions[0];
+  const response = await client.send(leader, listOffsetsApi, { replicaId: -1, topics });
+  const found = response.topics[0]?.partitions[0];
   requireOk(found?.errorCode);
   return found?.offset ?? 0;
 }
@@ -120,14 +124,14 @@ async function fetchFrom(
 ): Promise<Buffer> {
   const partitions = [{ partition, fetchOffset, partitionMaxBytes }];
   const topicId = client.topic(topic)?.topicId ?? '';
-  const answer = await client.send(leader, fetchApi, {
+  const response = await client.send(leader, fetchApi, {
     maxWaitMs: 0,
     minBytes: 0,
     maxBytes: partitionMaxBytes,
     topics: [{ topic, topicId, partitions }],
   });
-  const part = answer.responses[0]?.partitions[0];
-  requireOk(answer.errorCode);
+  const part = response.responses[0]?.partitions[0];
+  requireOk(response.errorCode);
   requireOk(part?.errorCode);
   return part?.records ?? Buffer.alloc(0);
 }

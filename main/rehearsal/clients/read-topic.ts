@@ -84,13 +84,13 @@ async function fetchOnce(
   const leader = client.leaderOf(topic, partition);
   if (leader < 0) return null;
   const topicId = client.topic(topic)?.topicId ?? '';
-  const answer = await client.send(leader, fetchApi, {
+  const response = await client.send(leader, fetchApi, {
     maxWaitMs,
     minBytes: 1,
     maxBytes: fetchBytesMax,
     topics: [{ topic, topicId, partitions: [{ partition, fetchOffset, partitionMaxBytes: fetchBytesMax }] }],
   });
-  return answer.responses[0]?.partitions[0] ?? null;
+  return response.responses[0]?.partitions[0] ?? null;
 }
 
 /** Visits the records from `offset` on and returns the next offset to fetch. */

@@ -89,8 +89,8 @@ export class SchemaRegistrationLoad {
     while (clock.monotonicMs() < this.#untilMs) {
       try {
         const path = `/subjects/${encodeURIComponent(subject)}/versions`;
-        const answer = await this.#client.request('POST', path, { schema: text });
-        const id = isJsonObject(answer) ? answer['id'] : null;
+        const response = await this.#client.request('POST', path, { schema: text });
+        const id = isJsonObject(response) ? response['id'] : null;
         if (typeof id !== 'number') throw new Error('the registry returned no id');
         const endMs = clock.monotonicMs();
         this.acknowledged.push({ text, sentMs, endMs, id });

@@ -165,9 +165,13 @@ class HistoryCheck {
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
       // The record may have been written twice. If Kafka permits the loss of the acknowledged copy, the surviving copy
       // at another offset is not a violation.
-      if (this.#mayBeWrittenTwice(event, copies) && this.#verdictOn(event) !== 'broken-promise') return;
-      const places = copies.map((copy) => copy.offset).join(', ');
-      this.#violation('moved', log, `${nameOf(event)} was acknowledged at offset ${offset} but is stored at ${places}`);
+      if (this.#mayBeWrittenTwice(event, copies) && this.#classifyLossOf(event) !== 'broken-promise') return;
+      const storedOffsets = copies.map((copy) => copy.offset).join(', ');
+      this.#violation(
+        'moved',
+        log,
+        `${nameOf(event)} was acknowledged at offset ${offset} but is stored at ${storedOffsets}`,
+      );
       return;
     }
     // Retention, DeleteRecords or compaction may have removed the record. If its offset is unknown, only a log that
@@ -193,12 +197,12 @@ class HistoryCheck {
     return copies.every((copy) => (copy.leaderEpoch ?? Infinity) < (then?.leaderEpoch ?? -1));
   }
 
-  #verdictOn(event: HistoryEventOfType<'acknowledged'>): LossClassification {
+  #classifyLossOf(event: HistoryEventOfType<'acknowledged'>): LossClassification {
     return classifyLoss({ ...partitionOf(event), atMs: event.startMs ?? event.atMs }, this.#history);
   }
 
   #countIfExcused(event: HistoryEventOfType<'acknowledged'>): boolean {
-    const verdict = this.#verdictOn(event);
+    const verdict = this.#classifyLossOf(event);
     if (verdict === 'no-disk-left') this.#counts.lostExcused++;
     if (verdict === 'given-up') this.#counts.lostGivenUp++;
     if (verdict === 'unclean-election') this.#counts.lostToUnclean++;
@@ -241,14 +245,14 @@ class HistoryCheck {
       }
       if (log === undefined) continue;
       for (const [offset, { name, atMs, leaderEpoch }] of seen) {
-        const stands = final.get(offset);
-        if (stands === name || offset < log.logStartOffset) continue;
-        if (log.isCompacted && stands === undefined) continue;
+        const stored = final.get(offset);
+        if (stored === name || offset < log.logStartOffset) continue;
+        if (log.isCompacted && stored === undefined) continue;
         if (isLossExcused({ ...partitionOf(log), atMs, leaderEpoch }, this.#history)) continue;
         this.#violation(
           'read-changed',
           log,
-          `${name} was read at offset ${offset}; the log now has ${stands ?? 'nothing'} there`,
+          `${name} was read at offset ${offset}; the log now has ${stored ?? 'nothing'} there`,
         );
       }
     }
@@ -293,17 +297,17 @@ class HistoryCheck {
   #checkNeverDecreases(
     event: HistoryEventOfType<'read'>,
     rule: HistoryRule,
-    told: number | null,
+    reported: number | null,
     known: Map<string, number>,
   ): void {
-    if (told === null || event.leader === null || event.leaderEpoch === null) return;
+    if (reported === null || event.leader === null || event.leaderEpoch === null) return;
     const key = `${event.reader} ${event.leader} ${event.leaderEpoch}`;
     const before = known.get(key) ?? 0;
-    if (told < before) {
-      const what = `leader ${event.leader} in epoch ${event.leaderEpoch} reported ${before}, then ${told}`;
+    if (reported < before) {
+      const what = `leader ${event.leader} in epoch ${event.leaderEpoch} reported ${before}, then ${reported}`;
       this.#violation(rule, event, what);
     }
-    known.set(key, told);
+    known.set(key, reported);
   }
 
   // Checks that a group's committed offsets never go backwards.
@@ -324,8 +328,8 @@ class HistoryCheck {
         // If the group's partition of the offsets topic is unknown, use any partition of that topic.
         const partition = this.#history.groupPartitions?.get(event.group) ?? null;
         if (isBelow && !isLossExcused({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
-          const did = event.type === 'committed' ? 'committed' : 'fetched';
-          const what = `group ${event.group} had ${bound.offset} acknowledged, then ${did} ${event.offset ?? 'none'}`;
+          const verb = event.type === 'committed' ? 'committed' : 'fetched';
+          const what = `group ${event.group} had ${bound.offset} acknowledged, then ${verb} ${event.offset ?? 'none'}`;
           this.#violation('commit-fell', event, what);
         }
         if (event.type === 'committed') acknowledged.push(event);

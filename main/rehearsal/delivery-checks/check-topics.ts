@@ -6,10 +6,10 @@
 import type { HistoryEventOfType, FinalLog, ClientHistory, ReportViolation } from './history.ts';
 import { isLossExcused } from './loss-excuse.ts';
 
-type Place = { readonly topic: string; readonly partition: number };
+type TopicPartition = { readonly topic: string; readonly partition: number };
 
 const offsetsTopic = '__consumer_offsets';
-const placeOf = ({ topic, partition }: Place): string => `${topic}-${partition}`;
+const partitionKey = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
 
 export function checkDeletionCompactionAndOwnership(history: ClientHistory, report: ReportViolation): void {
   checkLogStarts(history, report);
@@ -25,13 +25,13 @@ function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
   const deleted = new Map<string, HistoryEventOfType<'recordsDeleted'>[]>();
   for (const event of history.events) {
     if (event.type !== 'recordsDeleted') continue;
-    deleted.set(placeOf(event), [...(deleted.get(placeOf(event)) ?? []), event]);
+    deleted.set(partitionKey(event), [...(deleted.get(partitionKey(event)) ?? []), event]);
   }
   if (deleted.size === 0) return;
   for (const event of history.events) {
     if (event.type !== 'read' || typeof event.logStartOffset !== 'number') continue;
     const { logStartOffset, startMs = event.atMs } = event;
-    const bound = (deleted.get(placeOf(event)) ?? []).find(
+    const bound = (deleted.get(partitionKey(event)) ?? []).find(
       (each) => each.atMs < startMs && each.lowWatermark > logStartOffset && tookPartInDeletion(event, each, history),
     );
     if (bound === undefined) continue;
@@ -50,7 +50,7 @@ function tookPartInDeletion(
   deleted: HistoryEventOfType<'recordsDeleted'>,
   { inSync }: ClientHistory,
 ): boolean {
-  const then = inSync.findLast((fact) => placeOf(fact) === placeOf(deleted) && fact.atMs <= deleted.startMs);
+  const then = inSync.findLast((fact) => partitionKey(fact) === partitionKey(deleted) && fact.atMs <= deleted.startMs);
   if (then === undefined || leader === null) return true;
   return then.inSyncReplicas.includes(leader) && then.eligibleOnly?.includes(leader) !== true;
 }
@@ -64,16 +64,16 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolatio
   const promised = new Map<string, HistoryEventOfType<'acknowledged'>>();
   const acks = new Map(history.producers.map((each) => [each.producer, each.acks]));
   for (const event of history.events) {
-    if (event.type !== 'acknowledged' || event.key === undefined || placeOf(event) !== placeOf(log)) continue;
+    if (event.type !== 'acknowledged' || event.key === undefined || partitionKey(event) !== partitionKey(log)) continue;
     if (event.offset === null || acks.get(event.producer) !== 'all') continue;
     if (event.offset > (promised.get(event.key)?.offset ?? -1)) promised.set(event.key, event);
   }
   for (const [key, event] of promised) {
     if (event.offset === null || (newest.get(key) ?? -1) >= event.offset) continue;
-    const promise = { topic: log.topic, partition: log.partition, atMs: event.startMs ?? event.atMs };
-    if (isLossExcused(promise, history)) continue;
-    const stands = newest.get(key);
-    const what = `the latest record of key ${key} was acknowledged at offset ${event.offset}; the newest in the log is at ${stands ?? 'none'}`;
+    const write = { topic: log.topic, partition: log.partition, atMs: event.startMs ?? event.atMs };
+    if (isLossExcused(write, history)) continue;
+    const newestOffset = newest.get(key);
+    const what = `the latest record of key ${key} was acknowledged at offset ${event.offset}; the newest in the log is at ${newestOffset ?? 'none'}`;
     report('latest-of-key-lost', log, what);
   }
 }
@@ -82,7 +82,7 @@ function checkOwners(history: ClientHistory, report: ReportViolation): void {
   const owners = new Map<string, HistoryEventOfType<'owned'>>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
-    const key = `${event.group} ${placeOf(event)} ${event.epoch}`;
+    const key = `${event.group} ${partitionKey(event)} ${event.epoch}`;
     const known = owners.get(key);
     if (known === undefined) owners.set(key, event);
     if (known === undefined || known.member === event.member) continue;
@@ -117,7 +117,7 @@ function checkHolders(history: ClientHistory, report: ReportViolation): void {
   const owners = new Map<string, HistoryEventOfType<'owned'>[]>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
-    const key = `${event.group} ${placeOf(event)}`;
+    const key = `${event.group} ${partitionKey(event)}`;
     const before = owners.get(key) ?? [];
     // Ignore a late response from a frozen coordinator, which describes an older epoch.
     const isLate = event.epoch < (before.at(-1)?.epoch ?? 0) && !mayBeRecreated(event, history);
@@ -125,7 +125,7 @@ function checkHolders(history: ClientHistory, report: ReportViolation): void {
   }
   for (const event of history.events) {
     if (event.type !== 'held') continue;
-    const owner = owners.get(`${event.group} ${placeOf(event)}`)?.findLast((each) => each.atMs <= event.startMs);
+    const owner = owners.get(`${event.group} ${partitionKey(event)}`)?.findLast((each) => each.atMs <= event.startMs);
     if (owner === undefined || owner.member === event.member || owner.coordinator !== event.coordinator) continue;
     const partition = history.groupPartitions?.get(event.group) ?? null;
     if (isLossExcused({ topic: offsetsTopic, partition, atMs: owner.atMs }, history)) continue;

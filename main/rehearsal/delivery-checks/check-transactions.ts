@@ -11,13 +11,13 @@ import type {
 } from './history.ts';
 import { isLossExcused, mayHaveLostRecords } from './loss-excuse.ts';
 
-type Place = { readonly topic: string; readonly partition: number };
+type TopicPartition = { readonly topic: string; readonly partition: number };
 
 const offsetsTopic = '__consumer_offsets';
 const transactionsTopic = '__transaction_state';
 
 const nameOf = ({ producer, number }: RecordName): string => `${producer}#${number}`;
-const placeOf = ({ topic, partition }: Place): string => `${topic}-${partition}`;
+const partitionKey = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
 
 export function checkTransactions(history: ClientHistory, report: ReportViolation): void {
   checkEpochs(history, report);
@@ -25,7 +25,9 @@ export function checkTransactions(history: ClientHistory, report: ReportViolatio
   if (transactions.length === 0) return;
   const visible = new Set<string>();
   for (const log of history.logs) for (const record of log.committed ?? []) visible.add(nameOf(record));
-  const logs = new Map(history.logs.filter((log) => log.committed !== undefined).map((log) => [placeOf(log), log]));
+  const logs = new Map(
+    history.logs.filter((log) => log.committed !== undefined).map((log) => [partitionKey(log), log]),
+  );
   for (const each of transactions) checkOne(each, { history, logs, visible, report });
   checkReads(history, transactions, report);
   for (const group of new Set(transactions.map((each) => each.group))) {
@@ -43,7 +45,7 @@ type Facts = {
 
 function checkOne(event: TransactionEvent, { history, logs, visible, report }: Facts): void {
   // Ignore partitions that have no final log.
-  const records = event.records.filter((record) => logs.has(placeOf(record)));
+  const records = event.records.filter((record) => logs.has(partitionKey(record)));
   const shown = records.filter((record) => visible.has(nameOf(record)));
   const missing = records.filter((record) => !visible.has(nameOf(record)));
   const [first] = shown;
@@ -59,7 +61,7 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   // coordinator may have lost its commit decision.
   if (isExcused || mayHaveLostRecords(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
-    const what = `${nameOf(first)} is visible in ${placeOf(first)}, but ${nameOf(gone)} of the same transaction is not`;
+    const what = `${nameOf(first)} is visible in ${partitionKey(first)}, but ${nameOf(gone)} of the same transaction is not`;
     report('transaction-torn', gone, what);
   } else if (event.outcome === 'committed') {
     report('transaction-lost', gone, `${nameOf(gone)} of a committed transaction is not visible`);
@@ -88,8 +90,8 @@ function checkEpochs(history: ClientHistory, report: ReportViolation): void {
     const epoch = `epoch ${producerEpoch} of producer id ${producerId}`;
     const holder = holders.get(epoch);
     if (holder !== undefined && (isInitial || holder !== producer)) {
-      const place = { topic: transactionsTopic, partition: 0 };
-      report('epoch-given-twice', place, `${epoch} was given to ${holder}, then to ${producer}`);
+      const topicPartition = { topic: transactionsTopic, partition: 0 };
+      report('epoch-given-twice', topicPartition, `${epoch} was given to ${holder}, then to ${producer}`);
     }
     holders.set(epoch, producer);
   }
@@ -121,22 +123,27 @@ function checkExactlyOnce(group: string, transactions: readonly TransactionEvent
   const copies = new Map<string, Map<number, TransactionRecord>>();
   for (const record of records) {
     if (!visible.has(nameOf(record))) continue;
-    const place = placeOf(record.source);
-    const known = copies.get(place) ?? new Map<number, TransactionRecord>();
-    copies.set(place, known);
+    const topicPartition = partitionKey(record.source);
+    const known = copies.get(topicPartition) ?? new Map<number, TransactionRecord>();
+    copies.set(topicPartition, known);
     const other = known.get(record.source.offset);
     if (other !== undefined) {
-      const what = `offset ${record.source.offset} of ${place} was copied as ${nameOf(other)} and as ${nameOf(record)}`;
+      const what = `offset ${record.source.offset} of ${topicPartition} was copied as ${nameOf(other)} and as ${nameOf(record)}`;
       report('copied-twice', record, what);
     }
     known.set(record.source.offset, record);
   }
   for (const log of history.logs) {
-    const told = history.events.findLast(
-      (event) => event.type === 'committedRead' && event.group === group && placeOf(event) === placeOf(log),
+    const lastOffsetFetch = history.events.findLast(
+      (event) => event.type === 'committedRead' && event.group === group && partitionKey(event) === partitionKey(log),
     );
-    if (told?.type !== 'committedRead') continue;
-    checkOffsets(log, told.offset ?? 0, copies.get(placeOf(log)) ?? new Map<number, TransactionRecord>(), report);
+    if (lastOffsetFetch?.type !== 'committedRead') continue;
+    checkOffsets(
+      log,
+      lastOffsetFetch.offset ?? 0,
+      copies.get(partitionKey(log)) ?? new Map<number, TransactionRecord>(),
+      report,
+    );
   }
 }
 

@@ -276,7 +276,7 @@ export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<Hist
 /** A callback that receives each violation of a guarantee. */
 export type ReportViolation = (
   rule: HistoryRule,
-  place: { readonly topic: string; readonly partition: number },
+  topicPartition: { readonly topic: string; readonly partition: number },
   message: string,
 ) => void;
 

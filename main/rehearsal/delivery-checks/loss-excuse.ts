@@ -28,25 +28,25 @@ export type LossClassification =
 type Facts = Pick<ClientHistory, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
 type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: DiskLoss | null };
 
-export function isLossExcused(promise: GuaranteedWrite, facts: Facts): boolean {
-  return classifyLoss(promise, facts) !== 'broken-promise';
+export function isLossExcused(write: GuaranteedWrite, facts: Facts): boolean {
+  return classifyLoss(write, facts) !== 'broken-promise';
 }
 
-export function classifyLoss(promise: GuaranteedWrite, facts: Facts): LossClassification {
+export function classifyLoss(write: GuaranteedWrite, facts: Facts): LossClassification {
   const { diskLosses, uncleanEnds = [], uncleanTopics = [] } = facts;
   if (diskLosses.length === 0 && uncleanEnds.length === 0 && uncleanTopics.length === 0) return 'broken-promise';
-  const ofTopic = facts.inSync.filter((fact) => fact.topic === promise.topic);
-  const partition = promise.partition ?? ofTopic[0]?.partition;
+  const ofTopic = facts.inSync.filter((fact) => fact.topic === write.topic);
+  const partition = write.partition ?? ofTopic[0]?.partition;
   const own = ofTopic.filter((fact) => fact.partition === partition);
-  const then = own.findLast((fact) => fact.atMs <= promise.atMs) ?? own[0];
-  if (then === undefined) return 'broken-promise';
-  const later = own.filter((fact) => fact.atMs > promise.atMs);
-  const { leaderEpoch = null } = promise;
+  const isrAtWrite = own.findLast((fact) => fact.atMs <= write.atMs) ?? own[0];
+  if (isrAtWrite === undefined) return 'broken-promise';
+  const later = own.filter((fact) => fact.atMs > write.atMs);
+  const { leaderEpoch = null } = write;
   const newer = leaderEpoch === null ? later : own.filter((fact) => (fact.leaderEpoch ?? -1) > leaderEpoch);
-  if (uncleanTopics.includes(promise.topic) && newer.some((fact) => fact.isUnclean === true)) return 'unclean-election';
+  if (uncleanTopics.includes(write.topic) && newer.some((fact) => fact.isUnclean === true)) return 'unclean-election';
   const areComplete = facts.uncleanEnds !== undefined;
-  if (areAllDisksLost(then, inOrder(promise, later, diskLosses), areComplete)) return 'no-disk-left';
-  if (areComplete && isGivenUp(then, inOrder(promise, later, uncleanEnds))) return 'given-up';
+  if (areAllDisksLost(isrAtWrite, inOrder(write, later, diskLosses), areComplete)) return 'no-disk-left';
+  if (areComplete && isGivenUp(isrAtWrite, inOrder(write, later, uncleanEnds))) return 'given-up';
   return 'broken-promise';
 }
 
@@ -56,10 +56,10 @@ export function mayHaveLostRecords(topic: string, facts: Facts): boolean {
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
 }
 
-function inOrder(promise: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: readonly DiskLoss[]): Step[] {
+function inOrder(write: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: readonly DiskLoss[]): Step[] {
   return [
     ...facts.map((fact) => ({ atMs: fact.atMs, fact, end: null })),
-    ...ends.filter((end) => end.atMs > promise.atMs).map((end) => ({ atMs: end.atMs, fact: null, end })),
+    ...ends.filter((end) => end.atMs > write.atMs).map((end) => ({ atMs: end.atMs, fact: null, end })),
   ].sort((a, b) => a.atMs - b.atMs);
 }
 
@@ -69,8 +69,8 @@ function inOrder(promise: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: 
  * its unsynced data or is removed from the assignment. If the ISR history is incomplete, a broker already stops being a
  * holder when it leaves the ISR.
  */
-function areAllDisksLost(then: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
-  const holders = new Set(then.inSyncReplicas);
+function areAllDisksLost(isrAtWrite: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
+  const holders = new Set(isrAtWrite.inSyncReplicas);
   for (const { fact, end } of steps) {
     if (end !== null) holders.delete(end.broker);
     if (fact !== null) {
@@ -89,8 +89,8 @@ function areAllDisksLost(then: IsrSnapshot, steps: readonly Step[], areComplete:
  * only when no such trusted replica is left. If the last trusted replica leaves the ISR without an unclean shutdown,
  * the loss is a violation.
  */
-function isGivenUp(then: IsrSnapshot, steps: readonly Step[]): boolean {
-  const trusted = new Set(then.inSyncReplicas);
+function isGivenUp(isrAtWrite: IsrSnapshot, steps: readonly Step[]): boolean {
+  const trusted = new Set(isrAtWrite.inSyncReplicas);
   for (const { fact, end } of steps) {
     if (end !== null) trusted.delete(end.broker);
     if (fact === null) continue;

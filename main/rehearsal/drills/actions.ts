@@ -86,66 +86,66 @@ async function heal(brokerId: number | null, { control, own }: RunEnvironment): 
 type LoadAction = Exclude<ImmediateAction, { kind: 'broker' | 'fault' | 'dropMessages' | 'heal' }>;
 
 async function actOnLoad(action: LoadAction, { world, client, clients }: ActionContext): Promise<ActionResult> {
-  const said = (detail: string): ActionResult => ({ detail, brokerId: null });
+  const resultWithDetail = (detail: string): ActionResult => ({ detail, brokerId: null });
   switch (action.kind) {
     case 'startProducer':
       await clients.startProducer(action.producer);
-      return said('sending');
+      return resultWithDetail('sending');
     case 'stopProducer':
       clients.producers.get(action.producer)?.stop();
-      return said('no new records');
+      return resultWithDetail('no new records');
     case 'rate':
       clients.producers.get(action.producer)?.setRate(action.perSecond);
-      return said(`${action.perSecond} records/s`);
+      return resultWithDetail(`${action.perSecond} records/s`);
     case 'keys':
       clients.producers.get(action.producer)?.setKeys(action.keys);
-      return said('new keys');
+      return resultWithDetail('new keys');
     case 'addMember':
-      return said(clients.groups.get(action.group)?.addMember() ?? '');
+      return resultWithDetail(clients.groups.get(action.group)?.addMember() ?? '');
     case 'stopMember':
     case 'crashMember': {
       const member = clients.groups.get(action.group)?.takeFirst() ?? null;
       if (member === null) throw new ClusterError('NO_MEMBER', `group ${action.group} has no member left`);
       if (action.kind === 'crashMember') member.crash();
       else await member.stop();
-      return said(member.name);
+      return resultWithDetail(member.name);
     }
     case 'hangMember':
-      return said(clients.groups.get(action.group)?.hangFirst() ?? '');
+      return resultWithDetail(clients.groups.get(action.group)?.hangFirst() ?? '');
     case 'poison':
       clients.groups.get(action.group)?.poison();
-      return said('the next record');
+      return resultWithDetail('the next record');
     case 'sendDeadLetters':
       clients.groups.get(action.group)?.sendDeadLetters();
-      return said('instead of crashing');
+      return resultWithDetail('instead of crashing');
     case 'work':
       clients.groups.get(action.group)?.setWork(action.perRecordMs);
-      return said(`${action.perRecordMs} ms per record`);
+      return resultWithDetail(`${action.perRecordMs} ms per record`);
     case 'restartClient':
       await clients.restart(action.client);
-      return said('new processes');
+      return resultWithDetail('new processes');
     case 'rollBackClient':
       clients.rollBack(action.client);
-      return said('initial settings restored');
+      return resultWithDetail('initial settings restored');
     case 'quota':
       await world.own.setQuota(client, action.producer, action.bytesPerSecond);
-      return said(action.bytesPerSecond === null ? 'no limit' : `${action.bytesPerSecond} bytes/s`);
+      return resultWithDetail(action.bytesPerSecond === null ? 'no limit' : `${action.bytesPerSecond} bytes/s`);
     case 'startCopier':
-      return said(clients.startCopier(action.copier));
+      return resultWithDetail(clients.startCopier(action.copier));
     case 'crashCopier':
     case 'freezeCopier':
     case 'thawCopier':
-      return said(await actOnCopier(action.kind, action.copier, clients));
+      return resultWithDetail(await actOnCopier(action.kind, action.copier, clients));
     case 'disturb':
     case 'killProgram':
     case 'programWorks':
-      return said(await actOnProgram(action, clients));
+      return resultWithDetail(await actOnProgram(action, clients));
     case 'config':
       await setTopicConfigs(client, world.prefix + action.topic, action.set);
-      return said(world.prefix + action.topic);
+      return resultWithDetail(world.prefix + action.topic);
     case 'elect':
       await electLeader(client, world.prefix + action.of.topic, action.of.partition, action.isUnclean);
-      return said('election requested');
+      return resultWithDetail('election requested');
   }
 }
 

@@ -13,15 +13,15 @@ const changeSchema = v.object({ clientId: v.string(), before: quotaSchema, given
 
 type Change = v.InferOutput<typeof changeSchema>;
 
-export class ChangedQuotas {
+export class QuotaChangeTracker {
   readonly #changes: PersistedList<Change>;
 
   /**
-   * `place` is the location of the file that records the changes. Pass null for a temporary cluster, which needs no
+   * `location` is the location of the file that records the changes. Pass null for a temporary cluster, which needs no
    * file.
    */
-  constructor(place: PersistedListLocation | null = null) {
-    this.#changes = new PersistedList(place, 'changed-quotas.json', changeSchema);
+  constructor(location: PersistedListLocation | null = null) {
+    this.#changes = new PersistedList(location, 'changed-quotas.json', changeSchema);
   }
 
   get isEmpty(): boolean {

@@ -56,7 +56,7 @@ export type WaitBaseline = {
 
 export type ConditionResult = { readonly isMet: boolean; readonly seen: string };
 
-export function takeFaultSnapshot(view: ClusterView, atMs: number): PreFaultSnapshot {
+export function takePreFaultSnapshot(view: ClusterView, atMs: number): PreFaultSnapshot {
   const leaders = new Map(view.partitions.map((each) => [`${each.topic}-${each.partition}`, each.leader]));
   return { atMs, leaders, quorumEpoch: view.quorum.epoch };
 }

@@ -4,11 +4,11 @@
 import * as v from 'valibot';
 import { PersistedList, type PersistedListLocation } from './list-file.ts';
 
-export class CreatedTopics {
+export class CreatedTopicTracker {
   readonly #ids: PersistedList<string>;
 
-  constructor(place: PersistedListLocation) {
-    this.#ids = new PersistedList(place, 'made-topics.json', v.string());
+  constructor(location: PersistedListLocation) {
+    this.#ids = new PersistedList(location, 'made-topics.json', v.string());
   }
 
   has(topicId: string): boolean {

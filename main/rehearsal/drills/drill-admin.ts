@@ -79,24 +79,24 @@ export async function setTopicConfigs(
 ): Promise<void> {
   const configs = Object.entries(set).map(([name, value]) => ({ name, value, configOperation: setOperation }));
   const resources = [{ resourceType: topicResource, resourceName: topic, configs }];
-  const answer = await client.sendToAny(incrementalAlterConfigsApi, { resources, validateOnly: false });
-  requireOk(answer.responses[0]?.errorCode, answer.responses[0]?.errorMessage ?? null);
+  const response = await client.sendToAny(incrementalAlterConfigsApi, { resources, validateOnly: false });
+  requireOk(response.responses[0]?.errorCode, response.responses[0]?.errorMessage ?? null);
 }
 
 /** Returns the client id's producer_byte_rate, or null if it has no quota of its own. */
 export async function fetchProducerQuota(client: ClusterClient, clientId: string): Promise<number | null> {
   const components = [{ entityType: 'client-id', matchType: exactMatch, match: clientId }];
-  const answer = await client.sendToAny(describeClientQuotasApi, { components, strict: true });
-  requireOk(answer.errorCode, answer.errorMessage);
-  return answer.entries?.[0]?.values.find(({ key }) => key === writeQuota)?.value ?? null;
+  const response = await client.sendToAny(describeClientQuotasApi, { components, strict: true });
+  requireOk(response.errorCode, response.errorMessage);
+  return response.entries?.[0]?.values.find(({ key }) => key === writeQuota)?.value ?? null;
 }
 
 /** Sets the client id's producer_byte_rate, or removes it if null. */
 export async function setQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
   const entity = [{ entityType: 'client-id', entityName: clientId }];
   const ops = [{ key: writeQuota, value: bytesPerSecond ?? 0, remove: bytesPerSecond === null }];
-  const answer = await client.sendToAny(alterClientQuotasApi, { entries: [{ entity, ops }], validateOnly: false });
-  requireOk(answer.entries[0]?.errorCode, answer.entries[0]?.errorMessage ?? null);
+  const response = await client.sendToAny(alterClientQuotasApi, { entries: [{ entity, ops }], validateOnly: false });
+  requireOk(response.entries[0]?.errorCode, response.entries[0]?.errorMessage ?? null);
 }
 
 export async function electLeader(
@@ -107,9 +107,9 @@ export async function electLeader(
 ): Promise<void> {
   const topicPartitions = [{ topic, partitions: [partition] }];
   const electionType = isUnclean ? 1 : 0;
-  const answer = await client.sendToAny(electLeadersApi, { electionType, topicPartitions, timeoutMs });
-  requireOk(answer.errorCode);
-  const result = answer.replicaElectionResults[0]?.partitionResult[0];
+  const response = await client.sendToAny(electLeadersApi, { electionType, topicPartitions, timeoutMs });
+  requireOk(response.errorCode);
+  const result = response.replicaElectionResults[0]?.partitionResult[0];
   if (result === undefined || result.errorCode === ErrorCode.ELECTION_NOT_NEEDED) return;
   requireOk(result.errorCode, result.errorMessage);
 }

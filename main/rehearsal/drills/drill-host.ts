@@ -6,16 +6,16 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { ChangedQuotas } from './changed-quotas.ts';
+import { QuotaChangeTracker } from './changed-quotas.ts';
 import { DrillLibrary, summarizeDrillPlan } from './drill-library.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import { limitToTopics, mergeDrillProgress } from './drill-progress.ts';
+import { filterViewByTopics, mergeDrillProgress } from './drill-progress.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import type { EarlierRuns } from './earlier-run.ts';
+import type { EarlierRunLookup } from './earlier-run.ts';
 import type { TemporaryCluster, StartTemporaryCluster } from './fresh-cluster.ts';
 import { RunStore } from './run-store.ts';
-import { CreatedTopics } from './created-topics.ts';
+import { CreatedTopicTracker } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
@@ -49,10 +49,10 @@ const choicesMax = 20;
 export class DrillHost {
   readonly #options: DrillHostOptions;
   readonly #library: DrillLibrary;
-  readonly #kept: RunStore;
+  readonly #runStore: RunStore;
   /** Topics that drills created on the current cluster. */
-  readonly #made: CreatedTopics;
-  readonly #quotas: ChangedQuotas;
+  readonly #createdTopics: CreatedTopicTracker;
+  readonly #quotas: QuotaChangeTracker;
   #current: { readonly runId: string; readonly run: DrillRun; readonly done: Promise<void> } | null = null;
   /** Set while a temporary cluster is starting for the next run. */
   #starting: Promise<{ readonly runId: string }> | null = null;
@@ -64,9 +64,9 @@ export class DrillHost {
     const { runsDirectory, probesDirectory, catalogDirectory } = options;
     const { disk } = options.runtime;
     this.#library = new DrillLibrary(disk, catalogDirectory);
-    this.#kept = new RunStore({ disk, runsDirectory, probesDirectory });
-    this.#made = new CreatedTopics({ disk, directory: runsDirectory });
-    this.#quotas = new ChangedQuotas({ disk, directory: runsDirectory });
+    this.#runStore = new RunStore({ disk, runsDirectory, probesDirectory });
+    this.#createdTopics = new CreatedTopicTracker({ disk, directory: runsDirectory });
+    this.#quotas = new QuotaChangeTracker({ disk, directory: runsDirectory });
   }
 
   handlers(): Pick<EndpointHandlers, DrillEndpoint> {
@@ -78,8 +78,8 @@ export class DrillHost {
         return this.#start(source, seed ?? null, { predictions: predictions ?? [], isOnCall: true });
       },
       'drill.abort': () => this.#abort(),
-      'drill.runs': () => ({ current: this.#current === null ? null : this.#progress, runs: this.#kept.list() }),
-      'drill.get': ({ runId }) => this.#kept.read(runId),
+      'drill.runs': () => ({ current: this.#current === null ? null : this.#progress, runs: this.#runStore.list() }),
+      'drill.get': ({ runId }) => this.#runStore.read(runId),
       'drill.report': ({ runId, form }) => this.#report(runId, form),
       'incident.start': ({ level = null, seed = null }) => this.#startIncident(level, seed),
       'incident.notice': () => {
@@ -127,7 +127,7 @@ export class DrillHost {
   async run(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     const { runId } = await this.#start(this.#library.find(nameOrFile).source, seed, { isOnCall: false });
     await this.#current?.done;
-    return this.#kept.read(runId);
+    return this.#runStore.read(runId);
   }
 
   #list(): readonly DrillSummary[] {
@@ -152,7 +152,7 @@ export class DrillHost {
   #startIncident(level: string | null, wanted: number | null): Started {
     const { random } = this.#options.runtime;
     const plans = this.#library.plans();
-    const known = this.#kept.list().filter(({ runId }) => runId.startsWith(incidentRun));
+    const known = this.#runStore.list().filter(({ runId }) => runId.startsWith(incidentRun));
     const isKnown = (name: string) => known.slice(0, knownIncidents).some(({ drill }) => drill === name);
     let seed = wanted ?? random.below(seedsMax);
     let plan = chooseIncident(plans, level, seed);
@@ -163,7 +163,7 @@ export class DrillHost {
     return this.#start(plan.source, seed, { isOnCall: true });
   }
 
-  #start(source: string, seed: number | null, how: HowToRun): Started {
+  #start(source: string, seed: number | null, how: RunOptions): Started {
     if (this.#current !== null || this.#starting !== null) {
       throw new ClusterError('DRILL_RUNNING', 'a drill is already running', 'wait until it ends, or stop it');
     }
@@ -178,7 +178,7 @@ export class DrillHost {
   #begin(
     plan: DrillPlan,
     seed: number | null,
-    how: HowToRun,
+    how: RunOptions,
     own: TemporaryCluster | null,
   ): { readonly runId: string } {
     const { clock, random } = this.#options.runtime;
@@ -192,11 +192,12 @@ export class DrillHost {
       seed: seed ?? random.below(seedsMax),
       ...how,
       ...(own === null
-        ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicMade: (id) => this.#made.add(id) }
+        ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicMade: (id) => this.#createdTopics.add(id) }
         : {}),
-      onProgress: (told) => {
-        const shown = own === null || isSecret ? {} : { ownCluster: limitToTopics(own.world.view(), told.topics) };
-        const progress = { ...told, ...shown, isOnOwnCluster };
+      onProgress: (update) => {
+        const shown =
+          own === null || isSecret ? {} : { ownCluster: filterViewByTopics(own.world.view(), update.topics) };
+        const progress = { ...update, ...shown, isOnOwnCluster };
         this.#progress = mergeDrillProgress(this.#progress, progress);
         // The final progress update is pushed by `#onEnd`, once the saved run can be read.
         if (!progress.isOver) this.#options.push(progress);
@@ -211,17 +212,17 @@ export class DrillHost {
     return { runId };
   }
 
-  #earlierRuns(): EarlierRuns {
+  #earlierRuns(): EarlierRunLookup {
     return {
-      isMade: (topicId) => this.#made.has(topicId),
-      hadTopic: (name) => this.#kept.hadTopic(name),
-      notePresent: (topicIds) => this.#made.keepOnly(topicIds),
+      isMade: (topicId) => this.#createdTopics.has(topicId),
+      hadTopic: (name) => this.#runStore.hadTopic(name),
+      notePresent: (topicIds) => this.#createdTopics.keepOnly(topicIds),
     };
   }
 
   #onEnd(record: DrillRunRecord): void {
     this.#current = null;
-    this.#kept.keep(record);
+    this.#runStore.keep(record);
     if (this.#progress === null) return;
     this.#options.push({ ...this.#progress, steps: [], samples: [], marks: [], isOver: true });
     this.#progress = null;
@@ -233,7 +234,7 @@ export class DrillHost {
   }
 
   #report(runId: string, form: 'html' | 'json' | 'junit'): { readonly fileName: string; readonly text: string } {
-    const run = this.#kept.read(runId);
+    const run = this.#runStore.read(runId);
     const { runtime, catalogDirectory } = this.#options;
     switch (form) {
       case 'html':
@@ -249,7 +250,7 @@ export class DrillHost {
   }
 }
 
-type HowToRun = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
+type RunOptions = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
 type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
 /** The prefix of an incident's run id. The id omits the drill's name, which would reveal the cause. */

@@ -7,7 +7,7 @@ import type { FaultDirection, FaultKind } from '../../core/faults.ts';
 import type {
   CopierPlan,
   GroupPlan,
-  KeysSetting,
+  ProducerKeyPlan,
   ProducerPlan,
   SchemaRegistrationPlan,
 } from '../clients/client-plans.ts';
@@ -66,7 +66,7 @@ export type DrillAction =
   | { readonly kind: 'heal'; readonly who: BrokerRole | null }
   | { readonly kind: 'startProducer' | 'stopProducer'; readonly producer: string }
   | { readonly kind: 'rate'; readonly producer: string; readonly perSecond: number }
-  | { readonly kind: 'keys'; readonly producer: string; readonly keys: KeysSetting }
+  | { readonly kind: 'keys'; readonly producer: string; readonly keys: ProducerKeyPlan }
   | {
       readonly kind: 'addMember' | 'stopMember' | 'crashMember' | 'hangMember' | 'poison' | 'sendDeadLetters';
       readonly group: string;

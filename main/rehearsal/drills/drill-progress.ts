@@ -7,7 +7,7 @@ import { mergeClientMarks } from '../timeline/drill-marks.ts';
 /** The number of a dedicated cluster's latest events that each progress update carries. */
 const ownEventsMax = 300;
 
-export function limitToTopics(view: ClusterView, topics: readonly string[]): ClusterView {
+export function filterViewByTopics(view: ClusterView, topics: readonly string[]): ClusterView {
   const partitions = view.partitions.filter(({ topic }) => topics.includes(topic));
   const events = view.events.filter(({ entry }) => !('topic' in entry) || topics.includes(entry.topic));
   return { ...view, partitions, events: events.slice(-ownEventsMax) };

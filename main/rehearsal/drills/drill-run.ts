@@ -12,13 +12,13 @@ import { RunNarrator } from '../timeline/run-narrator.ts';
 import type { Random } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import { createDrillTopics, startDrillClients } from './actions.ts';
-import type { ChangedQuotas } from './changed-quotas.ts';
+import type { QuotaChangeTracker } from './changed-quotas.ts';
 import { ClusterRecording } from './cluster-recording.ts';
 import { DrillClients } from './drill-clients.ts';
-import { areTopicsReady, displayedTopics } from './drill-topics.ts';
+import { areTopicsReady, listDisplayedTopics } from './drill-topics.ts';
 import type { DrillPlan, IncidentPlan, PlannedStep } from './drill-plan.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
-import { removeEarlierRunResources, type EarlierRuns } from './earlier-run.ts';
+import { removeEarlierRunResources, type EarlierRunLookup } from './earlier-run.ts';
 import { fetchProducerQuota } from './drill-admin.ts';
 import { isCauseRemoved } from './incident-cause.ts';
 import { IncidentWatch } from './incident-watch.ts';
@@ -30,7 +30,7 @@ import { RunClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
 import { stepKindOf, StepRunner } from './step-runner.ts';
-import { stepText, defaultWaitTimeoutMs } from './step-text.ts';
+import { describeStep, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
 
 export type DrillRunOptions = {
@@ -44,9 +44,9 @@ export type DrillRunOptions = {
   readonly isOnCall?: boolean;
   readonly onProgress?: (progress: DrillProgress) => void;
   /** Set on a persistent cluster, where the topics and groups of earlier runs are removed first. */
-  readonly earlier?: EarlierRuns;
+  readonly earlier?: EarlierRunLookup;
   /** Tracks the run's quota changes on a persistent cluster, so that they can be undone. */
-  readonly quotas?: ChangedQuotas;
+  readonly quotas?: QuotaChangeTracker;
   /** If true, an aborted run neither restores the cluster nor reads its logs. For a cluster that is about to be removed. */
   readonly skipsSettlingOnAbort?: boolean;
   /** Called with the id of each created topic. */
@@ -108,7 +108,7 @@ export class DrillRun {
     this.#random = seededRandom(seed, 'roles');
     const runtime = { ...world.runtime, random: seededRandom(seed, 'client') };
     this.#client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-drill' });
-    this.#narrator = new RunNarrator(displayedTopics(plan, world.prefix));
+    this.#narrator = new RunNarrator(listDisplayedTopics(plan, world.prefix));
     this.#clients = new DrillClients(plan, world, seed, originMs);
     this.#incident = plan.incident === null ? null : new IncidentWatch(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
@@ -173,7 +173,7 @@ export class DrillRun {
     await this.#clock.pause(telemetryDelayMs);
     end();
     this.#client.close();
-    const verdict = this.#judge(failure, logs);
+    const verdict = this.#computeVerdict(failure, logs);
     this.#enterState(this.#isAborted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
     return this.#record(snapshot, verdict);
   }
@@ -295,7 +295,7 @@ export class DrillRun {
     if (this.#isAborted && !mustSettle && !this.#isEnding) throw new Aborted('the run was stopped');
   }
 
-  #judge(failure: string | null, logs: readonly FinalLog[]): DrillVerdict {
+  #computeVerdict(failure: string | null, logs: readonly FinalLog[]): DrillVerdict {
     const { plan, world, predictions = [] } = this.#options;
     return computeVerdict({
       plan,
@@ -318,8 +318,8 @@ export class DrillRun {
     const { nowMs } = this.#clock;
     this.#recording.add(delta, nowMs);
     for (const event of delta.events ?? []) {
-      const told = this.#narrator.narrate(event);
-      if (told !== null && this.onCall === null) this.#progress.narrate(told, nowMs);
+      const narrated = this.#narrator.narrate(event);
+      if (narrated !== null && this.onCall === null) this.#progress.narrate(narrated, nowMs);
     }
   }
 
@@ -336,7 +336,7 @@ export class DrillRun {
     onProgress({
       runId,
       originMs: this.#clock.originMs,
-      topics: displayedTopics(plan, world.prefix),
+      topics: listDisplayedTopics(plan, world.prefix),
       elapsedMs: Math.round(this.#clock.elapsedMs),
       ...this.#progress.takeChanges(),
       ...(onCall === null
@@ -361,7 +361,7 @@ export class DrillRun {
       steps: this.#progress.steps,
       samples: this.#progress.samples,
       marks: this.#clients.marks,
-      topics: displayedTopics(plan, world.prefix),
+      topics: listDisplayedTopics(plan, world.prefix),
       verdict,
       source: plan.source,
       profile: view.profile ?? '',
@@ -376,5 +376,5 @@ export class DrillRun {
 
 function waitStep(kind: 'well' | 'unwell', { well }: IncidentPlan): PlannedStep {
   const action = { kind: 'wait', wait: { kind, all: well }, withinMs: defaultWaitTimeoutMs * 2 } as const;
-  return { action, as: null, text: stepText(action) };
+  return { action, as: null, text: describeStep(action) };
 }

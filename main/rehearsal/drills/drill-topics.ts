@@ -10,7 +10,7 @@ export function clusterTopicName(prefix: string, name: string): string {
 }
 
 /** Returns the topics that a run displays, under their names in the cluster. */
-export function displayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
+export function listDisplayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
   const own = plan.topics.map(({ name }) => prefix + name);
   return plan.registrars.length === 0 ? own : [...own, schemasTopic];
 }

@@ -36,7 +36,7 @@ export const brokerRoleSchema = v.pipe(
 );
 
 /** Converts a duration or an offset to milliseconds. */
-export function durationMs(value: string | number): number {
+export function parseDurationMs(value: string | number): number {
   if (typeof value === 'number') return value;
   const match = /^([-+]?[\d.]+)(ms|s|m)$/.exec(value);
   const factor = match?.[2] === 'ms' ? 1 : match?.[2] === 's' ? 1000 : 60_000;

@@ -12,7 +12,7 @@ import { parseRecordName } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
 /** The information about earlier drill runs on the current cluster that is needed to clean up after them. */
-export type EarlierRuns = {
+export type EarlierRunLookup = {
   /** Whether a drill created the topic with this id. */
   isMade(topicId: string): boolean;
   /** Whether a saved run had a topic with this name. */
@@ -52,7 +52,7 @@ export async function removeEarlierRunResources(
     readonly prefix: string;
     readonly replaced: readonly string[];
     readonly groups: readonly GroupView[];
-    readonly earlier: EarlierRuns;
+    readonly earlier: EarlierRunLookup;
   },
 ): Promise<void> {
   await client.refresh(null);

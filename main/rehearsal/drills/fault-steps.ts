@@ -6,7 +6,7 @@ import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
 import {
   durationSchema,
-  durationMs,
+  parseDurationMs,
   signedDurationSchema,
   brokerRoleSchema,
   valueOrSettingsSchema,
@@ -29,7 +29,7 @@ type StepName<Kind extends string> = Kind extends `${infer First}-${infer Rest}`
   : Kind;
 
 const from = v.optional(v.union([brokerRoleSchema, v.array(brokerRoleSchema)]));
-const place = {
+const targetSchemas = {
   link: { of: brokerRoleSchema, from, direction: v.optional(v.picklist(['both', 'in', 'out']), 'both') },
   message: { to: brokerRoleSchema, from },
   requests: { of: brokerRoleSchema },
@@ -95,7 +95,7 @@ function settingsOf(kind: FaultKind): v.ObjectEntries {
     const schema = writtenSchema(amount);
     return [amount.setting, amount.otherwise === undefined ? schema : v.optional(schema)];
   });
-  return { ...place[on], ...(Object.fromEntries(own) as v.ObjectEntries) };
+  return { ...targetSchemas[on], ...(Object.fromEntries(own) as v.ObjectEntries) };
 }
 
 function writtenSchema(amount: FaultParameter): v.GenericSchema {
@@ -133,6 +133,6 @@ function toStep(kind: FaultKind, given: Readonly<Record<string, unknown>>): Faul
 
 function valueOf(amount: FaultParameter, written: unknown): unknown {
   if (amount.form !== 'number') return written;
-  if (amount.unit === 'ms') return durationMs(written as string | number);
+  if (amount.unit === 'ms') return parseDurationMs(written as string | number);
   return amount.unit === 'percent' ? (written as number) / 100 : written;
 }

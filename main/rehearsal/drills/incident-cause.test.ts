@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type CauseState, isCauseRemoved } from './incident-cause.ts';
+import { type PostIncidentState, isCauseRemoved } from './incident-cause.ts';
 import { planDrill } from './plan-drill.ts';
 
-function sizeLimits(...values: (string | null)[]): CauseState['events'] {
+function sizeLimits(...values: (string | null)[]): PostIncidentState['events'] {
   const resource = 'topic drill-payments';
   return values.map((value) => ({ entry: { kind: 'config.changed', resource, name: 'max.message.bytes', value } }));
 }
 
-const repaired: CauseState = {
+const repaired: PostIncidentState = {
   brokers: [{ process: 'running' }],
   faultCount: 0,
   events: sizeLimits('70', null),
@@ -19,13 +19,13 @@ const repaired: CauseState = {
   fetchQuota: () => Promise.resolve(null),
 };
 
-function check(name: string, state: CauseState): Promise<boolean> {
+function check(name: string, state: PostIncidentState): Promise<boolean> {
   const source = readFileSync(new URL(`catalog/incident-${name}.yaml`, import.meta.url), 'utf8');
   const { steps, incident } = planDrill(source, name);
   return isCauseRemoved(steps, incident?.cure ?? [], state);
 }
 
-test.each<[string, Partial<CauseState>]>([
+test.each<[string, Partial<PostIncidentState>]>([
   ['broker-gone', { brokers: [{ process: 'killed' }] }],
   ['broker-hangs', { brokers: [{ process: 'paused' }] }],
   ['full-disk', { brokers: [{ process: 'crashed' }] }],

@@ -5,7 +5,7 @@ import type { ClusterView, JournalEvent } from '../../contract/views.ts';
 import type { DrillAction, PlannedStep } from './drill-plan.ts';
 
 /** The state of the cluster and the clients after the incident was closed. */
-export type CauseState = {
+export type PostIncidentState = {
   /** The brokers that the run uses. */
   readonly brokers: readonly Pick<ClusterView['brokers'][number], 'process'>[];
   /** The number of faults injected by the run that are still active. */
@@ -22,14 +22,14 @@ export type CauseState = {
 export async function isCauseRemoved(
   steps: readonly PlannedStep[],
   cure: readonly PlannedStep[],
-  state: CauseState,
+  state: PostIncidentState,
 ): Promise<boolean> {
   if (state.faultCount > 0 || state.brokers.some(({ process }) => process !== 'running')) return false;
   for (const { action } of steps) if (!(await isUndone(action, cure, state))) return false;
   return true;
 }
 
-async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: CauseState): Promise<boolean> {
+async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: PostIncidentState): Promise<boolean> {
   switch (action.kind) {
     // The caller has checked the brokers and the faults.
     case 'broker':
@@ -59,14 +59,19 @@ async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state
 }
 
 /** Whether the topic's override was deleted, or has the value that the incident's `cure` steps would set. */
-function isSettingRestored(topic: string, name: string, cure: readonly PlannedStep[], state: CauseState): boolean {
+function isSettingRestored(
+  topic: string,
+  name: string,
+  cure: readonly PlannedStep[],
+  state: PostIncidentState,
+): boolean {
   const resource = `topic ${state.topicPrefix}${topic}`;
   const values = state.events.flatMap(({ entry }) =>
     entry.kind === 'config.changed' && entry.resource === resource && entry.name === name ? [entry.value] : [],
   );
   const value = values.at(-1);
   if (value === undefined) return false;
-  const isCureValue = ({ action }: PlannedStep) =>
+  const isFixedValue = ({ action }: PlannedStep) =>
     action.kind === 'config' && action.topic === topic && action.set[name] === value;
-  return value === null || cure.some(isCureValue);
+  return value === null || cure.some(isFixedValue);
 }

@@ -56,10 +56,10 @@ export class IncidentWatch {
   observe(facts: RunObservations): void {
     const { well } = this.#plan;
     this.#facts = facts;
-    const isWell = checkWaitCondition({ kind: 'well', all: well }, facts).isMet;
+    const isHealthy = checkWaitCondition({ kind: 'well', all: well }, facts).isMet;
     const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);
-    this.#severity = isWell ? 0 : 1 + lag;
-    this.#symptoms.note(facts.nowMs, isWell);
+    this.#severity = isHealthy ? 0 : 1 + lag;
+    this.#symptoms.note(facts.nowMs, isHealthy);
     this.#plan.signals.forEach(({ when }, index) => {
       if (this.#seenMs[index] === null && checkWaitCondition(when, facts).isMet) this.#seenMs[index] = facts.nowMs;
     });
@@ -150,11 +150,11 @@ export class IncidentWatch {
   }
 
   #onCall({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
-    const isRight = ({ cause, place }: OnCallView['diagnoses'][number]) =>
+    const isCorrect = ({ cause, place }: OnCallView['diagnoses'][number]) =>
       cause === this.#plan.cause && this.#places.includes(place);
     // Find the first diagnosis after the last wrong one. A correct diagnosis that was later replaced by a wrong one
     // does not count.
-    const standing = diagnoses.slice(diagnoses.findLastIndex((each) => !isRight(each)) + 1)[0];
-    return { noticedAtMs, diagnoses, repairs, diagnosedAtMs: standing?.atMs ?? null };
+    const finalDiagnosis = diagnoses.slice(diagnoses.findLastIndex((each) => !isCorrect(each)) + 1)[0];
+    return { noticedAtMs, diagnoses, repairs, diagnosedAtMs: finalDiagnosis?.atMs ?? null };
   }
 }

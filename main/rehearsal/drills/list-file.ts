@@ -6,15 +6,15 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 export type PersistedListLocation = { readonly disk: Disk; readonly directory: string };
 
 export class PersistedList<Note> {
-  readonly #place: PersistedListLocation | null;
+  readonly #location: PersistedListLocation | null;
   readonly #name: string;
   readonly #schema: v.GenericSchema<Note>;
   /** Null until the file was read. */
   #notes: readonly Note[] | null = null;
 
-  /** If `place` is null, the list is kept only in memory. */
-  constructor(place: PersistedListLocation | null, name: string, schema: v.GenericSchema<Note>) {
-    this.#place = place;
+  /** If `location` is null, the list is kept only in memory. */
+  constructor(location: PersistedListLocation | null, name: string, schema: v.GenericSchema<Note>) {
+    this.#location = location;
     this.#name = name;
     this.#schema = schema;
   }
@@ -26,8 +26,8 @@ export class PersistedList<Note> {
   /** Disk errors do not stop a drill. The list is then kept in memory until the app closes. */
   write(notes: readonly Note[]): void {
     this.#notes = notes;
-    if (this.#place === null) return;
-    const { disk, directory } = this.#place;
+    if (this.#location === null) return;
+    const { disk, directory } = this.#location;
     try {
       disk.makeDirectory(directory);
       disk.writeFileAtomic(`${directory}/${this.#name}`, Buffer.from(`${JSON.stringify(notes)}\n`));
@@ -38,8 +38,8 @@ export class PersistedList<Note> {
 
   /** Treats a missing or unreadable file as an empty list. */
   #read(): readonly Note[] {
-    if (this.#place === null) return [];
-    const { disk, directory } = this.#place;
+    if (this.#location === null) return [];
+    const { disk, directory } = this.#location;
     try {
       const text = Buffer.from(disk.readFile(`${directory}/${this.#name}`)).toString('utf8');
       return v.parse(v.array(this.#schema), JSON.parse(text));

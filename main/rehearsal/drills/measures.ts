@@ -65,7 +65,7 @@ const perRun = [
 export const measureNames: readonly string[] = [...perClient, ...perRun];
 
 /** Whether `name` is a valid measure, such as `lost`, or `lost.checkout` for a single client. */
-export function isMeasure(name: string, clients: readonly string[]): boolean {
+export function isValidMeasureName(name: string, clients: readonly string[]): boolean {
   const [measure = '', client] = name.split('.', 2);
   if (client === undefined) return measureNames.includes(measure);
   return (perClient as readonly string[]).includes(measure) && clients.includes(client);

@@ -15,10 +15,10 @@ export type RepairContext = {
 
 export async function performRepair(
   repair: RepairKind,
-  place: string,
+  target: string,
   { control, clients, isThere }: RepairContext,
 ): Promise<void> {
-  const brokerId = Number(place);
+  const brokerId = Number(target);
   switch (repair) {
     case 'restart-broker':
       if (isThere(brokerId)) await control.stop(brokerId);
@@ -31,9 +31,9 @@ export async function performRepair(
       }
       return;
     case 'restart-client':
-      return clients.restart(place);
+      return clients.restart(target);
     case 'roll-back-client':
-      clients.rollBack(place);
+      clients.rollBack(target);
   }
 }
 

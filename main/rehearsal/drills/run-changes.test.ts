@@ -4,7 +4,7 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ActiveFaults } from '../../cluster/faults/active-faults.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import type { BrokerView, Fault } from '../../contract/views.ts';
-import { ChangedQuotas } from './changed-quotas.ts';
+import { QuotaChangeTracker } from './changed-quotas.ts';
 import { fetchProducerQuota, setQuota } from './drill-admin.ts';
 import { RunChangeTracker } from './run-changes.ts';
 
@@ -66,7 +66,7 @@ test("restoring an interrupted run's quotas does not overwrite a quota that was 
   const { world } = cluster;
   const bootstrap = [{ host: 'node-1', port: 19092 }];
   const client = new ClusterClient({ runtime: world.runtimeFor(200), bootstrap, clientId: 'test' });
-  const quotas = new ChangedQuotas();
+  const quotas = new QuotaChangeTracker();
   const control = { listFaults: () => [] } as unknown as ClusterControl;
   const run = () => new RunChangeTracker({ control, view: () => ({ brokers: [] }) }, quotas);
   const unfinished = run();

@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import type { BrokerView, Fault } from '../../contract/views.ts';
-import { ChangedQuotas } from './changed-quotas.ts';
+import { QuotaChangeTracker } from './changed-quotas.ts';
 import { setQuota } from './drill-admin.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 
@@ -30,7 +30,7 @@ export class RunChangeTracker {
    * stopping.
    */
   readonly #pendingChanges: Promise<void>[] = [];
-  readonly #quotas: ChangedQuotas;
+  readonly #quotas: QuotaChangeTracker;
   /**
    * Whether this run has changed a quota yet. Before its first change, the run restores any quotas left by an
    * interrupted run, so that all tracked changes belong to this run.
@@ -38,13 +38,13 @@ export class RunChangeTracker {
   #hasSetQuota = false;
   #isOver = false;
 
-  constructor(cluster: Cluster, quotas = new ChangedQuotas()) {
+  constructor(cluster: Cluster, quotas = new QuotaChangeTracker()) {
     this.#quotas = quotas;
     this.#cluster = cluster.control;
     this.#view = () => cluster.view();
-    const isAtWork = ({ process }: Broker) => process === 'running' || process === 'starting';
-    this.#idle = new Set(cluster.view().brokers.flatMap((broker) => (isAtWork(broker) ? [] : [broker.id])));
-    this.control = this.#over(cluster.control);
+    const isActive = ({ process }: Broker) => process === 'running' || process === 'starting';
+    this.#idle = new Set(cluster.view().brokers.flatMap((broker) => (isActive(broker) ? [] : [broker.id])));
+    this.control = this.#wrapControl(cluster.control);
   }
 
   /** The brokers that the run may use. */
@@ -61,7 +61,7 @@ export class RunChangeTracker {
 
   /** Sets a quota and records its previous value, because other applications may use the same client id. */
   setQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
-    return this.#noted(this.#changeQuota(client, clientId, bytesPerSecond));
+    return this.#trackPending(this.#changeQuota(client, clientId, bytesPerSecond));
   }
 
   async #changeQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
@@ -96,25 +96,25 @@ export class RunChangeTracker {
     await Promise.all(down.map(({ id }) => this.#cluster.start(id)));
   }
 
-  #over(control: ClusterControl): ClusterControl {
-    const struck = (brokerId: number): number => {
+  #wrapControl(control: ClusterControl): ClusterControl {
+    const markStopped = (brokerId: number): number => {
       this.#requireActive();
       this.#stoppedByRun.add(brokerId);
       return brokerId;
     };
-    const mended = (brokerId: number): number => {
+    const markRunning = (brokerId: number): number => {
       this.#requireActive();
       this.#stoppedByRun.delete(brokerId);
       return brokerId;
     };
     const listFaults = () => control.listFaults().filter(({ fault }) => this.#faults.has(fault));
     return {
-      start: (id) => control.start(mended(id)),
-      resume: (id) => control.resume(mended(id)),
-      stop: (id) => this.#noted(control.stop(struck(id))),
-      kill: (id) => this.#noted(control.kill(struck(id))),
-      pause: (id) => control.pause(struck(id)),
-      powerLoss: (id, how) => this.#noted(control.powerLoss(struck(id), how)),
+      start: (id) => control.start(markRunning(id)),
+      resume: (id) => control.resume(markRunning(id)),
+      stop: (id) => this.#trackPending(control.stop(markStopped(id))),
+      kill: (id) => this.#trackPending(control.kill(markStopped(id))),
+      pause: (id) => control.pause(markStopped(id)),
+      powerLoss: (id, how) => this.#trackPending(control.powerLoss(markStopped(id), how)),
       addFault: (fault) => {
         this.#requireActive();
         this.#faults.add(fault);
@@ -131,7 +131,7 @@ export class RunChangeTracker {
     };
   }
 
-  #noted(change: Promise<void>): Promise<void> {
+  #trackPending(change: Promise<void>): Promise<void> {
     this.#pendingChanges.push(change);
     return change;
   }

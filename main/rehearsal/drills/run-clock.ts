@@ -30,10 +30,10 @@ export class RunClock {
   }
 
   /** Resolves to true when the condition holds, or to false after `withinMs`. */
-  async until(isSo: () => boolean, withinMs: number): Promise<boolean> {
+  async until(condition: () => boolean, withinMs: number): Promise<boolean> {
     const deadlineMs = this.nowMs + withinMs;
     for (;;) {
-      if (isSo()) return true;
+      if (condition()) return true;
       if (this.nowMs >= deadlineMs) return false;
       await this.#pollAndSleep();
     }

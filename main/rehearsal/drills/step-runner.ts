@@ -10,7 +10,7 @@ import {
   captureWaitBaseline,
   checkWaitCondition,
   emptyWaitBaseline,
-  takeFaultSnapshot,
+  takePreFaultSnapshot,
   type RunObservations,
   type PreFaultSnapshot,
 } from './conditions.ts';
@@ -38,17 +38,17 @@ export class StepRunner {
 
   constructor(options: StepRunnerOptions) {
     this.#options = options;
-    this.#lastFault = takeFaultSnapshot(options.world.view(), options.clock.originMs);
+    this.#lastFault = takePreFaultSnapshot(options.world.view(), options.clock.originMs);
   }
 
   /** `as` is the name by which later steps can refer to this step's broker. */
   async act(action: DrillAction, as: string | null): Promise<ActionResult> {
-    const done = await this.#carryOut(action, as);
+    const done = await this.#execute(action, as);
     if (as !== null && done.brokerId !== null) this.#remembered.set(as, done.brokerId);
     return done;
   }
 
-  async #carryOut(action: DrillAction, as: string | null): Promise<ActionResult> {
+  async #execute(action: DrillAction, as: string | null): Promise<ActionResult> {
     const { world, client, clients, clock } = this.#options;
     switch (action.kind) {
       case 'wait':
@@ -68,7 +68,7 @@ export class StepRunner {
           if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
           return brokerId;
         };
-        if (kind === 'fault' || kind === 'repair') this.#lastFault = takeFaultSnapshot(world.view(), clock.nowMs);
+        if (kind === 'fault' || kind === 'repair') this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
         return clock.meanwhile(performAction(action, { world, client, clients, resolve }));
       }
     }
@@ -78,7 +78,7 @@ export class StepRunner {
     const { world, clock } = this.#options;
     const ids = world.own.brokerIds;
     for (const brokerId of ids) {
-      this.#lastFault = takeFaultSnapshot(world.view(), clock.nowMs);
+      this.#lastFault = takePreFaultSnapshot(world.view(), clock.nowMs);
       await clock.meanwhile(world.control.stop(brokerId));
       await clock.meanwhile(world.control.start(brokerId));
       if (between !== null) await this.#wait(between);

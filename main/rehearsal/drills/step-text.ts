@@ -9,10 +9,10 @@ import { roleText } from './roles.ts';
 /** The timeout of a wait without `within`. */
 export const defaultWaitTimeoutMs = 30_000;
 
-export function stepText(action: DrillAction): string {
+export function describeStep(action: DrillAction): string {
   switch (action.kind) {
     case 'wait':
-      return `Wait until ${waitText(action)}`;
+      return `Wait until ${describeWait(action)}`;
     case 'pause':
       return `Wait ${formatFaultDuration(action.forMs)}`;
     case 'measure':
@@ -121,7 +121,7 @@ const brokerVerbs = {
   powerLoss: 'Cut the power of',
 } as const;
 
-export function waitText({ wait, withinMs }: TimedWait): string {
+export function describeWait({ wait, withinMs }: TimedWait): string {
   return `${conditionText(wait)}${withinMs === defaultWaitTimeoutMs ? '' : ` (within ${formatFaultDuration(withinMs)})`}`;
 }
 

@@ -52,10 +52,10 @@ export class IncidentFilter {
 
   /** Stops hiding the incident's faults. Returns false if nothing was hidden. */
   lift(): boolean {
-    const hid = !this.#isEmpty;
+    const wasHiding = !this.#isEmpty;
     this.#faults.clear();
     this.#brokers.clear();
-    return hid;
+    return wasHiding;
   }
 
   view(view: ClusterView): ClusterView {
@@ -72,7 +72,7 @@ export class IncidentFilter {
   delta(delta: ClusterDelta): ClusterDelta {
     if (this.#isEmpty) return delta;
     const { cluster, brokers, events } = delta;
-    const told = {
+    const filtered = {
       ...delta,
       ...(cluster === undefined ? {} : { cluster: this.#cluster(cluster) }),
       ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.broker(broker)) }),
@@ -82,7 +82,7 @@ export class IncidentFilter {
     for (const { entry } of events ?? []) {
       if (entry.kind === 'process.started' || entry.kind === 'process.resumed') this.#brokers.delete(entry.brokerId);
     }
-    return told;
+    return filtered;
   }
 
   /** Removes the incident's faults, leaving those that the user injected. */
@@ -93,7 +93,7 @@ export class IncidentFilter {
   /** Shows a secretly frozen broker as running without metrics, and a secretly killed or stopped one as crashed. */
   broker<Shown extends Pick<BrokerView, 'id' | 'process'>>(broker: Shown): Shown {
     const action = this.#brokers.get(broker.id);
-    if (action === 'paused' && broker.process === 'paused') return { ...broker, process: 'running', ...noFigures };
+    if (action === 'paused' && broker.process === 'paused') return { ...broker, process: 'running', ...emptyMetrics };
     if (action !== undefined && (broker.process === 'killed' || broker.process === 'stopped')) {
       return { ...broker, process: 'crashed', problem: `the process of broker ${broker.id} has ended` };
     }
@@ -103,8 +103,8 @@ export class IncidentFilter {
   /** Reports `ready` instead of `degraded` if all brokers appear to be running. */
   state(state: ClusterView['state']): ClusterView['state'] {
     if (state !== 'degraded') return state;
-    const isThere = ({ id, state: process }: Process) => this.broker({ id, process }).process === 'running';
-    return this.#processes().every(isThere) ? 'ready' : state;
+    const appearsRunning = ({ id, state: process }: Process) => this.broker({ id, process }).process === 'running';
+    return this.#processes().every(appearsRunning) ? 'ready' : state;
   }
 
   get #isEmpty(): boolean {
@@ -133,7 +133,7 @@ export class IncidentFilter {
   }
 }
 
-const noFigures = {
+const emptyMetrics = {
   residentBytes: null,
   longestPauseMs: null,
   cpuShare: null,

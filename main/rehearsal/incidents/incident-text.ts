@@ -15,7 +15,7 @@ export function incidentText(report: IncidentReport): string {
   const after = (atMs: number | null) =>
     atMs === null || brokeAtMs === null ? 'never' : `after ${formatDuration(Math.max(0, atMs - brokeAtMs))}`;
   const isInTime = feltAtMs === null && areClientsHealthy(report);
-  const mended = isInTime ? 'before clients were affected' : after(wellAtMs);
+  const recoveryText = isInTime ? 'before clients were affected' : after(wellAtMs);
   const lesson = incidentLessonText(report);
   const lines = [
     `Cause: ${formatCauseOrRepair(incidentCauses[cause], at)}`,
@@ -26,7 +26,7 @@ export function incidentText(report: IncidentReport): string {
     `first symptom     ${after(feltAtMs)}`,
   ];
   if (onCall !== null) {
-    const said = onCall.diagnoses.map(
+    const diagnosisLines = onCall.diagnoses.map(
       (each) => `${after(each.atMs)} ${formatCauseOrRepair(incidentCauses[each.cause], [each.place])}`,
     );
     const done = onCall.repairs.map((each) => {
@@ -34,8 +34,15 @@ export function incidentText(report: IncidentReport): string {
       return `${after(each.atMs)} ${formatCauseOrRepair(incidentRepairs[each.repair], [each.place])}${refusal}`;
     });
     lines.push(`noticed           ${after(onCall.noticedAtMs)}`, `correct diagnosis ${after(onCall.diagnosedAtMs)}`);
-    lines.push(`fixed             ${mended}`, '', 'Your diagnoses', ...listed(said), 'Your repairs', ...listed(done));
-  } else lines.push(`fixed             ${mended}`);
+    lines.push(
+      `fixed             ${recoveryText}`,
+      '',
+      'Your diagnoses',
+      ...listed(diagnosisLines),
+      'Your repairs',
+      ...listed(done),
+    );
+  } else lines.push(`fixed             ${recoveryText}`);
   lines.push('', 'Signs of the cause');
   for (const { atMs, sees, screen, metric, command } of report.signals) {
     lines.push(`  ${atMs === null ? 'not this time' : after(atMs)}: ${sees}`, `    on the screens   ${screen}`);

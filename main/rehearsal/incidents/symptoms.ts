@@ -1,7 +1,7 @@
 // Tracks the periods in which an incident's clients were affected, from periodic health samples.
 
 /** A client stall shorter than this is not a symptom, because a busy machine also causes short stalls. */
-const leastMs = 400;
+const symptomMsMin = 400;
 /** The clients must stay healthy for this long to count as recovered. */
 const steadyMs = 2500;
 
@@ -9,34 +9,34 @@ type Span = { readonly fromMs: number; toMs: number };
 
 export class SymptomTracker {
   readonly #spans: Span[] = [];
-  #isWell = true;
+  #isHealthy = true;
   #lastMs = 0;
 
-  note(nowMs: number, isWell: boolean): void {
+  note(nowMs: number, isHealthy: boolean): void {
     const span = this.#spans.at(-1);
-    if (!isWell && (span === undefined || this.#isWell)) this.#spans.push({ fromMs: nowMs, toMs: nowMs });
-    else if (!isWell && span !== undefined) span.toMs = nowMs;
-    this.#isWell = isWell;
+    if (!isHealthy && (span === undefined || this.#isHealthy)) this.#spans.push({ fromMs: nowMs, toMs: nowMs });
+    else if (!isHealthy && span !== undefined) span.toMs = nowMs;
+    this.#isHealthy = isHealthy;
     this.#lastMs = nowMs;
   }
 
   /** Returns the start of the first symptom that lasted until `sinceMs` or later, or null. */
   feltSince(sinceMs: number): number | null {
-    return this.#felt(sinceMs)[0]?.fromMs ?? null;
+    return this.#symptomsSince(sinceMs)[0]?.fromMs ?? null;
   }
 
   /** Returns the end of the last symptom, or null if the clients were never affected or have not recovered. */
   wellAgain(sinceMs: number): number | null {
-    const last = this.#felt(sinceMs).at(-1);
+    const last = this.#symptomsSince(sinceMs).at(-1);
     return last === undefined || !this.isSteady ? null : last.toMs;
   }
 
   /** Whether the clients have been healthy for at least `steadyMs`. */
   get isSteady(): boolean {
-    return this.#isWell && this.#lastMs - (this.#spans.at(-1)?.toMs ?? -Infinity) >= steadyMs;
+    return this.#isHealthy && this.#lastMs - (this.#spans.at(-1)?.toMs ?? -Infinity) >= steadyMs;
   }
 
-  #felt(sinceMs: number): readonly Span[] {
-    return this.#spans.filter(({ fromMs, toMs }) => toMs >= sinceMs && toMs - fromMs >= leastMs);
+  #symptomsSince(sinceMs: number): readonly Span[] {
+    return this.#spans.filter(({ fromMs, toMs }) => toMs >= sinceMs && toMs - fromMs >= symptomMsMin);
   }
 }

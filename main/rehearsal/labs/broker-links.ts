@@ -7,7 +7,7 @@ import { computeLinkCondition } from '../../core/link-conditions.ts';
 
 export type FaultInjector = Pick<ClusterControl, 'addFault' | 'clearFault' | 'listFaults'>;
 
-export class BrokerLinks {
+export class BrokerBandwidthLimiter {
   readonly #control: FaultInjector;
   readonly #faultIds = new Set<string>();
 

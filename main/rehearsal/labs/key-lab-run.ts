@@ -13,7 +13,7 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { HistoryEvent } from '../delivery-checks/history.ts';
-import { BrokerLinks, type FaultInjector } from './broker-links.ts';
+import { BrokerBandwidthLimiter, type FaultInjector } from './broker-links.ts';
 import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts';
 import { SlidingWindowRates } from './rates.ts';
 import { StreamProducer } from './stream-producer.ts';
@@ -52,7 +52,7 @@ export class KeyLabRun {
   readonly #arriving = new SlidingWindowRates(ratesMs);
   readonly #working = new SlidingWindowRates(ratesMs);
   readonly #fetching = new SlidingWindowRates(ratesMs);
-  readonly #links: BrokerLinks;
+  readonly #links: BrokerBandwidthLimiter;
   #producer: StreamProducer | null = null;
   #layout: KeyLabLayout;
   #state: KeyLabRunView['state'] = 'preparing';
@@ -69,7 +69,7 @@ export class KeyLabRun {
     this.#options = options;
     const { runtime, bootstrap, setup } = options;
     this.#layout = setup.layout;
-    this.#links = new BrokerLinks(options.control);
+    this.#links = new BrokerBandwidthLimiter(options.control);
     this.#beganMs = runtime.clock.monotonicMs();
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-lab' });
     this.#group = new GroupLoad({

@@ -25,13 +25,13 @@ export async function increasePartitionCount(
     brokerIds &&
     Array.from({ length: count - before }, (_, index) => ({ brokerIds: rotateReplicas(brokerIds, before + index) }));
   const topics = [{ name, count, assignments }];
-  const answer = await client.sendToAny(createPartitionsApi, { topics, timeoutMs, validateOnly: false });
-  requireOk(answer.results[0]?.errorCode, answer.results[0]?.errorMessage ?? null);
+  const response = await client.sendToAny(createPartitionsApi, { topics, timeoutMs, validateOnly: false });
+  requireOk(response.results[0]?.errorCode, response.results[0]?.errorMessage ?? null);
 }
 
 export async function removeTopic(client: ClusterClient, name: string): Promise<void> {
-  const answer = await client.sendToAny(deleteTopicsApi, { topics: [{ name }], topicNames: [name], timeoutMs });
-  requireGone(answer.responses[0]?.errorCode, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+  const response = await client.sendToAny(deleteTopicsApi, { topics: [{ name }], topicNames: [name], timeoutMs });
+  requireGone(response.responses[0]?.errorCode, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 }
 
 /**
@@ -46,8 +46,8 @@ export async function removeGroup(
   const deadlineMs = clock.monotonicMs() + 2 * sessionMs;
   for (;;) {
     const coordinator = await client.coordinatorOf(groupId);
-    const answer = await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] });
-    const errorCode = answer.results[0]?.errorCode;
+    const response = await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] });
+    const errorCode = response.results[0]?.errorCode;
     if (errorCode !== ErrorCode.NON_EMPTY_GROUP || clock.monotonicMs() > deadlineMs) {
       requireGone(errorCode, ErrorCode.GROUP_ID_NOT_FOUND);
       return;

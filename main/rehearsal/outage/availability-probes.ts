@@ -26,7 +26,7 @@ const transactionKeyType = 1;
 const probeKey = Buffer.from('highwater-rehearsal');
 
 /** Returns an id whose group or transaction is stored in the given partition of its internal topic. */
-export function findIdForPartition(partition: number, partitionCount: number): string {
+export function findCoordinatorKeyForPartition(partition: number, partitionCount: number): string {
   for (let number = 0; ; number++) {
     const id = `highwater-rehearsal-${number}`;
     if (coordinatorPartition(id, partitionCount) === partition) return id;
@@ -34,13 +34,13 @@ export function findIdForPartition(partition: number, partitionCount: number): s
 }
 
 /** Partitions that have the same leader in the client's metadata. */
-export type LeaderPartitions = {
+export type PartitionsOfLeader = {
   readonly leader: number;
   readonly partitions: readonly { readonly topic: string; readonly partition: number }[];
 };
 
 /** Requests the first offset of each partition from the leader. Returns the responses by `topic-partition`. */
-export function probeReads(client: ClusterClient, led: LeaderPartitions): Promise<Map<string, ProbeResponse>> {
+export function probeReads(client: ClusterClient, led: PartitionsOfLeader): Promise<Map<string, ProbeResponse>> {
   return collectResponses(led, async () => {
     const topics = byTopic(led).map(([name, indexes]) => ({
       name,
@@ -60,7 +60,7 @@ export function probeReads(client: ClusterClient, led: LeaderPartitions): Promis
 /** Writes one record with acks=all to each partition. Returns the responses by `topic-partition`. */
 export function probeWrites(
   client: ClusterClient,
-  led: LeaderPartitions,
+  led: PartitionsOfLeader,
   timestamp: number,
 ): Promise<Map<string, ProbeResponse>> {
   return collectResponses(led, async () => {
@@ -113,14 +113,14 @@ export function probeTransaction(client: ClusterClient, transactionalId: string)
   });
 }
 
-function byTopic({ partitions }: LeaderPartitions): [string, number[]][] {
+function byTopic({ partitions }: PartitionsOfLeader): [string, number[]][] {
   const topics = groupBy(partitions, ({ topic }) => topic);
   return [...topics].map(([topic, own]) => [topic, own.map(({ partition }) => partition)]);
 }
 
 /** Runs a request for many partitions. If the whole request fails, every partition gets that failure. */
 async function collectResponses(
-  { leader, partitions }: LeaderPartitions,
+  { leader, partitions }: PartitionsOfLeader,
   send: () => Promise<readonly (readonly [name: string, errorCode: number])[]>,
 ): Promise<Map<string, ProbeResponse>> {
   const forAll = (response: ProbeResponse) =>

@@ -14,12 +14,12 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { coordinatorPartition } from '../../wire/protocol/partitioning.ts';
 import {
-  findIdForPartition,
+  findCoordinatorKeyForPartition,
   probeCommit,
   probeReads,
   probeTransaction,
   probeWrites,
-  type LeaderPartitions,
+  type PartitionsOfLeader,
   type ProbeResponse,
 } from './availability-probes.ts';
 
@@ -34,7 +34,7 @@ export type ObserverOptions = {
   readonly groups: readonly { readonly groupId: string; readonly hasMembers: boolean }[];
 };
 
-export type Observation = {
+export type OutageObservation = {
   readonly isQuorumLost: boolean;
   /** The partitions that cannot be read, by `topic-partition`, with the response to the attempt. */
   readonly unreadable: ReadonlyMap<string, ProbeResponse>;
@@ -44,13 +44,13 @@ export type Observation = {
   readonly cannotCommit: ReadonlyMap<string, ProbeResponse>;
 };
 
-type Partition = LeaderPartitions['partitions'][number];
+type Partition = PartitionsOfLeader['partitions'][number];
 type Responses = Map<string, ProbeResponse>;
 
 const offsetsTopic = '__consumer_offsets';
 const transactionsTopic = '__transaction_state';
 /** The quorum counts as lost when it has had no leader for this long. An election takes a fraction of this time. */
-const quorumPatienceMs = 10_000;
+const quorumTimeoutMs = 10_000;
 /** The time limit for the cluster's reaction to an outage, and again for the probes to reach a stable result. */
 const settleMsMax = 90_000;
 const roundPauseMs = 700;
@@ -108,7 +108,7 @@ export class OutageObserver {
    * Resolves when the controller has fenced the brokers, or when the quorum counts as lost. Throws ClusterError if
    * neither happens in time.
    */
-  async waitForReaction(down: readonly number[], patienceMs = quorumPatienceMs): Promise<'fenced' | 'leaderless'> {
+  async waitForReaction(down: readonly number[], patienceMs = quorumTimeoutMs): Promise<'fenced' | 'leaderless'> {
     const deadlineMs = this.#nowMs + settleMsMax;
     let ledMs = this.#nowMs;
     while (this.#nowMs < deadlineMs) {
@@ -122,7 +122,7 @@ export class OutageObserver {
   }
 
   /** Call this after `waitForReaction`. Throws ClusterError if the results keep changing. */
-  async observe(down: readonly number[]): Promise<Observation> {
+  async observe(down: readonly number[]): Promise<OutageObservation> {
     const isLost = async () => (await this.waitForReaction(down, 0)) === 'leaderless';
     if (await isLost()) {
       const failures = await this.#probeUntilStable();
@@ -197,14 +197,14 @@ export class OutageObserver {
 
   /** Clients cannot produce to an internal topic, so this makes the partition's coordinator write to it. */
   #probeCoordinator(client: ClusterClient, { topic, partition }: Partition): Promise<ProbeResponse> {
-    const id = findIdForPartition(partition, this.#partitionCount(topic));
+    const id = findCoordinatorKeyForPartition(partition, this.#partitionCount(topic));
     return topic === offsetsTopic ? probeCommit(client, id, offsetsTopic) : probeTransaction(client, id);
   }
 
   /** Sends one request to each leader, and returns the failures. */
   #toLeaders(
     partitions: readonly Partition[],
-    probe: (client: ClusterClient, led: LeaderPartitions) => Promise<Responses>,
+    probe: (client: ClusterClient, led: PartitionsOfLeader) => Promise<Responses>,
   ): Promise<Responses> {
     return this.#withClient(async (client) => {
       if (!(await refreshMetadata(client))) return new Map(partitions.map((each) => [nameOf(each), 'UNREACHABLE']));
@@ -261,7 +261,7 @@ export class OutageObserver {
   }
 }
 
-type Failures = Omit<Observation, 'isQuorumLost'>;
+type Failures = Omit<OutageObservation, 'isQuorumLost'>;
 
 function listResponses({ unreadable, unwritable, cannotCommit }: Failures): ProbeResponse[] {
   return [...unreadable.values(), ...unwritable.values(), ...cannotCommit.values()];

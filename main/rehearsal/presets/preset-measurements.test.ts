@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest';
-import { rotateForRound } from './preset-measurements.ts';
+import { rotateOrderForRound } from './preset-measurements.ts';
 import { medianOf } from './preset-trial.ts';
 
 test('rotates the order of the presets in every round', () => {
   const presets = ['a', 'b', 'c'];
-  expect([1, 2, 3, 4].map((round) => rotateForRound(presets, round).join(''))).toEqual(['abc', 'bca', 'cab', 'abc']);
+  expect([1, 2, 3, 4].map((round) => rotateOrderForRound(presets, round).join(''))).toEqual([
+    'abc',
+    'bca',
+    'cab',
+    'abc',
+  ]);
 });
 
 test('the median throughput is not affected by one outlier round', () => {

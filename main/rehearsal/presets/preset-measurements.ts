@@ -120,7 +120,7 @@ export class PresetMeasurements {
         });
       });
       /** Runs `act` for each trial in order, unless the measurement is cancelled. */
-      const inTurn = async (order: readonly PresetTrial[], act: (trial: PresetTrial) => Promise<void>) => {
+      const runSequentially = async (order: readonly PresetTrial[], act: (trial: PresetTrial) => Promise<void>) => {
         this.#waiting = order.map(({ preset }) => preset);
         for (const trial of order) {
           this.#waiting = this.#waiting.slice(1);
@@ -131,12 +131,12 @@ export class PresetMeasurements {
         }
       };
       try {
-        await inTurn(trials, (trial) => trial.warmUp());
+        await runSequentially(trials, (trial) => trial.warmUp());
         const forMs = Math.max(roundMsMin, (how.seconds * 1000) / rounds);
         for (round = 1; round <= rounds; round++) {
-          await inTurn(rotateForRound(trials, round), (trial) => trial.measureRound(forMs));
+          await runSequentially(rotateOrderForRound(trials, round), (trial) => trial.measureRound(forMs));
         }
-        if (how.withKill) await inTurn(trials, (trial) => trial.measureKill());
+        if (how.withKill) await runSequentially(trials, (trial) => trial.measureKill());
       } finally {
         for (const trial of trials) await trial.close();
       }
@@ -165,7 +165,7 @@ export class PresetMeasurements {
 }
 
 /** Rotates the order for each round, so that no preset is always measured first or last. */
-export function rotateForRound<T>(all: readonly T[], round: number): readonly T[] {
+export function rotateOrderForRound<T>(all: readonly T[], round: number): readonly T[] {
   const from = (round - 1) % Math.max(1, all.length);
   return [...all.slice(from), ...all.slice(0, from)];
 }

@@ -15,7 +15,7 @@ import { readTopic } from '../clients/read-topic.ts';
 import { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import { LatencySample } from './latency-sample.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
-import { recordNumberOf, TrialLoad, type TrialLoadOptions } from './trial-load.ts';
+import { parseRecordNumber, TrialLoad, type TrialLoadOptions } from './trial-load.ts';
 import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, trialPartitions } from './trial-topic.ts';
 
 export type PresetTrialOptions = TrialLoadOptions & {
@@ -164,7 +164,7 @@ async function measureKill(options: PresetTrialOptions): Promise<NonNullable<Pre
     await load.producer.close(settleTimeoutMs);
     options.onPhase('counting');
     await readTopic(client, clock, topic, (partition, record) =>
-      ledger.found(partition, recordNumberOf(record.value())),
+      ledger.found(partition, parseRecordNumber(record.value())),
     );
     await electPreferred(client);
     return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestSilenceAfter(killedMs) };

@@ -137,6 +137,6 @@ function orderFiller(recordBytes: number): string {
 }
 
 /** Returns the record number stored in a value, or −1 for a null value. */
-export function recordNumberOf(value: Buffer | null): number {
+export function parseRecordNumber(value: Buffer | null): number {
   return value === null ? -1 : Number(value.toString('latin1', numberAt, numberAt + numberDigits));
 }

@@ -30,11 +30,11 @@ export async function createTrialTopic(
   const deadlineMs = clock.monotonicMs() + leadersTimeoutMs;
   for (;;) {
     const topics = [{ name, numPartitions: trialPartitions, replicationFactor, configs }];
-    const answer = await client.sendToAny(createTopicsApi, { topics, timeoutMs: adminTimeoutMs }, adminTimeoutMs);
-    const result = answer.topics[0];
+    const response = await client.sendToAny(createTopicsApi, { topics, timeoutMs: adminTimeoutMs }, adminTimeoutMs);
+    const result = response.topics[0];
     if (result?.errorCode === ErrorCode.NONE) break;
-    const isGoing = result?.errorCode === ErrorCode.TOPIC_ALREADY_EXISTS && clock.monotonicMs() < deadlineMs;
-    if (!isGoing)
+    const isBeingDeleted = result?.errorCode === ErrorCode.TOPIC_ALREADY_EXISTS && clock.monotonicMs() < deadlineMs;
+    if (!isBeingDeleted)
       throw new ClusterError(
         errorName(result?.errorCode ?? -1),
         result?.errorMessage ?? `${name} could not be created`,

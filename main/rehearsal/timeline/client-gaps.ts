@@ -15,7 +15,7 @@ export type ClientGap = {
   readonly isSlow?: boolean;
 };
 
-export type GapInput = {
+export type ClientGapInput = {
   readonly samples: readonly DrillSample[];
   /** The client outages from the run's verdict, or null while the run is in progress. */
   readonly gaps: readonly ClientOutage[] | null;
@@ -34,7 +34,7 @@ const coveredShareMin = 0.9;
 export function findClientGaps(
   kind: ClientOutage['kind'],
   clients: readonly string[],
-  { samples, gaps }: GapInput,
+  { samples, gaps }: ClientGapInput,
 ): readonly ClientGap[] {
   const sampled = kind === 'writes' ? sampleWriteGaps : sampleReadGaps;
   const found =

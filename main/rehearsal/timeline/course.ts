@@ -1,7 +1,7 @@
 // The course: an order through the drills, labs and screens for a reader who is new to Kafka. Pure data.
 
 /** An address in the page. */
-export type Place = {
+export type PageAddress = {
   readonly screen: 'cluster' | 'topics' | 'messages' | 'groups' | 'drills' | 'labs' | 'quorum' | 'producers';
   readonly path?: readonly string[];
   readonly query?: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ export type CourseStep =
       readonly id: string;
       readonly title: string;
       readonly task: string;
-      readonly place: Place;
+      readonly place: PageAddress;
     };
 
 export type Lesson = {
@@ -30,7 +30,7 @@ export type Lesson = {
 };
 
 const drill = (id: string): CourseStep => ({ kind: 'drill', id });
-const exercise = (id: string, title: string, place: Place, task: string): CourseStep => {
+const exercise = (id: string, title: string, place: PageAddress, task: string): CourseStep => {
   return { kind: 'exercise', id, title, task, place };
 };
 

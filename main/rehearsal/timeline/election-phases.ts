@@ -12,52 +12,52 @@ export type ElectionPhase = {
   readonly tone: 'lost' | 'degraded';
 };
 
-type Words = Omit<ElectionPhase, 'ms'>;
+type PhaseDescription = Omit<ElectionPhase, 'ms'>;
 
-const earlier: Words = {
+const earlier: PhaseDescription = {
   tone: 'degraded',
   name: 'earlier',
   meaning: 'records already waited before the fault that led to the election',
   setting: null,
 };
-const missed: Words = {
+const missed: PhaseDescription = {
   tone: 'lost',
   name: 'noticed',
   meaning: 'until a voter missed the active controller',
   setting: 'controller.quorum.fetch.timeout.ms',
 };
-const voted: Words = {
+const voted: PhaseDescription = {
   tone: 'lost',
   name: 'vote',
   meaning: 'until a new active controller was elected',
   setting: 'controller.quorum.election.timeout.ms',
 };
-const fenced: Words = {
+const fenced: PhaseDescription = {
   tone: 'lost',
   name: 'noticed',
   meaning: 'until the broker’s session ended',
   setting: 'broker.session.timeout.ms',
 };
-const told: Words = {
+const metadataPropagation: PhaseDescription = {
   tone: 'lost',
   name: 'metadata',
   meaning: 'until the new leader acted on the decision',
   setting: null,
 };
-const found: Words = {
+const found: PhaseDescription = {
   tone: 'degraded',
   name: 'clients',
   meaning: 'until a producer had found the new leader',
   setting: 'retry.backoff.ms',
 };
-const refused: Words = {
+const refused: PhaseDescription = {
   tone: 'lost',
   name: 'refused',
   meaning: 'the new leader refused writes: too few replicas were in sync',
   setting: 'min.insync.replicas',
 };
 
-const caughtUp: Words = {
+const caughtUp: PhaseDescription = {
   tone: 'degraded',
   name: 'backlog',
   meaning: 'until the records that had waited were acknowledged, too',
@@ -126,7 +126,7 @@ function longestElection({ elections }: Pick<DrillVerdict, 'elections'>): Electi
 /** Returns the election's phases in order, omitting those that did not occur. */
 function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'elections'>): readonly ElectionPhase[] {
   const { of, detectionMs, voteMs, metadataMs, discoveryMs, refusedMs = null } = election;
-  const phases: (readonly [Words, number | null])[] = [];
+  const phases: (readonly [PhaseDescription, number | null])[] = [];
   if (of === 'quorum')
     phases.push([{ ...missed, tone: 'degraded' }, detectionMs], [{ ...voted, tone: 'degraded' }, voteMs]);
   else {
@@ -140,7 +140,7 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
     phases.push([before === undefined ? fenced : { ...fenced, name: 'session' }, (detectionMs ?? 0) - beforeMs]);
   }
   phases.push(
-    [of === 'quorum' ? { ...told, tone: 'degraded' } : told, metadataMs],
+    [of === 'quorum' ? { ...metadataPropagation, tone: 'degraded' } : metadataPropagation, metadataMs],
     [found, discoveryMs],
     [refused, refusedMs],
   );
@@ -148,7 +148,7 @@ function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'e
 }
 
 /** Returns each phase with its start and its length as percentages of the outage, for drawing it as a bar. */
-export function placePhases({
+export function layOutElectionPhases({
   ms,
   phases,
 }: ElectionOutage): readonly (ElectionPhase & { left: number; width: number })[] {

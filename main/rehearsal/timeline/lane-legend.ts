@@ -82,13 +82,13 @@ export function placeBarLabel(
   marks: readonly number[],
 ): { readonly x: number; readonly text: string } {
   const edges = [left, ...marks.filter((at) => at > left && at < right + markRadius).sort((one, other) => one - other)];
-  const places = edges.map((from, index) => {
+  const candidates = edges.map((from, index) => {
     const next = edges[index + 1];
     const to = next === undefined ? right : next - markRadius;
     return { x: from + barLabelInset, text: fitBarLabel(label, to - from) };
   });
-  const whole = places.find(({ text }) => text === label);
-  return whole ?? places.reduce((best, place) => (place.text.length > best.text.length ? place : best));
+  const whole = candidates.find(({ text }) => text === label);
+  return whole ?? candidates.reduce((best, candidate) => (candidate.text.length > best.text.length ? candidate : best));
 }
 
 /** Shortens a label to fit into a bar of `width` pixels. Returns an empty string if too little of it would remain. */

@@ -63,21 +63,29 @@ function partitionLanes({ events, topics }: TimelineInput, absences: Absences): 
 type Absences = ReadonlyMap<number, readonly Absence[]>;
 
 /** Each term lasts until the next begins, excluding the periods in which its leader was frozen or dead. */
-function spansOf(terms: readonly Term[], absences: Absences, say: (leader: number) => string): readonly LaneSpan[] {
+function spansOf(
+  terms: readonly Term[],
+  absences: Absences,
+  describeLeader: (leader: number) => string,
+): readonly LaneSpan[] {
   const inOrder = [...terms].sort((one, other) => one.epoch - other.epoch || one.fromMs - other.fromMs);
   return inOrder.flatMap(({ fromMs, leader, epoch }, index) => {
     const untilMs = inOrder[index + 1]?.fromMs ?? null;
     const tone: LaneTone = epochTones[epoch % epochTones.length] ?? 'accent';
-    const look = { tone, text: `${say(leader)}, epoch ${epoch}`, label: `broker ${leader}, epoch ${epoch}` };
+    const appearance = {
+      tone,
+      text: `${describeLeader(leader)}, epoch ${epoch}`,
+      label: `broker ${leader}, epoch ${epoch}`,
+    };
     const spans: LaneSpan[] = [];
     let beginMs: number | null = fromMs;
     for (const absence of absences.get(leader) ?? []) {
       if (beginMs === null || absence.fromMs < beginMs || (untilMs !== null && absence.fromMs >= untilMs)) continue;
-      spans.push({ ...look, fromMs: beginMs, toMs: absence.fromMs });
+      spans.push({ ...appearance, fromMs: beginMs, toMs: absence.fromMs });
       beginMs = absence.isDead ? null : absence.toMs;
     }
     if (beginMs !== null && (untilMs === null || beginMs < untilMs))
-      spans.push({ ...look, fromMs: beginMs, toMs: untilMs });
+      spans.push({ ...appearance, fromMs: beginMs, toMs: untilMs });
     return spans;
   });
 }

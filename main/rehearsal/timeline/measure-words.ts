@@ -74,21 +74,21 @@ const harms: Readonly<Record<string, (count: number) => string>> = {
 /**
  * Metrics that are mentioned only if the drill has an expectation for them, because every restart repeats some work.
  */
-const toldWhenAsked: ReadonlySet<string> = new Set(['workedAgain']);
+const reportedOnlyIfExpected: ReadonlySet<string> = new Set(['workedAgain']);
 
 /**
- * Returns a text such as `mailer: 98 never processed` for each client that mishandled records. `asked` lists the
+ * Returns a text such as `mailer: 98 never processed` for each client that mishandled records. `expectedMeasures` lists the
  * metrics for which the drill has expectations.
  */
 export function describeConsumerFailures(
   measures: Readonly<Record<string, number | null>>,
-  asked: readonly string[],
+  expectedMeasures: readonly string[],
 ): readonly string[] {
   return Object.entries(harms).flatMap(([harm, text]) =>
     Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
-      const isTold = measure === harm && (!toldWhenAsked.has(harm) || asked.includes(name));
-      return isTold && client !== undefined && count !== null && count > 0 ? [`${client}: ${text(count)}`] : [];
+      const isReported = measure === harm && (!reportedOnlyIfExpected.has(harm) || expectedMeasures.includes(name));
+      return isReported && client !== undefined && count !== null && count > 0 ? [`${client}: ${text(count)}`] : [];
     }),
   );
 }

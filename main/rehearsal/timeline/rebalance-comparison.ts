@@ -47,7 +47,7 @@ export function compareRebalances(
   deaths: MemberCrashTimes = new Map(),
 ): readonly GroupRebalance[] {
   const seen = events.filter(({ wallMs }) => wallMs <= endMs);
-  const turns = groupIds.flatMap((groupId) => {
+  const compared = groupIds.flatMap((groupId) => {
     const { rebalances, lanes } = buildGroupHistory(groupId, 'consumer', seen, deaths);
     const rounds = rebalances.toReversed().filter(({ wallMs }) => wallMs >= sinceMs - leadMs);
     const rebalance = asOne(rounds);
@@ -66,16 +66,16 @@ export function compareRebalances(
       totalMs: gaps.reduce((sum, gap) => sum + gap, 0),
     };
   });
-  const fromMs = Math.min(...turns.map(({ picture }) => picture.fromMs));
-  const toMs = Math.max(...turns.map(({ picture }) => picture.toMs));
-  return turns.map((turn) => ({ ...turn, picture: { ...turn.picture, fromMs, toMs } }));
+  const fromMs = Math.min(...compared.map(({ picture }) => picture.fromMs));
+  const toMs = Math.max(...compared.map(({ picture }) => picture.toMs));
+  return compared.map((comparedGroup) => ({ ...comparedGroup, picture: { ...comparedGroup.picture, fromMs, toMs } }));
 }
 
 /**
  * Returns each group's rebalances after the run's first load step. A crashed member's partitions count as unassigned
  * from the crash.
  */
-export function rebalancesOfRun(run: DrillRunRecord): readonly GroupRebalance[] {
+export function findRunRebalances(run: DrillRunRecord): readonly GroupRebalance[] {
   const [first] = run.events;
   const step = run.steps.find(({ kind }) => kind === 'load');
   if (first === undefined || step === undefined) return [];

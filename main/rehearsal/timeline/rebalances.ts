@@ -151,7 +151,7 @@ class HistoryFold {
         this.#remove(wallMs, entry.memberId, entry.reason);
         break;
       case 'group.memberHolds':
-        this.#hold(wallMs, entry);
+        this.#applyAssignment(wallMs, entry);
         break;
       default:
         break;
@@ -218,11 +218,11 @@ class HistoryFold {
       lane.removed = { atMs: wallMs, reason };
       closeLast(lane, endedMs);
     }
-    this.#give(endedMs, memberId, new Set());
+    this.#setPartitions(endedMs, memberId, new Set());
     this.#held.delete(memberId);
   }
 
-  #hold(wallMs: number, entry: Holds): void {
+  #applyAssignment(wallMs: number, entry: Holds): void {
     const { memberId, clientId, epoch, told, partitions } = entry;
     const lane = this.#lane(memberId, clientId);
     closeLast(lane, wallMs);
@@ -236,7 +236,7 @@ class HistoryFold {
     else if (told === 'rejoined' && had > 0 && kind !== 'cooperative') {
       this.#current.kind = now.size > 0 ? 'cooperative' : 'eager';
     }
-    this.#give(wallMs, memberId, now);
+    this.#setPartitions(wallMs, memberId, now);
   }
 
   #serverKind(): RebalanceKind {
@@ -245,7 +245,7 @@ class HistoryFold {
   }
 
   /** Sets the member's partitions and records the resulting moves. */
-  #give(atMs: number, memberId: string, now: ReadonlySet<string>): void {
+  #setPartitions(atMs: number, memberId: string, now: ReadonlySet<string>): void {
     const before = this.#held.get(memberId) ?? new Set<string>();
     this.#held.set(memberId, now);
     // Members of a share group read the same partitions concurrently, so nothing moves.

@@ -66,7 +66,9 @@ export function buildComparisonRows({ predicted, observed, responses, difference
 }
 
 /** Returns the clauses of the sentence that a rehearsal's verdict leads with. */
-export function describeOutcome(outcome: OutageOutcome): { readonly text: string; readonly tone: StateTone }[] {
+export function describeRehearsalOutcome(
+  outcome: OutageOutcome,
+): { readonly text: string; readonly tone: StateTone }[] {
   const { offline, writesRefused, groupsStopped, quorumLost } = outcome;
   const clauses: readonly (readonly [applies: boolean, text: string, tone: StateTone])[] = [
     [quorumLost === true, 'the quorum was lost', 'lost'],
@@ -78,7 +80,7 @@ export function describeOutcome(outcome: OutageOutcome): { readonly text: string
   return harms.length > 0 ? harms : [{ text: 'every tested partition and group kept working', tone: 'ok' }];
 }
 
-export function describeScope({ tested }: RehearsalResult): string {
+export function describeRehearsalScope({ tested }: RehearsalResult): string {
   return `Tested with real requests: ${plural(tested.partitions, 'partition')} and ${plural(tested.groups, 'group')}.`;
 }
 
@@ -88,6 +90,6 @@ export function describeCarryOver({ isIncomplete }: Pick<RehearsalResult, 'isInc
     : carryOverText;
 }
 
-export function describeNotes({ notes }: RehearsalResult): string[] {
+export function describeCloneDifferences({ notes }: RehearsalResult): string[] {
   return notes.map(({ text, subjects }) => (subjects.length === 0 ? text : `${text}: ${listNames(subjects)}`));
 }

@@ -2,7 +2,7 @@
 
 import type { ClientOutage, DrillChartKind, DrillSample, DrillVerdict } from '../../contract/drill-views.ts';
 import type { IncidentCauseKind } from '../../contract/incident-views.ts';
-import { blockedFromMs, findClientGaps, type GapInput, gapLabel, sampledNames } from './client-gaps.ts';
+import { blockedFromMs, findClientGaps, type ClientGapInput, gapLabel, sampledNames } from './client-gaps.ts';
 import { formatCount } from './format.ts';
 import { computeLinkLoads } from './link-load.ts';
 
@@ -44,7 +44,7 @@ const formatLatency = (ms: number): string =>
   ms < 10_000 ? `${formatRounded(ms)} ms` : `${formatRounded(ms / 1000)} s`;
 
 /** Returns the charts for which the run has data. */
-export function buildRunCharts(input: GapInput): readonly RunChart[] {
+export function buildRunCharts(input: ClientGapInput): readonly RunChart[] {
   const { samples } = input;
   const producers = sampledNames('producers', samples);
   const groups = sampledNames('groups', samples);

@@ -54,13 +54,18 @@ export class RunNarrator {
     switch (entry.kind) {
       case 'partition.leaderElected': {
         const name = `${entry.topic}-${entry.partition}`;
-        if (entry.leader < 0) return this.#because(event, `${name} has no leader: no replica in its ISR is alive`, 3);
+        if (entry.leader < 0)
+          return this.#narrateWithCause(event, `${name} has no leader: no replica in its ISR is alive`, 3);
         const risk = entry.unclean ? ' It was outside the ISR: acknowledged records may be lost.' : '';
-        const told = this.#because(event, `Broker ${entry.leader} leads ${name} now, epoch ${entry.leaderEpoch}`, 3);
+        const told = this.#narrateWithCause(
+          event,
+          `Broker ${entry.leader} leads ${name} now, epoch ${entry.leaderEpoch}`,
+          3,
+        );
         return { ...told, sentence: told.sentence + risk };
       }
       case 'partition.isrShrunk':
-        return this.#because(
+        return this.#narrateWithCause(
           event,
           `Broker ${entry.changed.join(', ')} left the ISR of ${entry.topic}-${entry.partition} (in sync: ${entry.inSyncReplicas.join(', ')})`,
           2,
@@ -84,17 +89,17 @@ export class RunNarrator {
     const { entry } = event;
     switch (entry.kind) {
       case 'quorum.prospective':
-        return this.#because(
+        return this.#narrateWithCause(
           event,
           `A voter lost contact with the active controller and asks for pre-votes: ${entry.reason}`,
           2,
         );
       case 'quorum.leaderElected':
-        return this.#because(event, `Node ${entry.leader} won the quorum election of epoch ${entry.epoch}`, 2);
+        return this.#narrateWithCause(event, `Node ${entry.leader} won the quorum election of epoch ${entry.epoch}`, 2);
       case 'controller.active':
-        return this.#because(event, `There is an active controller again, epoch ${entry.epoch}`, 2);
+        return this.#narrateWithCause(event, `There is an active controller again, epoch ${entry.epoch}`, 2);
       case 'broker.fenced':
-        return this.#because(event, `The controller fenced broker ${entry.brokerId}: ${entry.reason}`, 2);
+        return this.#narrateWithCause(event, `The controller fenced broker ${entry.brokerId}: ${entry.reason}`, 2);
       default:
         return null;
     }
@@ -139,7 +144,7 @@ export class RunNarrator {
   }
 
   /** Appends the event's cause and the time since the last fault to the sentence. */
-  #because(event: JournalEvent, sentence: string, weight: NarratedSentence['weight']): NarratedSentence {
+  #narrateWithCause(event: JournalEvent, sentence: string, weight: NarratedSentence['weight']): NarratedSentence {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
     const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;

@@ -13,7 +13,7 @@ import { describeWriteOutage } from './client-gaps.ts';
 import { formatDuration, plural } from './format.ts';
 import type { StateTone } from './lane-types.ts';
 import { measureLabel, measureText } from './measure-words.ts';
-import { describeOutcome } from './rehearsal-words.ts';
+import { describeRehearsalOutcome } from './rehearsal-words.ts';
 
 type Clause = { readonly text: string; readonly tone: StateTone };
 
@@ -55,7 +55,7 @@ export function buildVerdictHeadline(verdict: DrillVerdict): VerdictHeadline {
     const agreement = isIncomplete === true ? 'Incomplete' : 'As predicted';
     return {
       status: differences.length > 0 ? 'Not as predicted' : passed ? agreement : 'Failed',
-      parts: toSentence([...describeOutcome(observed), ...harms]),
+      parts: toSentence([...describeRehearsalOutcome(observed), ...harms]),
       unmet,
     };
   }

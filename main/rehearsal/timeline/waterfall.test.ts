@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-views.ts';
-import { outageAt, reconstructOutages, splitOutageIntoPhases } from './waterfall.ts';
+import { findOutageAt, reconstructOutages, splitOutageIntoPhases } from './waterfall.ts';
 
 const mark = (
   atMs: number,
@@ -93,5 +93,10 @@ it('an outage without an election or a recovery lasts until the end of the run',
 it('outageAt returns the outage that contains the given time', () => {
   const marks = [mark(100, 'error'), mark(200, 'recovered'), mark(400, 'error'), mark(600, 'recovered')];
   const outages = reconstructOutages(marks, []);
-  expect([50, 150, 300, 500].map((atMs) => outageAt(outages, atMs)?.errorAtMs ?? null)).toEqual([null, 100, null, 400]);
+  expect([50, 150, 300, 500].map((atMs) => findOutageAt(outages, atMs)?.errorAtMs ?? null)).toEqual([
+    null,
+    100,
+    null,
+    400,
+  ]);
 });

@@ -3,7 +3,7 @@
 
 import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-views.ts';
 
-export type Outage = {
+export type ReconstructedOutage = {
   readonly client: string;
   /** `topic-partition`. */
   readonly partition: string;
@@ -45,9 +45,9 @@ const electionWithinMs = 60_000;
 export function reconstructOutages(
   marks: readonly ClientTimelineEvent[],
   elections: readonly ElectionRecord[],
-): readonly Outage[] {
+): readonly ReconstructedOutage[] {
   const open = new Map<string, ClientTimelineEvent[]>();
-  const outages: Outage[] = [];
+  const outages: ReconstructedOutage[] = [];
   for (const mark of marks.toSorted((a, b) => a.atMs - b.atMs)) {
     if (mark.partition === undefined) continue;
     const key = `${mark.client} ${mark.partition}`;
@@ -63,7 +63,7 @@ export function reconstructOutages(
   return outages.sort((a, b) => a.errorAtMs - b.errorAtMs);
 }
 
-function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly ElectionRecord[]): Outage {
+function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly ElectionRecord[]): ReconstructedOutage {
   const [first] = marks;
   const last = marks.at(-1);
   const leader = marks.find(({ kind }) => kind === 'leader');
@@ -111,7 +111,7 @@ function electionOf(
 }
 
 /** Splits an outage into phases, from the fault (if known) to the first acknowledgement. Omits empty phases. */
-export function splitOutageIntoPhases(outage: Outage, endMs: number): readonly OutagePhase[] {
+export function splitOutageIntoPhases(outage: ReconstructedOutage, endMs: number): readonly OutagePhase[] {
   const { errorAtMs, election, leaderAtMs, refused, recoveredAtMs } = outage;
   const end = recoveredAtMs ?? endMs;
   const begin = Math.min(election?.faultAtMs ?? errorAtMs, errorAtMs);
@@ -132,7 +132,7 @@ export function splitOutageIntoPhases(outage: Outage, endMs: number): readonly O
 }
 
 /** Returns the most recent outage that contains `atMs`, or null. */
-export function outageAt(outages: readonly Outage[], atMs: number): Outage | null {
+export function findOutageAt(outages: readonly ReconstructedOutage[], atMs: number): ReconstructedOutage | null {
   return (
     outages.findLast(({ errorAtMs, recoveredAtMs }) => errorAtMs <= atMs && atMs <= (recoveredAtMs ?? Infinity)) ?? null
   );

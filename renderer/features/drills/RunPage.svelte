@@ -17,7 +17,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { laneInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
   import { buildRunCharts, chooseMainChart } from '../../../main/rehearsal/timeline/run-charts.ts';
-  import { outageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
+  import { findOutageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -86,7 +86,7 @@
   );
   const atMs = $derived(Math.min(Number(router.query('at') || (turn?.startMs ?? 0)), run?.elapsedMs ?? 0));
   const outages = $derived(run === null ? [] : reconstructOutages(run.marks, run.verdict?.elections ?? []));
-  const waited = $derived(outageAt(outages, atMs)?.election ?? null);
+  const waited = $derived(findOutageAt(outages, atMs)?.election ?? null);
 
   /** The visible time range. */
   const shown = $derived(parseTimeWindow(router.query('from'), router.query('to'), lengthMs));

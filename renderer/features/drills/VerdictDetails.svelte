@@ -1,7 +1,7 @@
 <!-- The details of a verdict: record counts, the user's predictions and the phases of the longest outage. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
-  import { findLongestElectionOutage, placePhases } from '../../../main/rehearsal/timeline/election-phases.ts';
+  import { findLongestElectionOutage, layOutElectionPhases } from '../../../main/rehearsal/timeline/election-phases.ts';
   import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
   import { buildVerdictFigures } from '../../../main/rehearsal/timeline/verdict-figures.ts';
   import { formatDuration } from '../../text/format.ts';
@@ -40,7 +40,7 @@
             {outage.title}: {formatDuration(outage.ms)}
           </figcaption>
           <ul>
-            {#each placePhases(outage) as phase (phase.name)}
+            {#each layOutElectionPhases(outage) as phase (phase.name)}
               <li data-tip={phase.meaning}>
                 <b>{phase.name}</b>
                 <span class="track" aria-hidden="true"

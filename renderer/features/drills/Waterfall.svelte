@@ -1,7 +1,7 @@
 <!-- A waterfall chart of each client's recovery phases, from the fault to the next acknowledged record. -->
 <script lang="ts">
   import {
-    type Outage,
+    type ReconstructedOutage,
     type OutagePhase,
     totalPhaseDurationMs,
     splitOutageIntoPhases,
@@ -9,7 +9,7 @@
   } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDuration, unknown } from '../../text/format.ts';
 
-  type Props = { outages: readonly Outage[]; lengthMs: number; onseek: (atMs: number) => void };
+  type Props = { outages: readonly ReconstructedOutage[]; lengthMs: number; onseek: (atMs: number) => void };
   const { outages, lengthMs, onseek }: Props = $props();
 
   /** Maximum number of rows. A caption reports any that are omitted. */

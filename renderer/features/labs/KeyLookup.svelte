@@ -1,8 +1,8 @@
 <!-- Looks up a typed key's hash, partition and consumer, both in the current setup and with the fix. -->
 <script lang="ts">
   import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
-  import { partitionsForKey, computeRangeAssignment } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { type HashedKey, hashOfKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
+  import { findPartitionsForKey, computeRangeAssignment } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { type HashedKey, hashKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { formatPartitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { getPage } from '../../state/context.ts';
   import { formatList, plural } from '../../text/format.ts';
@@ -15,7 +15,7 @@
   const key = $derived(router.query('key'));
 
   function placeText(layout: KeyLabLayout): string {
-    const partitions = partitionsForKey(setup, keys, layout, key);
+    const partitions = findPartitionsForKey(setup, keys, layout, key);
     if (partitions.length === 0) return 'any partition';
     const owners = computeRangeAssignment(layout);
     const members = [...new Set(partitions.map((partition) => memberName(owners[partition] ?? 0)))];
@@ -41,7 +41,7 @@
       <span
         class="mono"
         data-tip="Of the key’s UTF-8 bytes, without the sign bit. Its remainder by the number of partitions is the partition.&#10;As the clients for Java, Node (kafkajs) and Go (franz-go) hash it. Those on librdkafka (Python, .NET, kcat) do so only with partitioner=murmur2_random."
-        >murmur2 {hashOfKey(key) & 0x7fffffff}, Java client</span
+        >murmur2 {hashKey(key) & 0x7fffffff}, Java client</span
       >
       <span>mod {setup.layout.partitions} → {placeText(setup.layout)}</span>
       <span class="quiet">with the fix: {placeText(cured)}</span>

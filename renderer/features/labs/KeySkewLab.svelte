@@ -5,7 +5,7 @@
 <script lang="ts">
   import {
     computeKeyLoad,
-    partitionsForKey,
+    findPartitionsForKey,
     findRequiredConsumerCount,
   } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
@@ -54,7 +54,7 @@
   const room = $derived(height - besides);
   const key = $derived(router.query('key'));
   const markedIn = (layout: typeof cured): ReadonlySet<number> =>
-    new Set(key === '' ? [] : partitionsForKey(setup, keys, layout, key));
+    new Set(key === '' ? [] : findPartitionsForKey(setup, keys, layout, key));
   const onkey = (name: string): void => router.setQuery({ key: name === key ? null : name });
 </script>
 

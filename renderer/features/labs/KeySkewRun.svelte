@@ -1,7 +1,7 @@
 <!-- A live run of the key-skew lab: measured load and lag, a form to apply the fix mid-run, and the time to drain. -->
 <script lang="ts">
   import { epochTones } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { layoutsEqual, computeKeyLoad, computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { areLayoutsEqual, computeKeyLoad, computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
@@ -45,7 +45,7 @@
     ),
   );
   const wanted = $derived(readProposedKeyLabLayout((name) => router.query(name), run.setup.layout));
-  const isNew = $derived(!layoutsEqual(wanted, run.layout));
+  const isNew = $derived(!areLayoutsEqual(wanted, run.layout));
   let applying = $state(false);
   /** Height in pixels reserved for the header and padding. */
   const besides = 74;

@@ -3,7 +3,7 @@
   import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import type { Snippet } from 'svelte';
   import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
-  import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import type { KeyLoadDistribution } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
   import { formatPercent, unknown } from '../../text/format.ts';
   import { describeBrokerLoad, describeConsumerLoad } from './lab-sentences.ts';
@@ -18,7 +18,7 @@
     title: string;
     setup: KeyLabSetup;
     layout: KeyLabLayout;
-    load: KeyLoad;
+    load: KeyLoadDistribution;
     most: number;
     room: number;
     marked: ReadonlySet<number>;

@@ -14,7 +14,7 @@
     rebalanceVariants,
   } from '../../../main/rehearsal/labs/models/rebalance-lab.ts';
   import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
-  import { rebalancesOfRun } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
+  import { findRunRebalances } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
@@ -48,7 +48,7 @@
     return newest === undefined ? null : cluster.bridge.request('drill.get', { runId: newest.runId });
   }
 
-  const turns = $derived(last.value ? rebalancesOfRun(last.value) : []);
+  const turns = $derived(last.value ? findRunRebalances(last.value) : []);
   const timeouts = $derived(shortenedTimeoutsText(last.value?.verdict?.shortTimeouts));
 
   async function run(): Promise<void> {

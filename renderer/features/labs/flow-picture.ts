@@ -3,7 +3,7 @@
 
 import type { KeyLabRunView, KeyLabSetup, MeasuredBroker } from '../../../main/contract/lab-views.ts';
 import { computeBrokerLoads } from '../../../main/rehearsal/labs/models/broker-load.ts';
-import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
+import type { KeyLoadDistribution } from '../../../main/rehearsal/labs/models/key-load.ts';
 
 export type PartitionFlowRow = {
   readonly partition: number;
@@ -29,7 +29,7 @@ export type FlowBlock = {
 };
 
 export type FlowDiagramData = {
-  readonly flows: KeyLoad['flows'];
+  readonly flows: KeyLoadDistribution['flows'];
   /** The partitions in display order. */
   readonly rows: readonly PartitionFlowRow[];
   /** Whether the blocks are the partitions' consumers or their leaders. */
@@ -39,7 +39,7 @@ export type FlowDiagramData = {
 
 export const memberName = (member: number): string => `worker-${member + 1}`;
 
-export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoad): FlowDiagramData {
+export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoadDistribution): FlowDiagramData {
   const { perSecond } = setup;
   const brokers = computeBrokerLoads(setup, load);
   const rows = load.partitions.map(({ partition, share }) => {
@@ -60,7 +60,7 @@ export function buildPredictedFlowData(setup: KeyLabSetup, load: KeyLoad): FlowD
 }
 
 /** Combines a run's measured partition and consumer loads with the computed key flows of its current layout. */
-export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoad): FlowDiagramData {
+export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribution): FlowDiagramData {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
   const rows = run.partitions.map(({ partition, perSecond, leader, lag }) => {
     return { partition, perSecond, leader, lag, share: total === 0 ? 0 : perSecond / total };
@@ -86,7 +86,7 @@ export function linkLoadOf({ bytesPerSecond, bytesPerSecondMax }: MeasuredBroker
 
 /** Orders the partitions by leader, with one block for each broker in `busyShares`. */
 function groupByLeader(
-  { flows }: KeyLoad,
+  { flows }: KeyLoadDistribution,
   partitions: readonly PartitionFlowRow[],
   busyShares: ReadonlyMap<number, number | null>,
 ): FlowDiagramData {
@@ -144,7 +144,7 @@ export const bandViewBoxWidth = 100;
  * height of its row. `rowOf` returns a partition's row.
  */
 export function layOutFlowDiagram(
-  flows: KeyLoad['flows'],
+  flows: KeyLoadDistribution['flows'],
   rowCount: number,
   most: number,
   room = 0,

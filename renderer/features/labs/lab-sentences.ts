@@ -3,7 +3,7 @@
 import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import type { BrokerLoad } from '../../../main/rehearsal/labs/models/broker-load.ts';
 import {
-  type KeyLoad,
+  type KeyLoadDistribution,
   findMovedKeys,
   type RequiredConsumerCount,
   expandCompositeKeys,
@@ -15,7 +15,7 @@ import { linkLoadOf, saturatedAbove } from './flow-picture.ts';
 const namedMax = 3;
 
 /** Describes whether the busiest consumer is overloaded, and how fast its lag grows. */
-export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: KeyLoad): string {
+export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: KeyLoadDistribution): string {
   const busiest = members.reduce((most, each) => (each.utilisation > most.utilisation ? each : most), {
     member: 0,
     utilisation: 0,

@@ -1,7 +1,7 @@
 // The user's position in the course.
 
 import type { DrillSummary } from '../../../main/contract/drill-views.ts';
-import { type CourseStep, type Lesson, lessons, type Place } from '../../../main/rehearsal/timeline/course.ts';
+import { type CourseStep, type Lesson, lessons, type PageAddress } from '../../../main/rehearsal/timeline/course.ts';
 import type { Page } from '../../state/context.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 
@@ -17,7 +17,7 @@ export function nextOpenStep(isDone: (id: string) => boolean, afterId: string | 
   return [...courseSteps.slice(from), ...courseSteps.slice(0, from)].find(({ step }) => !isDone(step.id)) ?? null;
 }
 
-export function placeOfStep(step: CourseStep): Place {
+export function placeOfStep(step: CourseStep): PageAddress {
   return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.place;
 }
 

@@ -4,12 +4,12 @@
   import {
     buildComparisonRows,
     describeCarryOver,
-    describeNotes,
-    describeScope,
+    describeCloneDifferences,
+    describeRehearsalScope,
   } from '../../../main/rehearsal/timeline/rehearsal-words.ts';
 
   const { result }: { result: RehearsalResult } = $props();
-  const notes = $derived(describeNotes(result));
+  const notes = $derived(describeCloneDifferences(result));
 </script>
 
 <section aria-label="Prediction and observation">
@@ -31,7 +31,7 @@
       {/each}
     </tbody>
   </table>
-  <p class="soft">{describeScope(result)} {describeCarryOver(result)}</p>
+  <p class="soft">{describeRehearsalScope(result)} {describeCarryOver(result)}</p>
   {#each result.appliedFixes as fix (fix)}<p><strong>Applied to the clone:</strong> {fix}</p>{/each}
   {#if notes.length > 0}
     <details open={result.differences.length > 0 || result.isIncomplete === true}>

@@ -104,13 +104,13 @@ export class AssignmentState {
     const topicId = client.topic(topic)?.topicId ?? '';
     const startMs = this.#nowMs;
     const topics = [{ name: topic, topicId, partitionIndexes: [...partitions] }];
-    const answer = await client.send(await client.coordinatorOf(groupId), offsetFetchApi, {
+    const response = await client.send(await client.coordinatorOf(groupId), offsetFetchApi, {
       groups: [{ groupId, topics }],
       requireStable: true,
     });
-    const group = answer.groups[0];
+    const group = response.groups[0];
     if (group !== undefined) session.check(group.errorCode);
-    for (const { partitionIndex, committedOffset, errorCode } of (group?.topics ?? answer.topics)[0]?.partitions ??
+    for (const { partitionIndex, committedOffset, errorCode } of (group?.topics ?? response.topics)[0]?.partitions ??
       []) {
       session.check(errorCode);
       const offset = committedOffset < 0 ? null : committedOffset;
@@ -142,13 +142,13 @@ export class AssignmentState {
     const partitions = moved.map(([partitionIndex, committedOffset]) => {
       return { partitionIndex, committedOffset, committedMetadata: '' };
     });
-    const answer = await client.send(coordinator, offsetCommitApi, {
+    const response = await client.send(coordinator, offsetCommitApi, {
       groupId,
       generationIdOrMemberEpoch: session.generation,
       memberId: session.memberId,
       topics: [{ name: topic, topicId: client.topic(topic)?.topicId ?? '', partitions }],
     });
-    for (const { partitionIndex, errorCode } of answer.topics[0]?.partitions ?? []) {
+    for (const { partitionIndex, errorCode } of response.topics[0]?.partitions ?? []) {
       session.check(errorCode);
       const offset = moved.find(([partition]) => partition === partitionIndex)?.[1] ?? 0;
       this.#committed.set(partitionIndex, offset);

@@ -26,7 +26,7 @@ export class ClassicMembership implements GroupMembership {
 
   async step(): Promise<void> {
     if (this.#options.session.mustRejoin) await this.#join();
-    await this.#beat();
+    await this.#sendHeartbeat();
     if (!this.#options.session.mustRejoin) await this.#options.assignment.retryPending();
   }
 
@@ -53,7 +53,7 @@ export class ClassicMembership implements GroupMembership {
     this.#isTopicStale = false;
     const coordinator = await client.coordinatorOf(groupId);
     const timeoutMs = plan.sessionTimeoutMs + 10_000;
-    const answer = await client.send(
+    const response = await client.send(
       coordinator,
       joinGroupApi,
       {
@@ -66,16 +66,16 @@ export class ClassicMembership implements GroupMembership {
       },
       { timeoutMs },
     );
-    if (answer.errorCode === ErrorCode.MEMBER_ID_REQUIRED) {
-      session.memberId = answer.memberId;
+    if (response.errorCode === ErrorCode.MEMBER_ID_REQUIRED) {
+      session.memberId = response.memberId;
       throw new RejoinRequired();
     }
-    session.check(answer.errorCode);
+    session.check(response.errorCode);
     const isNew = session.generation < 0;
-    session.memberId = answer.memberId;
-    session.generation = answer.generationId;
-    if (isNew) addMark('joined', `joined in generation ${answer.generationId}`);
-    await this.#sync(coordinator, answer, timeoutMs);
+    session.memberId = response.memberId;
+    session.generation = response.generationId;
+    if (isNew) addMark('joined', `joined in generation ${response.generationId}`);
+    await this.#sync(coordinator, response, timeoutMs);
   }
 
   async #sync(coordinator: number, joined: JoinGroupResponse, timeoutMs: number): Promise<void> {
@@ -84,16 +84,16 @@ export class ClassicMembership implements GroupMembership {
     const partitionCount = client.topic(topic)?.partitions.length ?? 0;
     const isLeader = joined.leader === memberId;
     const assignments = isLeader ? computeAssignments(joined, topic, partitionCount, this.#isCooperative) : [];
-    const answer = await client.send(
+    const response = await client.send(
       coordinator,
       syncGroupApi,
       { groupId, generationId, memberId, protocolType, protocolName: plan.assignor, assignments },
       { timeoutMs },
     );
-    session.check(answer.errorCode);
+    session.check(response.errorCode);
     session.mustRejoin = false;
     this.#nextHeartbeatMs = this.#nowMs + this.#heartbeatMs;
-    const assigned = decodeAssignedPartitions(answer.assignment, topic);
+    const assigned = decodeAssignedPartitions(response.assignment, topic);
     const revoked = assignment.partitions.filter((partition) => !assigned.includes(partition));
     if (this.#isCooperative && revoked.length > 0) {
       await assignment.keep(assigned);
@@ -110,14 +110,14 @@ export class ClassicMembership implements GroupMembership {
     return Math.min(heartbeatMsMax, this.#options.plan.sessionTimeoutMs / heartbeatShare);
   }
 
-  async #beat(): Promise<void> {
+  async #sendHeartbeat(): Promise<void> {
     const { client, groupId, session } = this.#options;
     if (session.mustRejoin || this.#nowMs < this.#nextHeartbeatMs) return;
     this.#nextHeartbeatMs = this.#nowMs + this.#heartbeatMs;
     const coordinator = await client.coordinatorOf(groupId);
     const { memberId, generation: generationId } = session;
-    const answer = await client.send(coordinator, heartbeatApi, { groupId, generationId, memberId });
-    session.check(answer.errorCode);
+    const response = await client.send(coordinator, heartbeatApi, { groupId, generationId, memberId });
+    session.check(response.errorCode);
   }
 
   get #nowMs(): number {

@@ -35,13 +35,13 @@ export class ConsumerMembership implements GroupMembership {
     }
     // Report the owned partitions only when they have changed.
     const owned = isJoining || session.mustRejoin ? assignment.partitions : null;
-    const answer = await this.#heartbeat(isJoining ? joinEpoch : session.generation, owned);
-    session.check(answer.errorCode);
-    if (isJoining) addMark('joined', `joined in epoch ${answer.memberEpoch}`);
+    const response = await this.#heartbeat(isJoining ? joinEpoch : session.generation, owned);
+    session.check(response.errorCode);
+    if (isJoining) addMark('joined', `joined in epoch ${response.memberEpoch}`);
     session.mustRejoin = false;
-    session.generation = answer.memberEpoch;
-    this.#nextHeartbeatMs = runtime.clock.monotonicMs() + answer.intervalMs;
-    const { assigned } = answer;
+    session.generation = response.memberEpoch;
+    this.#nextHeartbeatMs = runtime.clock.monotonicMs() + response.intervalMs;
+    const { assigned } = response;
     if (assigned === null) return assignment.retryPending();
     if (assigned.join() === assignment.partitions.join()) return assignment.discardPending();
     if (assignment.partitions.some((partition) => !assigned.includes(partition))) await assignment.keep(assigned);
@@ -63,19 +63,19 @@ export class ConsumerMembership implements GroupMembership {
   async #heartbeat(memberEpoch: number, owned: readonly number[] | null): Promise<HeartbeatResult> {
     const { client, groupId, topic, session } = this.#options;
     const topicId = client.topic(topic)?.topicId ?? '';
-    const answer = await client.send(await client.coordinatorOf(groupId), consumerGroupHeartbeatApi, {
+    const response = await client.send(await client.coordinatorOf(groupId), consumerGroupHeartbeatApi, {
       groupId,
       memberId: session.memberId,
       memberEpoch,
       ...(memberEpoch === joinEpoch ? { rebalanceTimeoutMs, subscribedTopicNames: [topic] } : {}),
       topicPartitions: owned === null ? null : owned.length === 0 ? [] : [{ topicId, partitions: [...owned] }],
     });
-    const partitions = answer.assignment?.topicPartitions.find((each) => each.topicId === topicId)?.partitions ?? [];
+    const partitions = response.assignment?.topicPartitions.find((each) => each.topicId === topicId)?.partitions ?? [];
     return {
-      errorCode: answer.errorCode,
-      memberEpoch: answer.memberEpoch,
-      intervalMs: answer.heartbeatIntervalMs,
-      assigned: answer.assignment === null ? null : [...partitions].sort((a, b) => a - b),
+      errorCode: response.errorCode,
+      memberEpoch: response.memberEpoch,
+      intervalMs: response.heartbeatIntervalMs,
+      assigned: response.assignment === null ? null : [...partitions].sort((a, b) => a - b),
     };
   }
 }

@@ -26,13 +26,13 @@ export async function sendDeadLetter(client: ClusterClient, letter: DeadLetter, 
   await client.refresh([to]);
   const index = letter.partition % Math.max(1, client.topic(to)?.partitions.length ?? 1);
   const records = buildBatch({}, [recordOf(letter)]);
-  const answer = await client.send(client.leaderOf(to, index), produceApi, {
+  const response = await client.send(client.leaderOf(to, index), produceApi, {
     transactionalId: null,
     acks: -1,
     timeoutMs,
     topicData: [{ name: to, topicId: client.topic(to)?.topicId ?? '', partitionData: [{ index, records }] }],
   });
-  const code = answer.responses[0]?.partitionResponses[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
+  const code = response.responses[0]?.partitionResponses[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
   if (code !== ErrorCode.NONE) throw new Error(`${to}: ${errorName(code)}`);
 }
 

@@ -141,29 +141,39 @@ export class ConsumerPollLoop {
         continue;
       }
       const fetchOffset = asked.find((each) => each.partition === part.partitionIndex)?.fetchOffset ?? 0;
-      await this.#take(leader, fetchOffset, part);
+      await this.#consumePartition(leader, fetchOffset, part);
     }
     return isFresh;
   }
 
-  async #take(leader: number, fetchOffset: number, fetched: FetchedPartition): Promise<void> {
+  async #consumePartition(leader: number, fetchOffset: number, fetched: FetchedPartition): Promise<void> {
     const { topic, groupId, plan, history, name: reader, read, assignment, runtime } = this.#options;
     const { partitionIndex: partition, records, highWatermark } = fetched;
-    const isStillMine = () =>
+    const isStillAssigned = () =>
       this.#state === 'reading' && !this.#isHanging && assignment.positions.get(partition) === position;
     let position = fetchOffset;
-    if (!isStillMine()) return;
+    if (!isStillAssigned()) return;
     if (records === null || records.length === 0) {
       read(partition, [], position, highWatermark);
       return;
     }
     const { names, nextOffset } = await readRecordNames(records, fetchOffset);
-    const given = { topic, partition, reader, group: groupId, isolation: plan.isolation, leader, leaderEpoch: null };
+    const readEvent = {
+      topic,
+      partition,
+      reader,
+      group: groupId,
+      isolation: plan.isolation,
+      leader,
+      leaderEpoch: null,
+    };
     if (plan.worksInBackground) {
       assignment.moveTo(partition, nextOffset);
-      history.push({ type: 'read', ...given, atMs: runtime.clock.monotonicMs(), highWatermark, records: names });
+      history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: names });
       const offsets = names.map((each) => each.offset);
-      this.#background = this.#background.then(() => this.#workOff(partition, offsets, nextOffset, highWatermark));
+      this.#background = this.#background.then(() =>
+        this.#processInBackground(partition, offsets, nextOffset, highWatermark),
+      );
       return;
     }
     for (let start = 0; start < names.length || start === 0; start += sliceRecords) {
@@ -172,10 +182,10 @@ export class ConsumerPollLoop {
       const offsets = slice.map((each) => each.offset);
       if (!(await this.#canHandle(partition, offsets, records))) return;
       await this.#work(slice.length);
-      if (!isStillMine()) return;
+      if (!isStillAssigned()) return;
       position = isLast ? nextOffset : (slice.at(-1)?.offset ?? position) + 1;
       assignment.moveTo(partition, position);
-      history.push({ type: 'read', ...given, atMs: runtime.clock.monotonicMs(), highWatermark, records: slice });
+      history.push({ type: 'read', ...readEvent, atMs: runtime.clock.monotonicMs(), highWatermark, records: slice });
       read(partition, offsets, position, highWatermark);
     }
   }
@@ -184,7 +194,7 @@ export class ConsumerPollLoop {
    * Processes records in the background. The position has already advanced and may be committed, so a crash loses the
    * remaining records.
    */
-  async #workOff(
+  async #processInBackground(
     partition: number,
     offsets: readonly number[],
     nextOffset: number,

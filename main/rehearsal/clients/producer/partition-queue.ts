@@ -71,10 +71,10 @@ export class PartitionQueue {
       this.waiting.unshift(batch);
       return;
     }
-    const place = this.unanswered.indexOf(batch);
+    const position = this.unanswered.indexOf(batch);
     const at = this.waiting.findIndex((each) => {
       const other = this.unanswered.indexOf(each);
-      return other < 0 || other > place;
+      return other < 0 || other > position;
     });
     this.waiting.splice(at < 0 ? this.waiting.length : at, 0, batch);
   }

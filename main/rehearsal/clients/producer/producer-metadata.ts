@@ -90,16 +90,16 @@ export class ProducerMetadata {
     this.#isInitializing = true;
     try {
       const body = { transactionalId: null, transactionTimeoutMs: 0x7fffffff };
-      const answer = await client.sendToAny(initProducerIdApi, body);
-      if (answer.errorCode === ErrorCode.NONE) {
-        this.#producerId = answer.producerId;
-        this.#producerEpoch = answer.producerEpoch;
+      const response = await client.sendToAny(initProducerIdApi, body);
+      if (response.errorCode === ErrorCode.NONE) {
+        this.#producerId = response.producerId;
+        this.#producerEpoch = response.producerEpoch;
       }
     } catch {
       // No broker is reachable. The queued records wait until the request is retried after the backoff.
     }
     this.#isInitializing = false;
-    this.#answered(this.#producerId >= 0, settings.retryBackoffMs);
+    this.#scheduleNextRequest(this.#producerId >= 0, settings.retryBackoffMs);
   }
 
   async #refresh(): Promise<void> {
@@ -108,9 +108,9 @@ export class ProducerMetadata {
     let isDone = false;
     this.#fruitlessRefreshes += 1;
     try {
-      const isNews = await client.refresh(topics());
+      const hasChanged = await client.refresh(topics());
       // Reset the backoff if the metadata changed, or if it was refreshed only because of its age.
-      if (isNews || !this.#isStale) this.#fruitlessRefreshes = 0;
+      if (hasChanged || !this.#isStale) this.#fruitlessRefreshes = 0;
       this.noteFresh();
       isDone = true;
       onRefreshed();
@@ -119,10 +119,10 @@ export class ProducerMetadata {
     }
     this.#isRefreshing = false;
     // The metadata may still name the old leader, so further refreshes back off exponentially (KIP-580).
-    this.#answered(isDone, retryBackoffMs(settings, Math.max(this.#fruitlessRefreshes, 1), random));
+    this.#scheduleNextRequest(isDone, retryBackoffMs(settings, Math.max(this.#fruitlessRefreshes, 1), random));
   }
 
-  #answered(isDone: boolean, backoffMs: number): void {
+  #scheduleNextRequest(isDone: boolean, backoffMs: number): void {
     const nowMs = this.#options.clock.monotonicMs();
     this.#nextMs = nowMs + backoffMs;
     this.#options.wakeAt(isDone ? nowMs : this.#nextMs);

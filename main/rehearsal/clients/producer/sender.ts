@@ -233,7 +233,7 @@ export class Sender {
     const request =
       acks === 0
         ? this.#client.post(node, produceApi, body).then((isSent) => this.#onPosted(node, entries, isSent))
-        : this.#client.send(node, produceApi, body).then((answer) => this.#onResponse(node, entries, answer));
+        : this.#client.send(node, produceApi, body).then((response) => this.#onResponse(node, entries, response));
     void request.catch((error: unknown) => this.#onNetworkError(node, entries, error));
   }
 
@@ -263,11 +263,11 @@ export class Sender {
     this.#accumulator.wake();
   }
 
-  #onResponse(node: number, entries: readonly Entry[], answer: ProduceResponse): void {
+  #onResponse(node: number, entries: readonly Entry[], response: ProduceResponse): void {
     this.#endRequest(node, entries);
     for (const { queue, batch } of entries) {
       const topicId = this.#client.topic(queue.topic)?.topicId;
-      const topic = findTopicInResponse(answer.responses, { name: queue.topic, topicId });
+      const topic = findTopicInResponse(response.responses, { name: queue.topic, topicId });
       const part = topic?.partitionResponses.find((each) => each.index === queue.partition);
       const errorCode = part?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
       if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {

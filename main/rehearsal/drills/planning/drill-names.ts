@@ -5,7 +5,7 @@ import { findClosestName } from '../../../core/closest-name.ts';
 import type { DrillFile, DrillValuePath } from '../drill-file.ts';
 import type { PartitionName } from '../drill-plan.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
-import { isMeasure, measureNames } from '../measures.ts';
+import { isValidMeasureName, measureNames } from '../measures.ts';
 import { parseBrokerRole, type BrokerRole } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
@@ -88,7 +88,7 @@ export class DrillNameValidator {
 
   measure(measure: string, path: DrillValuePath): void {
     const clients = this.#clientNames;
-    if (isMeasure(measure, clients)) return;
+    if (isValidMeasureName(measure, clients)) return;
     const near = findClosestName(measure, measureNames);
     if (near !== null) return this.#problem(path, `there is no measure "${measure}"; did you mean "${near}"?`);
     this.#problem(

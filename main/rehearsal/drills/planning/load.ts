@@ -10,7 +10,7 @@ import {
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../../program/program-plan.ts';
 import type { TopicPlan } from '../drill-plan.ts';
 import type { CopierPlan, GroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
-import { durationMs } from '../drill-values.ts';
+import { parseDurationMs } from '../drill-values.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 
 /**
@@ -86,12 +86,12 @@ export function planGroups({ file, names }: PlanningContext): GroupPlan[] {
       members: group.members,
       protocol: group.protocol,
       assignor: group.assignor,
-      sessionTimeoutMs: durationMs(group.sessionTimeout),
-      workPerRecordMs: durationMs(group.workPerRecord),
+      sessionTimeoutMs: parseDurationMs(group.sessionTimeout),
+      workPerRecordMs: parseDurationMs(group.workPerRecord),
       isolation: group.isolation,
       offsetReset: group.offsetReset,
       worksInBackground: group.background,
-      maxPollIntervalMs: group.maxPollInterval === undefined ? null : durationMs(group.maxPollInterval),
+      maxPollIntervalMs: group.maxPollInterval === undefined ? null : parseDurationMs(group.maxPollInterval),
       deadLetters: group.deadLetters ?? null,
     };
   });
@@ -102,7 +102,7 @@ export function planCopiers({ file, names, problem }: PlanningContext): CopierPl
     names.topic(copier.from, ['copiers', name, 'from']);
     names.topic(copier.to, ['copiers', name, 'to']);
     if (copier.from === copier.to) problem(['copiers', name, 'to'], 'a topic can’t be copied into itself');
-    return { ...copier, name, transactionTimeoutMs: durationMs(copier.transactionTimeout) };
+    return { ...copier, name, transactionTimeoutMs: parseDurationMs(copier.transactionTimeout) };
   });
 }
 

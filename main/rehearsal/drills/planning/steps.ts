@@ -4,9 +4,9 @@ import { findFaultValidationError } from '../../../cluster/faults/fault-plan.ts'
 import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
 import { actionNames, isActionName, type DrillValuePath, type DrillFileStep } from '../drill-file.ts';
 import type { DrillAction, LinkPeer, PlannedStep } from '../drill-plan.ts';
-import { durationMs } from '../drill-values.ts';
+import { parseDurationMs } from '../drill-values.ts';
 import { faultSteps, legacyFaultSteps, type FaultStep } from '../fault-steps.ts';
-import { stepText } from '../step-text.ts';
+import { describeStep } from '../step-text.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 import { planWait } from './waits.ts';
 
@@ -39,7 +39,7 @@ function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningC
   const action = planAction(step, [...path, first], planning);
   if (action === null) return null;
   if (step.as !== undefined) names.remember(step.as);
-  return { action, as: step.as ?? null, text: step.note ?? stepText(action) };
+  return { action, as: step.as ?? null, text: step.note ?? describeStep(action) };
 }
 
 function planAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
@@ -87,7 +87,7 @@ function planPeer(name: string, path: DrillValuePath, planning: PlanningContext)
 
 function wideAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
   const time = isTime(step.wait) ? step.wait : step.hold;
-  if (isTime(time)) return { kind: 'pause', forMs: durationMs(time) };
+  if (isTime(time)) return { kind: 'pause', forMs: parseDurationMs(time) };
   if (step.wait !== undefined && !isTime(step.wait)) {
     const timed = planWait(step.wait, path, planning);
     return timed === null ? null : { kind: 'wait', ...timed };
@@ -140,7 +140,7 @@ function loadAction(step: DrillFileStep, path: DrillValuePath, planning: Plannin
   }
   if (step.work !== undefined) {
     const { of, perRecord } = step.work;
-    return { kind: 'work', group: names.client('group', of, path), perRecordMs: durationMs(perRecord) };
+    return { kind: 'work', group: names.client('group', of, path), perRecordMs: parseDurationMs(perRecord) };
   }
   if (step.quota !== undefined) {
     const { of, bytesPerSecond } = step.quota;

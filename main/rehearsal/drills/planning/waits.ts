@@ -2,7 +2,7 @@
 
 import type { DrillValuePath, DrillFileWait } from '../drill-file.ts';
 import type { TimedWait, WaitCondition } from '../drill-plan.ts';
-import { durationMs } from '../drill-values.ts';
+import { parseDurationMs } from '../drill-values.ts';
 import { defaultWaitTimeoutMs } from '../step-text.ts';
 import type { PlanningContext } from './planning.ts';
 
@@ -15,7 +15,7 @@ export function planWait(wait: DrillFileWait, path: DrillValuePath, planning: Pl
     );
     return null;
   }
-  const withinMs = wait.within === undefined ? defaultWaitTimeoutMs : durationMs(wait.within);
+  const withinMs = wait.within === undefined ? defaultWaitTimeoutMs : parseDurationMs(wait.within);
   const condition = countWait(wait, path, planning) ?? stateWait(wait, path, planning);
   return condition === null ? null : { wait: condition, withinMs };
 }
@@ -44,14 +44,14 @@ function countWait(wait: DrillFileWait, path: DrillValuePath, planning: Planning
   }
   if (wait.answered !== undefined) {
     const { by, within } = wait.answered;
-    return { kind: 'answered', by: names.client('producer', by, path), withinMs: durationMs(within) };
+    return { kind: 'answered', by: names.client('producer', by, path), withinMs: parseDurationMs(within) };
   }
   if (wait.writesResume !== undefined) {
     return { kind: 'writesResume', by: names.client('producer', wait.writesResume, path) };
   }
   if (wait.writesStall !== undefined) {
     const { by, for: forTime } = wait.writesStall;
-    return { kind: 'writesStall', by: names.client('producer', by, path), forMs: durationMs(forTime) };
+    return { kind: 'writesStall', by: names.client('producer', by, path), forMs: parseDurationMs(forTime) };
   }
   if (wait.lag !== undefined) {
     const { of, atLeast = null, atMost = null } = wait.lag;

@@ -3,7 +3,7 @@
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration } from '../../timeline/format.ts';
 import {
-  type Outage,
+  type ReconstructedOutage,
   reconstructOutages,
   type OutagePhase,
   totalPhaseDurationMs,
@@ -44,7 +44,7 @@ export function clientOutagesHtml(run: DrillRunRecord): string {
 <div class="wide"><table>${head}${rows.map((row) => rowHtml(row.outage, row.phases, longestMs)).join('')}</table></div>${cut}`;
 }
 
-function rowHtml(outage: Outage, phases: readonly OutagePhase[], longestMs: number): string {
+function rowHtml(outage: ReconstructedOutage, phases: readonly OutagePhase[], longestMs: number): string {
   const begin = phases[0]?.fromMs ?? 0;
   const bars = phases.map(({ name, fromMs, toMs }) => {
     const left = (((fromMs - begin) / longestMs) * 100).toFixed(2);
@@ -52,11 +52,11 @@ function rowHtml(outage: Outage, phases: readonly OutagePhase[], longestMs: numb
     const tip = `${outagePhaseLabels[name]}: ${formatDuration(toMs - fromMs)}`;
     return `<i class="${name}" style="left:${left}%;width:${width}%" title="${text(tip)}"></i>`;
   });
-  const spoken = phases.map(
+  const phaseDescriptions = phases.map(
     ({ name, fromMs, toMs }) => `${outagePhaseLabels[name]} for ${formatDuration(toMs - fromMs)}`,
   );
   const took = outage.recoveredAtMs === null ? 'never' : formatDuration(totalPhaseDurationMs(phases));
   const { election } = outage;
   const waited = election === null ? '–' : text(`election of broker ${election.leader}, epoch ${election.epoch}`);
-  return `<tr><td>${text(outage.client)}</td><td class="text">${text(outage.partition)}</td><td title="${text(outage.error)}">${(outage.errorAtMs / 1000).toFixed(2)}</td><td>${text(outage.errors)}</td><td title="${text(outage.leaderText)}">${text(outage.refreshes)}</td><td class="text"><span class="phases" role="img" aria-label="${text(spoken.join(', '))}">${bars.join('')}</span></td><td>${text(took)}</td><td class="text">${waited}</td></tr>`;
+  return `<tr><td>${text(outage.client)}</td><td class="text">${text(outage.partition)}</td><td title="${text(outage.error)}">${(outage.errorAtMs / 1000).toFixed(2)}</td><td>${text(outage.errors)}</td><td title="${text(outage.leaderText)}">${text(outage.refreshes)}</td><td class="text"><span class="phases" role="img" aria-label="${text(phaseDescriptions.join(', '))}">${bars.join('')}</span></td><td>${text(took)}</td><td class="text">${waited}</td></tr>`;
 }

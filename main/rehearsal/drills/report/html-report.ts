@@ -80,8 +80,8 @@ function courseHtml(run: DrillRunRecord): string {
   const narrator = new RunNarrator(run.topics);
   const lines = run.events
     .flatMap((event) => {
-      const told = narrator.narrate(event);
-      return told?.weight === 3 && event.atMs >= 0 ? [{ atMs: event.atMs, sentence: told.sentence }] : [];
+      const narrated = narrator.narrate(event);
+      return narrated?.weight === 3 && event.atMs >= 0 ? [{ atMs: event.atMs, sentence: narrated.sentence }] : [];
     })
     .sort((one, other) => one.atMs - other.atMs);
   if (lines.length === 0) return '';

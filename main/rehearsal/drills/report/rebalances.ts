@@ -118,8 +118,8 @@ function row(name: string, lane: string, tip: string): string {
 function span(axis: DiagramAxis, fromMs: number, toMs: number, kind: string, words: string, tip: string): string {
   const left = axis.percentOf(fromMs);
   const width = Math.max(0.3, axis.percentOf(toMs) - left);
-  const place = `left:${left.toFixed(2)}%;width:${width.toFixed(2)}%`;
-  return `<span class="${kind}" style="${place}" title="${text(tip)}">${text(words)}</span>`;
+  const position = `left:${left.toFixed(2)}%;width:${width.toFixed(2)}%`;
+  return `<span class="${kind}" style="${position}" title="${text(tip)}">${text(words)}</span>`;
 }
 
 function mark(axis: DiagramAxis, atMs: number, kind: string, words: string, tip: string): string {

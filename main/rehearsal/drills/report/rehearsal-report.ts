@@ -6,8 +6,8 @@ import { escapeMarkup as text } from '../../escape-markup.ts';
 import {
   buildComparisonRows,
   describeCarryOver,
-  describeNotes,
-  describeScope,
+  describeCloneDifferences,
+  describeRehearsalScope,
 } from '../../timeline/rehearsal-words.ts';
 import { buildVerdictHeadline } from '../../timeline/verdict-headline.ts';
 
@@ -24,8 +24,8 @@ export function rehearsalHtml(result: RehearsalResult): string {
   const list = (title: string, items: readonly string[]): string =>
     items.length === 0 ? '' : `<h2>${title}</h2><ul>${items.map((item) => `<li>${text(item)}</li>`).join('')}</ul>`;
   return `<table class="comparison"><tr><th></th><th>Predicted</th><th>Observed on the clone</th></tr>${rows.join('')}</table>
-<p class="soft">${text(describeScope(result))} ${text(describeCarryOver(result))}</p>
-${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences from the source', describeNotes(result))}`;
+<p class="soft">${text(describeRehearsalScope(result))} ${text(describeCarryOver(result))}</p>
+${list('Fixes applied to the clone', result.appliedFixes)}${list('Differences from the source', describeCloneDifferences(result))}`;
 }
 
 export function rehearsalText(verdict: DrillVerdict, result: RehearsalResult): string {
@@ -44,9 +44,9 @@ export function rehearsalText(verdict: DrillVerdict, result: RehearsalResult): s
     '',
     ...rows,
     ...list('Fixes applied to the clone', result.appliedFixes),
-    ...list('Differences from the source', describeNotes(result)),
+    ...list('Differences from the source', describeCloneDifferences(result)),
     '',
-    describeScope(result),
+    describeRehearsalScope(result),
     describeCarryOver(result),
   ].join('\n');
 }

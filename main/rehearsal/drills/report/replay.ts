@@ -14,8 +14,8 @@ export function readReportPlayer(disk: Disk, catalogDirectory: string): ReportPl
 
 export function replayHtml(run: DrillRunRecord, player: ReportPlayer | null): string {
   if (player === null || run.topics.length === 0) return '';
-  const turn = run.steps.find(({ kind }) => kind === 'fault') ?? run.steps.find((step) => !isWaitStep(step));
-  const startMs = Math.floor(turn?.startMs ?? 0);
+  const firstAction = run.steps.find(({ kind }) => kind === 'fault') ?? run.steps.find((step) => !isWaitStep(step));
+  const startMs = Math.floor(firstAction?.startMs ?? 0);
   // Without `<`, no text of the run can end the script element or start another element.
   const data = JSON.stringify({ run: toReplayRecord(run), startMs }).replaceAll('<', '\\u003c');
   return `<div id="replay"><p class="soft">The replay needs JavaScript.</p></div>

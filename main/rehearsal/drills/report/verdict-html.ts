@@ -2,7 +2,7 @@
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
-import { findLongestElectionOutage, placePhases } from '../../timeline/election-phases.ts';
+import { findLongestElectionOutage, layOutElectionPhases } from '../../timeline/election-phases.ts';
 import { formatDuration } from '../../timeline/format.ts';
 import { buildLedgerBars, ledgerChartTitle } from '../../timeline/ledger-bars.ts';
 import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
@@ -59,7 +59,7 @@ export function detailsHtml(verdict: DrillVerdict): string {
 function phasesHtml(verdict: DrillVerdict): string {
   const outage = findLongestElectionOutage(verdict);
   if (outage === null) return '';
-  const rows = placePhases(outage).map(
+  const rows = layOutElectionPhases(outage).map(
     ({ name, meaning, setting, tone, ms, left, width }) =>
       `<tr title="${text(meaning)}"><td>${text(name)}</td><td class="track"><span><i class="is-${tone}" style="margin-left:${left.toFixed(2)}%;width:${width.toFixed(2)}%"></i></span></td><td>${text(formatDuration(ms))}</td><td class="soft">${text(setting ?? '')}</td></tr>`,
   );

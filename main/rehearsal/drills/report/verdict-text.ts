@@ -40,8 +40,8 @@ export function verdictText(verdict: DrillVerdict): string {
     lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${measureText(measure, actual)} (expected ${expected})`);
   }
   for (const { ask, actual, because, predicted } of verdict.questions) {
-    const said = predicted === null ? '' : ` Your prediction: ${predicted}.`;
-    lines.push(`  ? ${ask} ${actual} (${because}).${said}`);
+    const predictionText = predicted === null ? '' : ` Your prediction: ${predicted}.`;
+    lines.push(`  ? ${ask} ${actual} (${because}).${predictionText}`);
   }
   for (const violation of verdict.violations.slice(0, 10)) lines.push(`  ! ${violation}`);
   return lines.join('\n');
@@ -71,12 +71,12 @@ export function runLogText(run: DrillRunRecord): string {
   }
   const narrator = new RunNarrator(run.topics);
   for (const event of run.events) {
-    const told = narrator.narrate(event);
-    if (told !== null && event.atMs >= 0) lines.push({ atMs: event.atMs, text: `  ${told.sentence}` });
+    const narrated = narrator.narrate(event);
+    if (narrated !== null && event.atMs >= 0) lines.push({ atMs: event.atMs, text: `  ${narrated.sentence}` });
   }
   for (const { atMs, client, text, count, untilMs } of run.marks) {
-    const often = count === 1 ? '' : ` (${count} times until ${seconds(untilMs)})`;
-    lines.push({ atMs, text: `    ${client}: ${text}${often}` });
+    const repeatText = count === 1 ? '' : ` (${count} times until ${seconds(untilMs)})`;
+    lines.push({ atMs, text: `    ${client}: ${text}${repeatText}` });
   }
   lines.sort((a, b) => a.atMs - b.atMs);
   const head = `${run.title}  ·  seed ${run.seed}  ·  profile ${run.profile}  ·  ${seconds(run.elapsedMs)}`;

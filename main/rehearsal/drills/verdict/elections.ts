@@ -116,8 +116,9 @@ function quorumElections(input: ElectionEvidence, faults: readonly number[]): El
   });
 }
 
-type Place = { readonly topic: string; readonly partition: number };
-const isSame = (one: Place, other: Place): boolean => one.topic === other.topic && one.partition === other.partition;
+type TopicPartition = { readonly topic: string; readonly partition: number };
+const isSame = (one: TopicPartition, other: TopicPartition): boolean =>
+  one.topic === other.topic && one.partition === other.partition;
 
 function partitionElections(input: ElectionEvidence, faults: readonly number[]): ElectionRecord[] {
   const leading = timed(input, 'replica.leading');
@@ -143,15 +144,15 @@ function partitionElections(input: ElectionEvidence, faults: readonly number[]):
           (each) =>
             each.client === client && each.partition === of && each.untilMs >= answeredMs && each.untilMs < nextAtMs,
         );
-      const answer = input.acknowledgements.find(
+      const acknowledgement = input.acknowledgements.find(
         (each) => each.partition === of && each.atMs >= actsAtMs && !isOfOldLeader(each),
       );
       const refusal = input.refusals.find(
         ({ partition, fromMs, toMs }) =>
-          partition === of && toMs >= actsAtMs && (answer === undefined || fromMs < answer.atMs),
+          partition === of && toMs >= actsAtMs && (acknowledgement === undefined || fromMs < acknowledgement.atMs),
       );
       const refusedAtMs = refusal === undefined ? null : Math.max(refusal.fromMs, actsAtMs);
-      const foundAtMs = refusedAtMs ?? answer?.atMs ?? null;
+      const foundAtMs = refusedAtMs ?? acknowledgement?.atMs ?? null;
       return {
         of,
         epoch: entry.leaderEpoch,
@@ -164,8 +165,9 @@ function partitionElections(input: ElectionEvidence, faults: readonly number[]):
         voteMs: null,
         metadataMs: acts === undefined ? null : Math.round(actsAtMs - atMs),
         discoveryMs: foundAtMs === null ? null : Math.round(foundAtMs - actsAtMs),
-        refusedMs: refusedAtMs === null || answer === undefined ? null : Math.round(answer.atMs - refusedAtMs),
-        totalMs: faultAtMs === null ? null : Math.round((answer?.atMs ?? actsAtMs) - faultAtMs),
+        refusedMs:
+          refusedAtMs === null || acknowledgement === undefined ? null : Math.round(acknowledgement.atMs - refusedAtMs),
+        totalMs: faultAtMs === null ? null : Math.round((acknowledgement?.atMs ?? actsAtMs) - faultAtMs),
       };
     });
 }

@@ -43,13 +43,13 @@ export function buildLedgers(
   const sent = [...producers].map((producer) => producerLedger(producer, evidence));
   const names = sent.flatMap(({ client, records }) => records.map(({ number }) => `${client}#${number}`));
   const readers = readersOf(new Set(names), evidence);
-  const told = sent.map((ledger) => ({
+  const withReaders = sent.map((ledger) => ({
     ...ledger,
     records: ledger.records.map((record) => {
       return { ...record, readBy: readers.get(`${ledger.client}#${record.number}`) ?? [] };
     }),
   }));
-  return [...told, ...[...copiers].map((copier) => copierLedger(copier, evidence.prefix))];
+  return [...withReaders, ...[...copiers].map((copier) => copierLedger(copier, evidence.prefix))];
 }
 
 function producerLedger(
@@ -58,12 +58,12 @@ function producerLedger(
 ): Ledger {
   const entries = new Entries(plan.name);
   // With acks=0 there is no response, so the client's "acknowledged" outcome is not a real acknowledgement.
-  const isHeard = plan.settings.acks !== 0;
+  const expectsResponse = plan.settings.acks !== 0;
   for (const sending of sentRecords) {
     const offsets = evidence.copies.get(`${plan.name}#${sending.number}`) ?? [];
     const { number, partition, outcome, isRefused, sentMs, endMs, attempts } = sending;
     const isKnown = outcome === 'acknowledged' || isRefused;
-    entries.add(bucketOf(offsets.length, isKnown), isHeard && outcome === 'acknowledged', (bucket) => ({
+    entries.add(bucketOf(offsets.length, isKnown), expectsResponse && outcome === 'acknowledged', (bucket) => ({
       bucket,
       number,
       partition: `${evidence.prefix}${plan.topic}-${partition}`,
@@ -71,7 +71,7 @@ function producerLedger(
         sentMs: Math.round(sentMs - evidence.originMs),
         endMs: endMs === null ? null : Math.round(endMs - evidence.originMs),
         attempts,
-        told: isHeard ? answerText(sending) : 'no response (acks=0)',
+        told: expectsResponse ? responseText(sending) : 'no response (acks=0)',
       },
       offsets,
       readBy: [],
@@ -104,7 +104,7 @@ function bucketOf(copies: number, isKnown: boolean): LedgerOutcome {
   return isKnown ? 'lost' : 'unknown';
 }
 
-function answerText({ outcome, offset, error, isRefused }: SentRecord): string {
+function responseText({ outcome, offset, error, isRefused }: SentRecord): string {
   if (outcome === 'acknowledged') return offset === null ? 'written' : `written at ${offset}`;
   return `${error ?? 'nothing'}${isRefused ? '' : ', may be written'}`;
 }

@@ -17,10 +17,12 @@ export function summarizeVerdict(
   measures: DrillMetrics,
 ): string {
   if (failure !== null) return `The run failed: ${failure}.`;
-  const asked = expectations.map(({ measure }) => measure);
+  const expectedMeasures = expectations.map(({ measure }) => measure);
   // Also report records that consumers skipped or repeated, since a record can be in the log and still never be
   // processed.
-  const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, asked)].join('; ');
+  const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, expectedMeasures)].join(
+    '; ',
+  );
   const broken = expectations.filter((each) => !each.passed);
   const outcome = incident === null ? null : describeIncidentOutcome(incident);
   if (broken.length === 0) return `${outcome ?? 'As expected'}: ${counted}.`;

@@ -1,7 +1,7 @@
 // Computes how a key stream loads the brokers that lead its partitions.
 
 import type { KeyLabSetup } from '../../../contract/lab-views.ts';
-import type { KeyLoad } from './key-load.ts';
+import type { KeyLoadDistribution } from './key-load.ts';
 
 export type BrokerLoad = {
   readonly id: number;
@@ -14,7 +14,7 @@ export type BrokerLoad = {
 /** Returns an empty list if the setup does not place the partitions, because their leaders are then unknown. */
 export function computeBrokerLoads(
   { brokers, perSecond, recordBytes }: KeyLabSetup,
-  { partitions }: Pick<KeyLoad, 'partitions'>,
+  { partitions }: Pick<KeyLoadDistribution, 'partitions'>,
 ): readonly BrokerLoad[] {
   if (brokers === undefined) return [];
   return brokers.ids.map((id, index) => {

@@ -3,7 +3,7 @@
 
 import type { KeyLabSetup, KeyLabLayout } from '../../../contract/lab-views.ts';
 import { partitionOfHash } from '../../../wire/protocol/partitioning.ts';
-import { hashOfKey, type HashedKey } from './key-stream.ts';
+import { hashKey, type HashedKey } from './key-stream.ts';
 
 export { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 
@@ -25,7 +25,7 @@ export type MemberLoad = {
   readonly utilisation: number;
 };
 
-export type KeyLoad = {
+export type KeyLoadDistribution = {
   readonly flows: readonly KeyTrafficByPartition[];
   readonly partitions: readonly PartitionLoad[];
   readonly members: readonly MemberLoad[];
@@ -64,7 +64,7 @@ export function expandCompositeKeys(
     if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of };
     return Array.from({ length: keying.suffixes }, (_, suffix) => {
       const composite = `${of}|${suffix}`;
-      return { key: composite, of, share: share / keying.suffixes, hash: hashOfKey(composite) };
+      return { key: composite, of, share: share / keying.suffixes, hash: hashKey(composite) };
     });
   });
 }
@@ -73,7 +73,7 @@ export function computeKeyLoad(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
   layout: KeyLabLayout = setup.layout,
-): KeyLoad {
+): KeyLoadDistribution {
   const flows = flowsOf(setup, keys, layout);
   const shares = new Float64Array(layout.partitions);
   for (const { to } of flows) {
@@ -224,21 +224,21 @@ export function findMovedKeys(
 }
 
 /** Returns the partitions that a key's records go to, or an empty list if records have no key. */
-export function partitionsForKey(
+export function findPartitionsForKey(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
   layout: KeyLabLayout,
   key: string,
 ): readonly number[] {
   if (layout.keying.kind === 'none') return [];
-  const known = keys.find((each) => each.key === key) ?? { key, share: 0, hash: hashOfKey(key) };
-  const places = expandCompositeKeys(setup, [known], layout).map(({ hash }) =>
+  const known = keys.find((each) => each.key === key) ?? { key, share: 0, hash: hashKey(key) };
+  const targetPartitions = expandCompositeKeys(setup, [known], layout).map(({ hash }) =>
     partitionOfHash(hash, layout.partitions),
   );
-  return [...new Set(places)].sort((a, b) => a - b);
+  return [...new Set(targetPartitions)].sort((a, b) => a - b);
 }
 
-export function layoutsEqual(one: KeyLabLayout, other: KeyLabLayout): boolean {
+export function areLayoutsEqual(one: KeyLabLayout, other: KeyLabLayout): boolean {
   const suffixes = ({ keying }: KeyLabLayout) => (keying.kind === 'composite' ? keying.suffixes : 0);
   return (
     one.partitions === other.partitions &&

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { murmur2 } from '../../../wire/protocol/partitioning.ts';
-import { hashOfKey } from './key-stream.ts';
+import { hashKey } from './key-stream.ts';
 
 test('hashOfKey equals murmur2 of the UTF-8 bytes for any characters and length', () => {
   const encoder = new TextEncoder();
   const keys = ['', 'a', 'customer-12', 'Žilina', 'abc🚚', 'שלום', 'x'.repeat(63), 'x'.repeat(64), 'x'.repeat(65)];
   // Hash in both orders to show that the shared buffer keeps nothing from the previous key.
-  for (const key of [...keys, ...keys.toReversed()]) expect(hashOfKey(key)).toBe(murmur2(encoder.encode(key)));
+  for (const key of [...keys, ...keys.toReversed()]) expect(hashKey(key)).toBe(murmur2(encoder.encode(key)));
 });

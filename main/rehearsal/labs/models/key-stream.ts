@@ -14,7 +14,7 @@ const ascii = new Uint8Array(64);
  * Returns a key's murmur2 hash. Short ASCII keys are encoded into a shared buffer, because every redraw hashes
  * thousands of keys.
  */
-export function hashOfKey(key: string): number {
+export function hashKey(key: string): number {
   if (key.length > ascii.length) return murmur2(encoder.encode(key));
   for (let index = 0; index < key.length; index++) {
     const code = key.charCodeAt(index);
@@ -29,7 +29,7 @@ export function expandKeyStream(stream: KeyDistribution): readonly HashedKey[] {
   const weighed = weightsOf(stream).filter(({ weight }) => weight > 0);
   const total = weighed.reduce((sum, { weight }) => sum + weight, 0);
   return weighed
-    .map(({ key, weight }) => ({ key, share: weight / total, hash: hashOfKey(key) }))
+    .map(({ key, weight }) => ({ key, share: weight / total, hash: hashKey(key) }))
     .sort((a, b) => b.share - a.share);
 }
 
