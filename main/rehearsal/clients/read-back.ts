@@ -84,7 +84,7 @@ async function readPartition(partitionRead: PartitionRead): Promise<FinalLog> {
   while (offset < highWatermark) {
     const fetched = await withRetries(partitionRead, (leader) => fetchFrom(partitionRead, leader, offset));
     const { names, nextOffset } = await readRecordNames(fetched, offset);
-    if (nextOffset === offset) throw unreadable(partitionRead, `nothing at offset ${offset}`);
+    if (nextOffset === offset) throw unreadable(partitionRead, `the fetch at offset ${offset} returned no records`);
     for (const name of names) if (name.offset < highWatermark) records.push(name);
     offset = nextOffset;
   }

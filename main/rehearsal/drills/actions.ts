@@ -175,7 +175,8 @@ async function actOnCopier(
 ): Promise<string> {
   const load = clients.copiers.get(name);
   const process = kind === 'thawCopier' ? load?.frozen : load?.working;
-  if (!process) throw new ClusterError('NO_PROCESS', `${name} has no process to which this step applies`);
+  if (!process)
+    throw new ClusterError('NO_PROCESS', `${name} has no ${kind === 'thawCopier' ? 'frozen' : 'running'} process`);
   if (kind === 'crashCopier') await process.crash();
   else if (kind === 'freezeCopier') await process.freeze();
   else process.thaw();

@@ -288,6 +288,6 @@ function requireNoPrograms({ programs: [program] }: DrillPlan): void {
   throw new ClusterError(
     'RUNS_A_PROGRAM',
     `this drill runs a program on this computer: ${program.command.join(' ')}`,
-    'allow it, if you trust it',
+    'allow the program to run only if you trust the drill file',
   );
 }

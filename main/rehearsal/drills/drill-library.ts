@@ -75,7 +75,7 @@ export class DrillLibrary {
     if (bytes.length > fileBytesMax) {
       throw new ClusterError(
         'BAD_DRILL',
-        `${where} is ${bytes.length} bytes long, a drill has at most ${fileBytesMax}`,
+        `${where} is ${bytes.length} bytes long; the limit for a drill file is ${fileBytesMax} bytes`,
       );
     }
     return planDrill(decodeTextFile(bytes), where);

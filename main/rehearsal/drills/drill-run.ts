@@ -143,7 +143,7 @@ export class DrillRun {
         (topicId) => this.#options.onTopicMade?.(topicId),
       );
       if (!(await this.#clock.until(() => areTopicsReady(plan, world.prefix, ids, world.view()), placementMs))) {
-        throw new Error('the topics of the drill did not get their leaders');
+        throw new Error('timed out waiting for the partition leaders of the drill’s topics');
       }
       await startDrillClients(plan, this.#clients);
       this.#enterState('running');

@@ -46,7 +46,7 @@ export function parseRunFile(text: string, where: string): DrillRunRecord {
     throw new ClusterError(
       'BAD_RUN',
       `${where} is not the journal of a drill run`,
-      'drill run writes one when it ends',
+      'use the journal file that "highwater drill run" writes at the end of a run',
     );
   }
   const { format: _, ...known } = facts;

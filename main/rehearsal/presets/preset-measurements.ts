@@ -99,7 +99,11 @@ export class PresetMeasurements {
       await client.refresh([]);
       const replicationFactor = Math.min(3, client.nodeIds.length);
       if (how.withKill && replicationFactor < 3) {
-        throw new ClusterError('TOO_FEW_BROKERS', 'a kill needs three running brokers', 'start the others first');
+        throw new ClusterError(
+          'TOO_FEW_BROKERS',
+          'measuring a broker kill needs three running brokers',
+          'start the others first',
+        );
       }
       let round = 0;
       const trials = this.#waiting.map((preset) => {

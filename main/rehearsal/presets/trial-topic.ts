@@ -47,7 +47,7 @@ export async function createTrialTopic(
     if (known?.partitions.length === trialPartitions && known.partitions.every(({ leader }) => leader >= 0)) return;
     await pause(clock, pollMs);
   }
-  throw new ClusterError('NO_LEADER', `${name} got no leaders`);
+  throw new ClusterError('NO_LEADER', `timed out waiting for the partition leaders of ${name}`);
 }
 
 /** Deletes the topic. It ignores errors, so it is safe to call for an interrupted trial or a missing topic. */

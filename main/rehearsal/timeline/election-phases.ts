@@ -17,7 +17,7 @@ type PhaseDescription = Omit<ElectionPhase, 'ms'>;
 const earlier: PhaseDescription = {
   tone: 'degraded',
   name: 'earlier',
-  meaning: 'records already waited before the fault that led to the election',
+  meaning: 'records were already waiting before the fault that led to the election',
   setting: null,
 };
 const missed: PhaseDescription = {
@@ -60,7 +60,7 @@ const refused: PhaseDescription = {
 const caughtUp: PhaseDescription = {
   tone: 'degraded',
   name: 'backlog',
-  meaning: 'until the records that had waited were acknowledged, too',
+  meaning: 'until the backlog of waiting records was acknowledged',
   setting: null,
 };
 

@@ -46,7 +46,7 @@ const labels: Readonly<Record<string, string>> = {
   electionMs: 'Fault to first acknowledgement',
   detectionMs: 'Fault to detection',
   voteMs: 'Detection to new controller',
-  metadataMs: 'Decision to new leader active',
+  metadataMs: 'Controller’s decision to new leader active',
   discoveryMs: 'New leader to client connected',
   isrShrinks: 'Times a replica left the ISR',
   isrRecoveryMs: 'ISR complete again after',

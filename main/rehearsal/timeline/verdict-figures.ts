@@ -72,7 +72,7 @@ export function buildVerdictFigures(verdict: DrillVerdict): readonly VerdictFigu
           {
             label: 'Highest lag',
             value: formatCount(measure('maxLag')),
-            tip: `Records that a group had not read yet, after the fault${measure('drainMs') === null ? '' : `; drained in ${duration('drainMs')}`}. Kafka’s tools count from the last commit, which comes later`,
+            tip: `Records that a group had not read yet, after the fault${measure('drainMs') === null ? '' : `; drained in ${duration('drainMs')}`}. Kafka’s tools count from the committed offset, which trails the read position`,
           },
         ]),
     ...(measure('isrRecoveryMs') === null
@@ -98,7 +98,7 @@ export function buildIncidentFigures(report: IncidentReport): readonly VerdictFi
   const after = (atMs: number | null, otherwise = 'never'): string => timeSinceFailureText(report, atMs) ?? otherwise;
   const isFixed = areClientsHealthy(report);
   return [
-    { label: 'First symptom', value: after(feltAtMs), tip: 'Time since the failure, by the clients’ own records' },
+    { label: 'First symptom', value: after(feltAtMs), tip: 'Time since the failure, as measured by the clients' },
     ...(onCall === null
       ? []
       : [
@@ -108,7 +108,7 @@ export function buildIncidentFigures(report: IncidentReport): readonly VerdictFi
     {
       label: 'Fixed',
       value: after(wellAtMs, isFixed ? 'in time' : 'never'),
-      tip: 'When the clients had recovered, by their own records',
+      tip: 'When the clients had recovered, as measured by the clients',
       tone: isFixed ? undefined : 'lost',
     },
   ];

@@ -90,7 +90,7 @@ it('an outage without an election or a recovery lasts until the end of the run',
   ]);
 });
 
-it('outageAt returns the outage that contains the given time', () => {
+it('findOutageAt returns the outage that contains the given time', () => {
   const marks = [mark(100, 'error'), mark(200, 'recovered'), mark(400, 'error'), mark(600, 'recovered')];
   const outages = reconstructOutages(marks, []);
   expect([50, 150, 300, 500].map((atMs) => findOutageAt(outages, atMs)?.errorAtMs ?? null)).toEqual([

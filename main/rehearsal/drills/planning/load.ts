@@ -28,7 +28,7 @@ export function planTopics({ file, names, problem }: PlanningContext): TopicPlan
     if (replicationFactor > room) {
       problem(
         [...path, 'replicationFactor'],
-        `${replicationFactor} replicas need as many brokers; this drill's cluster has ${room} for it`,
+        `replication factor ${replicationFactor} exceeds the number of brokers available to this topic (${room})`,
       );
     }
     const leadBy = topic.leadBy === undefined ? null : names.role(topic.leadBy, [...path, 'leadBy']);

@@ -11,7 +11,7 @@ export function planWait(wait: DrillFileWait, path: DrillValuePath, planning: Pl
   if (given.length !== 1) {
     planning.problem(
       path,
-      `a wait has one condition, this one has ${given.length === 0 ? 'none' : given.join(' and ')}`,
+      `a wait needs exactly one condition, but this one has ${given.length === 0 ? 'none' : given.join(' and ')}`,
     );
     return null;
   }

@@ -36,7 +36,7 @@ export const deliveryFaults: readonly DeliveryFault[] = [
   {
     name: 'leader-killed',
     title: 'Leader killed',
-    story: 'The leader dies while its followers are a moment behind. One of them takes over.',
+    story: 'The leader dies while its followers are slightly behind. One of them takes over.',
   },
   {
     name: 'leader-frozen',

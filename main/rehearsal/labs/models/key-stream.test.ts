@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { murmur2 } from '../../../wire/protocol/partitioning.ts';
 import { hashKey } from './key-stream.ts';
 
-test('hashOfKey equals murmur2 of the UTF-8 bytes for any characters and length', () => {
+test('hashKey equals murmur2 of the UTF-8 bytes for any characters and length', () => {
   const encoder = new TextEncoder();
   const keys = ['', 'a', 'customer-12', 'Žilina', 'abc🚚', 'שלום', 'x'.repeat(63), 'x'.repeat(64), 'x'.repeat(65)];
   // Hash in both orders to show that the shared buffer keeps nothing from the previous key.

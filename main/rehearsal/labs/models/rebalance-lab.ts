@@ -25,7 +25,7 @@ export const rebalanceEvents: readonly RebalanceEvent[] = [
   {
     name: 'dies',
     title: 'A member dies',
-    story: 'One of three members crashes. Its session must end first.',
+    story: 'One of three members crashes. The rebalance starts only when its session times out.',
   },
 ];
 
