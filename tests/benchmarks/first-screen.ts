@@ -18,7 +18,10 @@ const rounds = 5;
 
 type Times = { readonly shownMs: number; readonly readyMs: number };
 
-/** Playwright's own waiting polls at growing intervals, which would add up to half a second. */
+/**
+ * Polls until the element is visible. Playwright's own waiting polls at growing intervals, which would add up to half a
+ * second to the measured time.
+ */
 async function waitUntilVisible(locator: Locator): Promise<void> {
   await pollUntil(String(locator), 60_000, async () => ((await locator.isVisible()) ? true : null));
 }
@@ -31,7 +34,7 @@ async function timeScreen(page: Page, startedMs: number): Promise<Times> {
   return { shownMs, readyMs: performance.now() - startedMs };
 }
 
-/** The browser is already running, as it usually is. */
+/** Measures a start in a browser that is already running, as a user's browser usually is. */
 async function startInBrowser(browser: Browser, home: string): Promise<Times> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const args = [join(findProjectRoot(), 'dist/cli/main.js'), 'app', '--no-open', '--cluster-port', '0'];

@@ -70,8 +70,8 @@ export class FaultInjector {
   readonly #busy = new Set<number>();
   /**
    * True from just before a power loss until all replicas are in sync again. No other unclean shutdown may start in
-   * that time. Kafka treats a killed broker's log as possibly damaged too (KIP-966), and tolerates only
-   * min.insync.replicas − 1 such brokers at once, which is one here.
+   * that time. Kafka assumes that any broker that shut down uncleanly, even by a kill, may have lost data (KIP-966). It
+   * tolerates at most min.insync.replicas − 1 such brokers at once, which is one in this cluster.
    */
   #isPowerWindow = false;
   #killing = 0;

@@ -32,7 +32,10 @@ const stepTimeoutMs = 600_000;
 const nameOf = ({ without, downBefore }: Outage): string =>
   downBefore.length === 0 ? without : `${without} after broker:${downBefore.join()}`;
 
-/** Sorts the lists, and leaves out the groups that the witness uses to write to `__consumer_offsets`. */
+/**
+ * Sorts the lists of an outcome for comparison. It omits the `witness-` groups, which OutageWitness.java uses only to
+ * test writes to `__consumer_offsets`.
+ */
 function normalize({ offline, writesRefused, groupsStopped, quorumLost }: OutageOutcome): OutageOutcome {
   return {
     offline: offline.toSorted(),
@@ -66,7 +69,10 @@ async function observeKafka(classPath: string, bootstrap: string, down: readonly
   });
 }
 
-/** The exit code is ignored, because the weak cluster has findings by design. */
+/**
+ * Runs `highwater check` with a rehearsal of the outage. The exit code is ignored, because the test cluster is
+ * deliberately misconfigured and always has findings.
+ */
 function checkAndRehearse(bootstrap: string, without: string): Promise<CheckOutput> {
   const args = [resolveCliPath(), 'check', '--bootstrap', bootstrap, '--without', without, '--rehearse', '--json'];
   return new Promise((done, fail) => {

@@ -1,4 +1,5 @@
-// An Apache Kafka cluster of five brokers in three racks, with deliberately weak topics, groups and voters.
+// An Apache Kafka cluster of five brokers in three racks. Its topics, groups and voters are deliberately configured so
+// that losing a broker or a rack causes an outage.
 
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -14,12 +15,15 @@ export const brokerIds = Object.values(racks).flat();
 const voterIds = [1, 2, 5];
 
 type WeakTopic = {
-  /** One digit per replica, and one word per partition. */
+  /**
+   * The replica assignment, with one digit per broker id and a space between partitions. For example, `13 45` puts
+   * partition 0 on brokers 1 and 3, and partition 1 on brokers 4 and 5.
+   */
   readonly replicas: string;
   readonly configs?: BrokerProperties;
 };
 
-/** The cluster's default `min.insync.replicas` is 2. */
+/** The test topics by name. A topic that does not set `min.insync.replicas` uses the cluster's default of 2. */
 const topics: Readonly<Record<string, WeakTopic>> = {
   sound: { replicas: '135 452 514' },
   'one-replica': { replicas: '1 3 5' },
@@ -91,7 +95,7 @@ export class WeakCluster {
     for (const id of ids) this.#nodes.delete(id);
   }
 
-  /** Waits until no running broker lists the given ones. */
+  /** Waits until the given brokers have disappeared from the metadata of every running broker. */
   async waitUntilFenced(ids: readonly number[]): Promise<void> {
     const wire = new RetryingClient(this.bootstrap);
     await retry('the fencing of the brokers', async () => {
@@ -124,7 +128,10 @@ export class WeakCluster {
     await retry('all replicas in sync', requireInSync, readyTimeoutMs);
   }
 
-  /** Kafka creates a topic only with equally many replicas in each partition, so a reassignment adds the others. */
+  /**
+   * Creates the test topics. Kafka requires the same number of replicas in every partition of a new topic, so any
+   * additional replicas are added by a reassignment afterwards.
+   */
   async #createTopics(): Promise<void> {
     const wire = new RetryingClient(this.bootstrap);
     const timeoutMs = 60_000;
@@ -183,9 +190,10 @@ export class WeakCluster {
       'auto.create.topics.enable': 'false',
       'offsets.topic.num.partitions': String(partitionCounts.get('__consumer_offsets')),
       'transaction.state.log.num.partitions': String(partitionCounts.get('__transaction_state')),
-      // Leaders must not move between the prediction and the kill, because without a quorum the outcome depends on them.
+      // Keep leaders from moving between the prediction and the kill. When the quorum is lost, no new leaders are
+      // elected, so the outcome depends on which brokers lead at that time.
       'auto.leader.rebalance.enable': 'false',
-      // The remaining settings suit five JVMs on a small machine.
+      // The remaining settings are tuned for running five JVMs on a small machine.
       'controller.quorum.election.timeout.ms': '2000',
       'controller.quorum.fetch.timeout.ms': '6000',
       'controller.quorum.request.timeout.ms': '6000',

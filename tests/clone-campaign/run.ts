@@ -17,7 +17,10 @@ import { runCommand } from '../compatibility/clients.ts';
 import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
 import { searchFiles } from './search-files.ts';
 
-/** A record as `clients.py read` prints it. `fields` has its key, headers and value fields by mask path. */
+/**
+ * A record as `clients.py read` prints it. `fields` maps each mask path, such as `value.email`, to the contents of that
+ * key, header or value field.
+ */
 type ReadRecord = {
   readonly topic: string;
   readonly partition: number;
@@ -32,7 +35,10 @@ type Source = { readonly records: readonly ReadRecord[]; readonly description: D
 
 const pythonPackage = 'confluent-kafka[avro,json,protobuf,schemaregistry]==2.16.2';
 const secret = 'the secret of the clone campaign';
-/** These values are long enough to be unique, so they are searched for in the files. */
+/**
+ * The mask paths whose original values are searched for in the clone's files. Those values are long enough not to occur
+ * by chance.
+ */
 const searchedPaths = ['key', 'headers.token', 'value.email', 'value.id', 'value.card'];
 const maskedPaths = [...searchedPaths, 'value.born', 'value.salary', 'value.tier'];
 const keptPaths = ['headers.index', 'value.serial', 'value.note'];
@@ -105,7 +111,8 @@ async function verifyClone(home: string, report: CloneReport, source: Source): P
     );
     for (const path of keptPaths) assert.equal(fields[path], present(original.fields[path], path));
     for (const path of maskedPaths) assert.notEqual(present(fields[path], path), original.fields[path]);
-    // Without a schema, an enum is masked like any other text.
+    // Check that equal inputs get the same mask in every topic. Skip `value.tier` in the topic `plain`, which has no
+    // schema, so that the field is masked as free text instead of as an enum.
     for (const path of ['key', 'value.email', 'value.id', ...(topic === 'plain' ? [] : ['value.tier'])]) {
       const input = present(original.fields[path], path);
       assert.equal(fields[path], masks.get(input) ?? fields[path], `${path} has another mask in ${topic}`);

@@ -36,7 +36,7 @@ export class GroupMemberProcess {
   readonly records: ConsumedRecord[] = [];
   /** The assigned partitions, or null before the first assignment. */
   assigned: ReadonlySet<number> | null = null;
-  /** Output lines that are not part of the program contract in README.md. */
+  /** The output lines that do not match the format that README.md specifies for client programs. */
   readonly oddLines: string[] = [];
   readonly #child: ChildProcess;
   readonly #stderr: () => string;

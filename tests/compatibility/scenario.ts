@@ -1,4 +1,5 @@
-// The steps that every client must pass. All assertions are here, and the client programs only act and print.
+// The steps of the compatibility matrix that every client must pass. All assertions are in this file. The client
+// programs only run commands and print the results.
 
 import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';

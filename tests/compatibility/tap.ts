@@ -20,7 +20,7 @@ const frameBytesMax = 0x7fffffff;
 
 export class VersionRecordingProxy {
   readonly #servers: readonly Server[];
-  /** Maps a broker's port to the proxy port in front of it. */
+  /** Maps each broker's port to the port of the proxy that forwards to that broker. */
   readonly #portFor = new Map<number, number>();
   readonly #asked = new Map<string, Set<number>>();
   readonly #sockets = new Set<Socket>();

@@ -87,12 +87,17 @@ export class ConnectWorker {
     );
   }
 
-  /** Reads the REST API directly, to check what the page did. */
+  /**
+   * Sends a GET request directly to the worker's REST API, so that a step can verify a change made through the page.
+   */
   async get(path: string): Promise<string> {
     return (await fetch(this.url + path)).text();
   }
 
-  /** A follower rejects a change that it may not forward with 409, before it notices that the connector is unknown. */
+  /**
+   * Checks whether this worker is the leader by deleting a nonexistent connector with `forward=false`. The leader
+   * responds with 404. A follower responds with 409, because it may not forward the request.
+   */
   async isLeader(): Promise<boolean> {
     return (await fetch(`${this.url}/connectors/absent?forward=false`, { method: 'DELETE' })).status === 404;
   }

@@ -1,5 +1,5 @@
-// The steps of the campaign, in order. Each acts through the page, and checks the result on the workers or in the files
-// that their connectors write.
+// The steps of `npm run connect-campaign`, in order. Each step acts through the page, and checks the result on the
+// Connect workers or in the files that their connectors write.
 
 import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import type { ConnectWorker } from './connect-worker.ts';
 
 export type ConnectCampaignContext = {
   readonly cluster: TestCluster;
-  /** Only the first is running at the start, so it becomes the leader. */
+  /** The two Connect workers. Only the first is running at the start, so it becomes the leader. */
   readonly workers: readonly [ConnectWorker, ConnectWorker];
   readonly directory: string;
   readonly page: Page;
@@ -181,7 +181,8 @@ export const connectCampaignSteps: Readonly<Record<string, (campaign: ConnectCam
     await expect.poll(() => Promise.all([leader.isLeader(), follower.isLeader()])).toEqual([true, false]);
     await expect(page.getByRole('grid', { name: 'Tasks' })).toContainText(leader.host);
     await leader.kill();
-    // A follower forwards a restart to the leader, so it fails until the workers have elected a new one.
+    // The follower worker forwards a restart request to the leader, so the request fails until the workers have elected
+    // a new leader.
     await connectors.choose('Restart connector and tasks');
     const restarted = expect(page.getByText('tables and its tasks are restarting')).toBeVisible();
     await Promise.all([restarted, expect(connectors.state).toHaveText(/Unknown|Unassigned/)]);

@@ -14,7 +14,7 @@ const test = base.extend<{ source: TestCluster }>({
   },
 });
 
-test('clones a cluster with masked records, stops and resumes, and compares the two @extended', async ({
+test('clones a cluster with masked records, resumes a stopped clone, and compares the clone with its source @extended', async ({
   page,
   source,
 }) => {

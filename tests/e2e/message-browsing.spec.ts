@@ -1,5 +1,5 @@
-// Tests finding messages again, against the fixture cluster: the topic picker, saved queries, remembered visits
-// and highlights.
+// Tests how a user returns to messages seen earlier, against the fixture cluster: the topic picker, saved queries, the
+// restored last visit, and match highlighting.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
@@ -51,7 +51,7 @@ test('the topic picker searches by keyboard, renders only visible topics and lis
   await expect(page).toHaveURL(/messages\/orders\?from=oldest$/);
 });
 
-test('the Messages link restores the last visit, a URL overrides it, and a filter from a link is never restored', async ({
+test('the Messages link restores the last query, URL parameters override that query, and a filter from a link is never restored', async ({
   page,
   server,
 }) => {

@@ -1,4 +1,5 @@
-// Rehearses a finding of a read-only external cluster from the Health screen, on real brokers.
+// Starts a rehearsal from the Health screen, on real brokers. A rehearsal reproduces a health finding of a read-only
+// external cluster on a local clone.
 
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
@@ -7,7 +8,9 @@ import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const rehearsalMs = 240_000;
 
-test('a finding is rehearsed, rehearsed again with its fix, and cancelled @extended', async ({ page }) => {
+test('a health finding can be rehearsed without and with its fix, and a rehearsal can be cancelled @extended', async ({
+  page,
+}) => {
   test.setTimeout(3 * rehearsalMs);
   const options = ['--cluster-port', '0', '--profile', 'kafka', '--config', 'offsets.topic.num.partitions=3'];
   const cluster = await TestCluster.start('app', '--json', '--no-open', '--ephemeral', ...options);

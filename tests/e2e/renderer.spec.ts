@@ -192,7 +192,7 @@ test('the question mark key lists the keyboard shortcuts @extended', async ({ st
   await expect(clusterPage.dialog()).toBeHidden();
 });
 
-test('routine events unfold, and truncated text is shown in full in a tooltip @extended', async ({
+test('collapsed routine events can be expanded, and a tooltip shows truncated text in full @extended', async ({
   start,
   clusterPage,
   page,
@@ -360,7 +360,7 @@ for (const [scenario, words] of [
   });
 }
 
-test('a small cluster opens on the stage, where the keyboard cuts a link and kills a broker', async ({
+test('a small cluster opens in the diagram view, where a link can be cut and a broker killed by keyboard', async ({
   start,
   clusterPage,
 }) => {
@@ -393,7 +393,8 @@ test('a small cluster opens on the stage, where the keyboard cuts a link and kil
     await expect.poll(() => page.evaluate(hasGridColor)).toBe(true);
   }
 
-  // An address from before the stage existed still shows the table, also after its filter is cleared.
+  // A URL with a partition filter but no `view` parameter, as older versions created, still opens the table. The table
+  // stays open after the filter is cleared.
   await page.goto(`${url}#/cluster?filter=orders`);
   await page.getByRole('textbox', { name: 'Filter partitions' }).clear();
   await expect(page).toHaveURL(/#\/cluster$/);

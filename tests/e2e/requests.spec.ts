@@ -133,7 +133,7 @@ test('inter-broker requests are shown only when enabled, and pausing stops the r
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('Paused: nothing is recorded')).toBeVisible();
   const count = await requests.getAttribute('aria-rowcount');
-  // Let time pass in which the brokers handle status requests and heartbeats.
+  // Request the status a few times, so that the brokers handle more requests and heartbeats in the meantime.
   for (let round = 0; round < 3; round++) await cluster.status();
   expect(await requests.getAttribute('aria-rowcount')).toBe(count);
 });

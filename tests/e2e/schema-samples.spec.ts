@@ -1,4 +1,5 @@
-// Produces with schemas that have references and with one that cannot be used, and reads formats without a schema.
+// Tests producing with schemas that have references and with an unusable schema, and reading binary formats that have
+// no schema.
 
 import { expect, test, type Locator } from '@playwright/test';
 import { readSchemaFixture } from '../support/schema-fixtures.ts';
@@ -78,7 +79,9 @@ test('produces with schemas that have references, and asks before producing with
   }
 });
 
-test('Import and Send to ask before writing records without the topic’s schema', async ({ page }) => {
+test('the Import and “Send to” dialogs ask for confirmation before writing records without the topic’s schema', async ({
+  page,
+}) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'pay-value', { schema: record('Pay') });
@@ -115,7 +118,7 @@ test('Import and Send to ask before writing records without the topic’s schema
   }
 });
 
-test('shows and filters MessagePack, CBOR and JSON in Glue’s framing', async ({ page }) => {
+test('shows and filters MessagePack values, CBOR values, and JSON values in AWS Glue’s framing', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
   try {
     const kafka = createKafkaJsClient(cluster.ready.bootstrap);

@@ -1,4 +1,5 @@
-// Tests that records are never read under another registry's schema of the same id, whether they are sent or imported.
+// Tests sending and importing records between clusters whose registries use the same schema id for different schemas. A
+// record must not silently end up being decoded with the wrong schema.
 
 import { expect, test } from '@playwright/test';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
@@ -13,7 +14,7 @@ const schemaWith = (...names: string[]) => ({
   references: [],
 });
 
-test('Send to masks records for another cluster, and Import questions foreign schema ids @extended', async ({
+test('“Send to” masks records for another cluster, and Import asks for confirmation if a schema id means another schema there @extended', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');

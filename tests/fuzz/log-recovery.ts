@@ -336,8 +336,8 @@ function openAndExamine(
   const again = open(runtime, segmentBytes);
   for (const log of again.logs.values()) {
     const end = ends.get(log.name);
-    // Reopening may change the log end offset only if a log segment was corrupted. Corruption in the middle of a
-    // segment can go undetected until the index entry that follows it is removed.
+    // Reopening the directory may change the log end offset only if a log segment was corrupted. Corruption in the
+    // middle of a segment can go undetected as long as the index has an entry after the corrupted bytes.
     if (end !== log.logEndOffset && !isLogDamage(corruption))
       throw new FuzzFinding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }

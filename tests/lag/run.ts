@@ -75,7 +75,7 @@ async function compareWithTools(jars: string, bootstrap: string, { request }: Br
   return expected.length;
 }
 
-/** Checks the figures that Kafka's tools lack against what the seed wrote. */
+/** Checks the lag values that Kafka's tools do not report against the records that `seedGroups` wrote. */
 async function checkTimes({ request }: Bridge, seeded: SeededGroupsFixture): Promise<void> {
   const timesOf = async (groupId: string) =>
     present((await request('groups.lagTimes', { groupIds: [groupId] }))[0], groupId);
@@ -112,7 +112,8 @@ async function checkCluster(
   try {
     const bridge = await connect();
     const rows = await compareWithTools(jars, bootstrap, bridge);
-    // The share group and the two partitions of `g-two` are not in `seededGroups`.
+    // Expect three rows in addition to `seededGroups` and the extra groups: one for the share group, and one for each
+    // of the two partitions of the group `g-two`.
     assert.equal(rows, seededGroups.length + 3 + extra);
     await checkTimes(bridge, seeded);
     console.log(`  passed: ${rows} partitions agree with Kafka's tools, and the times agree with the seed`);
@@ -149,7 +150,7 @@ async function main(jars: string): Promise<void> {
         },
       });
       cleanups.push(() => external.stop());
-      // A subscriber gets the polling interval of an open page.
+      // Subscribe to cluster updates, so that the external cluster is polled as often as when a page is open.
       external.api().subscribe('cluster.delta', () => undefined);
       return connectInProcess(external.api());
     });

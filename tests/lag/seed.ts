@@ -12,7 +12,10 @@ const hourMs = 3_600_000;
 export const retentionMs = 10 * hourMs;
 export const shareGroupId = 'couriers';
 
-/** Each group's commit on partition 0, and the offset of its oldest unread record, or null if it has none. */
+/**
+ * The test groups. `committed` is the group's committed offset on partition 0, and `unread` is the offset of its oldest
+ * unread record, or null if there is none.
+ */
 export const seededGroups = [
   { groupId: 'g-plain', topic: 'plain', committed: 40, unread: 40 },
   { groupId: 'g-done', topic: 'plain', committed: 100, unread: null },
@@ -27,7 +30,10 @@ export const seededGroups = [
 
 export type SeededGroupsFixture = { timestampAt(offset: number): number; close(): Promise<void> };
 
-/** Besides `seededGroups`, it creates a share group, `g-two` with a live member, and `extraGroups` idle groups. */
+/**
+ * Creates the groups in `seededGroups`, a share group, the group `g-two` with a live member, and `extraGroups` idle
+ * groups.
+ */
 export async function seedGroups(bootstrap: string, extraGroups: number): Promise<SeededGroupsFixture> {
   const kafka = createKafkaJsClient(bootstrap);
   const firstMs = Date.now() - 2 * hourMs;

@@ -77,8 +77,9 @@ export function createProject(directory: string): string {
 }
 
 /**
- * Gives the project a lock file with the versions of this checkout's runtime dependencies. They are already in npm's
- * cache, and a new release of one cannot change a test's result. npm drops the entries that the package does not need.
+ * Writes a lock file for the project with the versions of this checkout's runtime dependencies. Those versions are
+ * already in npm's cache, and pinning them keeps a new release of a dependency from changing a test's result. npm drops
+ * the entries that the package does not need.
  */
 export function pinDependencies(project: string): void {
   const packages = Object.entries(readLockFile(checkoutRoot).packages).filter(([path, { dev }]) => path !== '' && !dev);
@@ -86,7 +87,10 @@ export function pinDependencies(project: string): void {
   writeFileSync(join(project, 'package-lock.json'), JSON.stringify(lockFile));
 }
 
-/** Installs a tarball or a git URL. Throws if that also installs a package that is already in the bundles. */
+/**
+ * Installs Highwater from a tarball or a git URL. Throws if the install includes a dependency that is already bundled
+ * into Highwater's own code.
+ */
 export async function installPackage(project: string, source: string): Promise<void> {
   await runCommand(project, 'npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', source]);
   const { packages } = readLockFile(project);

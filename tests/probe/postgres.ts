@@ -34,7 +34,7 @@ export async function startPostgres(): Promise<PostgresServer> {
   if (found === undefined) throw new MissingPrerequisiteError('install PostgreSQL and add its bin directory to PATH');
   const bin = dirname(realpathSync(found));
   const data = mkdtempSync(join(tmpdir(), 'highwater-postgres-'));
-  // PostgreSQL does not run as root.
+  // Look up the uid and gid of an unprivileged account, because PostgreSQL refuses to run as root.
   const idOf = async (flag: string): Promise<number> => Number(await runCommand('id', [flag, 'nobody']));
   const user = process.getuid?.() === 0 ? { uid: await idOf('-u'), gid: await idOf('-g') } : null;
   if (user !== null) chownSync(data, user.uid, user.gid);

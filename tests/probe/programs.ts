@@ -14,7 +14,7 @@ const source = (name: string): string => join(programsDirectory, name);
 const bootstrap = '{bootstrap}';
 const java = ['java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
-/** Each function builds a program and returns the start of its command line. */
+/** The build function of each program. It builds the program and returns the command that starts it. */
 const builders = {
   kafkajs: () => Promise.resolve([process.execPath, source('../../processes/probed-service.mjs'), bootstrap]),
   node: () => Promise.resolve([process.execPath, source('node-service.mjs'), bootstrap]),
@@ -39,7 +39,10 @@ const builders = {
 
 export type ProgramName = keyof typeof builders;
 
-/** Two builds must not run at the same time, because programs share their build directories. */
+/**
+ * Builds a program and returns the command that starts it. Do not call it concurrently, because programs share their
+ * build directories.
+ */
 export function buildProgram(name: ProgramName, options: InstallOptions): Promise<readonly string[]> {
   return builders[name](options);
 }
@@ -78,7 +81,7 @@ async function buildPython(options: InstallOptions): Promise<string> {
   return join(environment, 'bin/python');
 }
 
-/** Uses the module versions that the compatibility tests pin for `client`. */
+/** Builds a Go program with the module versions that the compatibility tests pin for `client`. */
 async function buildGo(options: InstallOptions, name: string, client: string): Promise<string> {
   const module = source(`../../compatibility/clients/${client}`);
   const built = await buildOnce(options, name, [source(name), join(module, 'go.mod')], async (directory) => {

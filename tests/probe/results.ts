@@ -1,25 +1,31 @@
-// The campaign's results: one JSON line for each finished run, and the table that summarizes them.
+// Stores the results of `npm run probes` as one JSON line per finished run, and formats the table that summarizes them.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { services, type Service } from './services.ts';
 
-/** `error` means that the command gave no verdict, for example after a usage error or a crash. */
+/**
+ * The result of a probe or drill command. `error` means that the command reported no result, for example after a usage
+ * error or a crash.
+ */
 export type Verdict = 'passed' | 'broken' | 'undecided' | 'error';
 
 export type Run = {
   readonly service: string;
-  /** A probe, its saved drill on the same service, or that drill on the fixed service. */
+  /**
+   * The kind of run: `probe` probes the service, `drill` runs the drill that the probe saved against the same service,
+   * and `fixed-drill` runs that drill against the fixed version of the service.
+   */
   readonly kind: 'probe' | 'drill' | 'fixed-drill';
   readonly isLoaded: boolean;
-  /** Counts from 1. */
+  /** The number of this run, starting at 1. */
   readonly number: number;
 };
 
 export type Observation = {
   readonly verdict: Verdict;
-  /** The findings, or the reason for an undecided verdict. */
+  /** The probe's findings, or the reason why the verdict is `undecided`. */
   readonly detail: string;
-  /** Why the result is wrong, or null if it is not. */
+  /** An explanation of why the result is incorrect, or null if it is correct. */
   readonly wrong: string | null;
 };
 
@@ -38,7 +44,10 @@ export function appendResult(file: string, result: RunResult): void {
   appendFileSync(file, `${JSON.stringify(result)}\n`);
 }
 
-/** Returns why a probe's verdict contradicts the truth, or null. An undecided verdict is never wrong. */
+/**
+ * Returns an explanation if a probe's verdict contradicts the service's known behavior (`truth`), and otherwise null.
+ * An `undecided` verdict never counts as wrong.
+ */
 export function findWrongVerdict(truth: Service['truth'], verdict: Verdict): string | null {
   if (verdict === 'error') return 'the probe gave no verdict';
   const right = { sound: 'passed', weak: 'broken', untestable: 'undecided' }[truth];

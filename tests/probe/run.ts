@@ -1,6 +1,6 @@
-// `npm run probes` probes services whose truth is known, and checks the verdicts and the saved drills. Every finished
-// run is appended to a results file, so the same command continues a campaign that was stopped.
-// docs/reports/probes.md describes the options.
+// `npm run probes` runs `highwater probe` on services that are known to be correct or defective, and checks the
+// verdicts and the saved drills. Every finished run is appended to a results file, so repeating the command resumes an
+// interrupted campaign. docs/reports/probes.md describes the options.
 
 import { spawn } from 'node:child_process';
 import { setMaxListeners } from 'node:events';
@@ -51,7 +51,7 @@ setMaxListeners(parallel, stopping.signal);
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stopping.abort());
 
 const prepared = new Map<string, PreparedService>();
-/** The command lines of the selected services and of their fixes. */
+/** The command line of each selected service and of its fixed version, by service name. */
 const commands = new Map<string, readonly string[]>();
 const servers: { postgres: PostgresServer | null } = { postgres: null };
 
@@ -68,7 +68,10 @@ async function prepare(service: Service): Promise<void> {
 
 type Job = { readonly run: Run; readonly start: () => Promise<Observation> };
 
-/** Lists the runs of a service. The runs of its drill are added once a probe has called it broken. */
+/**
+ * Lists the runs to perform for a service. Runs of the saved drill are included only after a probe has reported the
+ * service as broken.
+ */
 function listJobs(own: PreparedService): Job[] {
   const { name, truth, fixedBy, runsMin = 0 } = own.service;
   const { signal } = stopping;
@@ -95,10 +98,16 @@ function listJobs(own: PreparedService): Job[] {
   ];
 }
 
-/** The services that are running. Two runs of one service would share its database. */
+/**
+ * The names of the services that have a run in progress. Runs of one service must not overlap, because they share a
+ * database.
+ */
 const busy = new Set<string>();
 
-/** Takes first runs before second runs, so that a campaign that is stopped early covers many services. */
+/**
+ * Picks the next run. Every service's first run comes before any second run, so that a campaign that is stopped early
+ * still covers many services.
+ */
 function nextJob(): Job | undefined {
   const rank = ({ run }: Job): number => run.number * 2 + (run.kind === 'probe' ? 0 : 1);
   return [...prepared.values()]
@@ -125,7 +134,10 @@ async function work(): Promise<void> {
   }
 }
 
-/** Keeps every core busy. Each process also exits when the campaign is killed, because its parent then changes. */
+/**
+ * Starts one busy-looping process per core, and returns functions that kill them. Each process also exits when its
+ * parent pid changes, so none survives if this script is killed.
+ */
 function startLoad(): (() => void)[] {
   const spin = `while (process.ppid === ${process.pid}) for (let i = 0; i < 1e8; i++);`;
   return Array.from({ length: availableParallelism() }, () => {

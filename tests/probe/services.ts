@@ -1,4 +1,4 @@
-// The services of the probe campaign, each with its known truth.
+// The services that `npm run probes` tests, each labeled as correct, defective or untestable.
 
 import { join } from 'node:path';
 import { programsDirectory, type ProgramName } from './programs.ts';
@@ -10,21 +10,30 @@ export type Service = {
   readonly env?: Readonly<Record<string, string>>;
   /** The options of `highwater probe`. */
   readonly options: readonly string[];
-  /** An `untestable` service prevents the selected moments from running, so only an undecided verdict is right. */
+  /**
+   * The service's known behavior: `sound` is correct, and `weak` has a defect that the probe should find. With an
+   * `untestable` service, the probe cannot inject the selected faults, so the only correct verdict is `undecided`.
+   */
   readonly truth: 'sound' | 'weak' | 'untestable';
   /** A short description for the report. */
   readonly about: string;
-  /** The name of the sound service that is the fix for this one, and that must pass its saved drill. */
+  /**
+   * The name of the corrected version of this service. That version must pass the drill that a probe of this service
+   * saves.
+   */
   readonly fixedBy?: string;
   /** A cause that must be among the probe's findings. */
   readonly cause?: string;
   /** A pattern that the probe's output must contain. */
   readonly prints?: RegExp;
-  /** The least number of runs. All runs of a service share one directory and one database. */
+  /** The minimum number of runs. All runs of a service share one directory and one database. */
   readonly runsMin?: number;
 };
 
-/** In a service's environment, the campaign replaces this with a free port that is the same for all instances. */
+/**
+ * A placeholder for use in a service's environment variables. The campaign replaces it with one free port, which all
+ * instances of the service share.
+ */
 export const fixedPort = '{fixed port}';
 
 type Details = Partial<Pick<Service, 'env' | 'options' | 'fixedBy' | 'cause' | 'prints' | 'runsMin'>>;
@@ -46,7 +55,7 @@ const http = [
   'curl -fsS --noproxy "*" -m 10 -X POST http://127.0.0.1:{port}/orders/{id}',
 ];
 
-/** `command` is the program's name followed by its arguments. */
+/** Defines a service. `command` is the program's name followed by its arguments. */
 const define =
   (truth: Service['truth']) =>
   (

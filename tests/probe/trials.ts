@@ -1,4 +1,5 @@
-// Runs one probe or one saved drill through the command line, and compares the result with the service's truth.
+// Runs one probe or one saved drill through the command line, and checks the result against the service's known
+// behavior.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,9 +18,9 @@ import { fixedPort, type Service } from './services.ts';
 export type PreparedService = {
   readonly service: Service;
   readonly command: readonly string[];
-  /** The working directory of all its runs. It keeps their output and saved drills. */
+  /** The working directory for all runs of the service. It holds their output and saved drills. */
   readonly directory: string;
-  /** Selects the service's database, if it has one. */
+  /** The environment variables that select the service's database, if it has one. */
   readonly env: Readonly<Record<string, string>>;
 };
 
@@ -86,7 +87,10 @@ export async function runProbe(
   return { verdict, detail: `${report.moments.length} moments${reason === '' ? '' : `; ${firstLine(reason)}`}`, wrong };
 }
 
-/** Runs a saved drill. With `fixed`, the drill starts that service instead, and must then pass. */
+/**
+ * Runs a saved drill. If `fixed` is given, the drill runs against that corrected service instead of the original one,
+ * and must pass.
+ */
 export async function runDrill(
   prepared: PreparedService,
   run: Run,
@@ -105,7 +109,7 @@ export async function runDrill(
   }
   const finished = await runHighwater(prepared, run, ['drill', 'run', file, '--json'], signal);
   const { survivors } = finished;
-  // A drill that could not finish also exits with 1, but has not reproduced the weakness.
+  // A drill that could not finish also exits with code 1, but that does not count as reproducing the service's defect.
   const failure =
     finished.verdict === 'error'
       ? finished.stderr
@@ -147,14 +151,15 @@ async function runHighwater(
   signal.removeEventListener('abort', stop);
   writeFileSync(fileOf(prepared, run, 'json'), stdout);
   writeFileSync(fileOf(prepared, run, 'log'), stderr);
-  // Node also exits with 1 after a crash, so an exit code is a verdict only together with a report.
+  // Derive the verdict from the exit code only if the command printed a JSON report, because Node also exits with code
+  // 1 after a crash.
   const verdict = stdout.startsWith('{') ? verdictsByExitCode[child.exitCode ?? -1] : undefined;
   return { verdict: verdict ?? 'error', stdout, stderr, survivors: await countSurvivors(prepared.directory, earlier) };
 }
 
 /**
- * Returns the number of processes that a run has left behind. They are recognized by their working directory, which
- * only Linux shows.
+ * Returns the number of processes that are still running after a run has ended. They are identified by their working
+ * directory, which can be read only on Linux.
  */
 async function countSurvivors(directory: string, earlier: readonly string[]): Promise<number> {
   const count = (): number => listProcessesIn(directory).filter((pid) => !earlier.includes(pid)).length;

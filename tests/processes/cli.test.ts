@@ -1,5 +1,5 @@
-// Tests the behavior that scripts rely on in `runHighwaterCli`: the ready line, resuming a data directory, errors that
-// name the cause and the remedy, and leaving no orphan processes.
+// Tests the behavior of the `highwater` command that scripts rely on: the ready line, resuming a data directory, errors
+// that name the cause and the remedy, and leaving no orphan processes.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';

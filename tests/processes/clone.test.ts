@@ -95,7 +95,7 @@ afterAll(async () => {
   scratch.remove();
 });
 
-test('a clone has the shape, schemas and masked records of its source, and none of its secrets', async () => {
+test('a clone has its source’s structure, schemas and masked records, and none of the source’s secrets', async () => {
   const dataDir = inScratch('clone');
   const records = ['--records', '3', '--mask', 'people:value.contact.email', '--secret-file', inScratch('secret')];
   const cloned = await runHighwaterCli('clone', ...asReader, '--to', dataDir, ...records, '--yes');
@@ -116,7 +116,7 @@ test('a clone has the shape, schemas and masked records of its source, and none 
   await clone.down();
 });
 
-test('existing directories and files are never replaced, and nothing is created without consent', async () => {
+test('clone never overwrites an existing directory or file, and creates nothing without --yes', async () => {
   mkdirSync(inScratch('taken'));
   writeFileSync(inScratch('taken/notes.txt'), 'mine');
   const clone = (...args: string[]) => runCaptured(cloneCommand, [...asReader, ...args]);
@@ -129,7 +129,7 @@ test('existing directories and files are never replaced, and nothing is created 
   expect(existsSync(inScratch('new'))).toBe(false);
 });
 
-test('a killed clone does not start, and repeating the command completes it @extended', async () => {
+test('a clone whose copying was killed refuses to start, and repeating the command completes it @extended', async () => {
   const dataDir = inScratch('killed');
   const args = ['clone', ...asReader, '--to', dataDir, '--topics', 'wide', '--records', 'all', '--yes'];
   const child = spawn(process.execPath, [cliPath, ...args, '--rate', '0.005'], { stdio: 'ignore' });

@@ -1,4 +1,5 @@
-// Tests the copying of records between two real clusters: slices, group offsets, settings, resuming and schema ids.
+// Tests copying records between two real clusters: selecting which records to copy, group offsets, topic configs,
+// resuming, and schema ids.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openTarget, type CliClusterConnection } from '../../app/cli/open-cluster.ts';
@@ -14,7 +15,10 @@ import { createKafkaJsClient } from '../support/kafkajs.ts';
 let clusters: readonly TestCluster[] = [];
 let connections: readonly CliClusterConnection[] = [];
 let source: Bridge['request'];
-/** This connection rejects every change, so a copy that passes has only read. */
+/**
+ * A read-only connection to the source cluster. It rejects every change, so a successful copy proves that the source
+ * was only read.
+ */
 let readOnlySource: Bridge['request'];
 let target: Bridge['request'];
 
@@ -93,7 +97,7 @@ async function read(request: Bridge['request'], topic: string) {
     });
 }
 
-test('copies the newest committed records unchanged, translates offsets and overrides settings that would alter them', async () => {
+test('copies the newest committed records unchanged, translates group offsets, and overrides topic configs that would alter the records', async () => {
   const configs = { 'retention.ms': String(hourMs), 'message.timestamp.type': 'LogAppendTime' };
   await seed('slice', orders(20), configs);
   const before = await read(source, 'slice');
@@ -114,7 +118,7 @@ test('copies the newest committed records unchanged, translates offsets and over
   expect(Object.fromEntries(own.map(({ name, value }) => [name, value]))).toEqual({ ...configs, 'retention.ms': '-1' });
 });
 
-test('applies a time and a filter together, masks, and counts what it skips', async () => {
+test('combines a time limit with a filter, masks the copied records, and counts the skipped ones', async () => {
   await seed('filtered', [...orders(10), '{"id":10,"email":"broken@example.com']);
   const slice = { count: null, sinceMs: startMs + 4, expression: 'key != "k5" && key != "broken@example.com"' };
   const options = optionsFor('filtered', { slice, masking });
@@ -162,7 +166,8 @@ test('reads no faster than the rate limit', async () => {
   await seed('limited', Array<string>(150).fill('x'.repeat(1000)));
   const startedMs = performance.now();
   await copyRecords(optionsFor('limited', { bytesPerSecond: 250_000 }));
-  // The first portion has up to 100 records, and the next read must wait until they are within the limit.
+  // The first read returns up to 100 records (100 KB). The next read must wait until the average rate has dropped to
+  // the limit, which takes 400 ms.
   expect(performance.now() - startedMs).toBeGreaterThan(350);
 });
 
@@ -183,7 +188,8 @@ test('a schema id is translated to the id of the same schema in the target', asy
   await seed('payments', [value]);
 
   const sides = { source: { request: source, topic: 'payments' }, target: { request: target, topic: 'payments' } };
-  // This long key looks like the framing of schema 2.
+  // The key is an 8-byte integer whose first five bytes look like Confluent's framing for schema id 2. It must be left
+  // unchanged.
   const record = { partition: 0, key: Uint8Array.of(0, 0, 0, 0, 2, 9, 9, 9), value, headers: [], timestamp: null };
   const translate = () => new SchemaTranslator({ ...sides, registers: false }).translate(record);
   expect(await translate()).toMatch(/target’s registry does not have/);

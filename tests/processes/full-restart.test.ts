@@ -25,7 +25,8 @@ test('a restarted cluster has its preferred leaders, and keeps a schema registry
   const enable = async () => engine.api().handlers['cluster.enableRegistry']({});
   await Promise.all([enable(), enable()]);
   expect(await subjects()).toEqual([]);
-  // The controlled shutdown leaves broker 3 without leaderships, whatever the order in which the others stop.
+  // Stop broker 3 first, so that it leads no partition at shutdown, regardless of the order in which the other brokers
+  // stop.
   await engine.supervisor.stop(3);
   await engine.stop();
 

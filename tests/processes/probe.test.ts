@@ -114,7 +114,7 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
   expect(left).toEqual([]);
 });
 
-test('rows of an earlier run do not hide a lost record from the check command @extended', async () => {
+test('database rows left by an earlier run do not hide a lost record from the check command @extended', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const file = join(directory, 'rows');

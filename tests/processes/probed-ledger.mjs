@@ -1,4 +1,5 @@
-// A service with an effect outside Kafka: it appends each order to a file, and commits the offset before or after.
+// A service with a side effect outside Kafka: it appends each order to a file. The last argument selects whether it
+// commits the offset before or after the append.
 //
 // Usage: probed-ledger.mjs BOOTSTRAP FILE before|after
 

@@ -1,4 +1,5 @@
-// Tests `up --file` on a real cluster: a first start that is killed while it seeds, and later starts with a changed file.
+// Tests `up --file` on a real cluster. The first start is killed while it writes the seed records, and the next start
+// uses a changed project file.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -44,7 +45,7 @@ users: { alice: secret }
 acls: [{ principal: 'User:alice', topic: orders, operations: [Read] }]
 `;
 
-test('a later start adds and applies, names what it cannot change, and finishes a seed without duplicates', async () => {
+test('a restart applies the project file’s changes, warns about those it cannot apply, and finishes seeding without duplicates', async () => {
   write('order.avsc', '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}');
   write('orders.jsonl', '{"id":1}\n{"id":2}\n');
   const first = await up(project);

@@ -44,7 +44,7 @@ function startCheck(...args: string[]) {
 }
 
 test(
-  'a rehearsal observes the predicted outage, and none with the fix, without changing the source',
+  'a rehearsal reproduces the predicted outage, shows no outage once the fix is applied, and leaves the source cluster unchanged',
   async () => {
     const before = await source.status();
     const check = startCheck('--without', 'broker:2', '--rehearse', '--with-fix', '--json');
@@ -71,7 +71,7 @@ test(
 );
 
 test.skipIf(process.platform === 'win32')(
-  'Ctrl-C during the outage leaves no process and no directory @extended',
+  'Ctrl-C during a rehearsed outage leaves no process or directory behind @extended',
   async () => {
     const check = startCheck('--rehearse', '--finding', 'single-replica');
     await eventually('the kill', () => check.output.stderr.includes('Kill broker 2'), timeoutMs);

@@ -128,7 +128,7 @@ test.each([
   ['topic describe typo', 1, 'there is no topic typo'],
   ['group describe typo', 1, 'there is no group typo'],
   ['topic delete _schemas --yes', 2, '--allow-internal'],
-])('"%s" fails and creates nothing', async (line, code, message) => {
+])('the command "%s" fails and creates nothing', async (line, code, message) => {
   expect(await run(line)).toMatchObject({ code, stdout: '', stderr: expect.stringContaining(message) });
   expect(await output('topic list')).not.toContain('typo');
 });
@@ -165,7 +165,7 @@ test('produce writes input as it arrives, and consume --follow prints it', async
   expect(printed).toBe('first\n\\u001b[2J\n');
 });
 
-test('produce keeps null, empty and "null" apart, reads import formats, and fails if one record does', async () => {
+test('produce distinguishes a tombstone, an empty value and "null", reads import formats, and exits with code 1 if any record fails', async () => {
   await output('topic create mixed --partitions 1');
   for (const value of ['--tombstone', '--value=', '--value=null']) await output(`produce mixed --key k ${value}`);
   await output('produce mixed --header h=1 --header h', { stdin: gzipSync('key,value\na,1\n') });
@@ -227,10 +227,10 @@ test('schemas are checked, registered and used by produce, consume and generate'
   expect(await withRefusingRegistry('consume orders --filter value=="none"')).toMatchObject({ code: 1, stdout: '' });
 });
 
-test('produce rejects bytes that the registry reads differently from "decoded", unless it re-encodes', async () => {
+test('produce rejects a record whose bytes do not decode to its "decoded" field, unless --reencode is given', async () => {
   for (const topic of ['payments', 'schemaless']) await output(`topic create ${topic} --partitions 1`);
   await output('schema register payments-value -', { stdin: orderSchema.replace('"id"', '"cents"') });
-  // The bytes are 1 with schema id 1, which is Order in this registry.
+  // The base64 bytes hold the number 1, framed with schema id 1. In this registry, id 1 is the schema Order.
   const stdin = '{"key":null,"value":{"base64":"AAAAAAEC","decoded":{"cents":9007199254740993}}}';
   for (const topic of ['payments', 'schemaless']) {
     const rejected = await run(`produce ${topic}`, { stdin });
@@ -247,12 +247,12 @@ test.each([
   ['{"key":"a","value":1,"timestamp":"2020-01-01T00:00:00Z"}', 'older than the retention of schemaless (7 d)'],
   ['{"key":"a","value":1,"unit":"m"}', 'not written: unit'],
   ['caf\u00e9\n', 'read as Windows-1252'],
-])('produce warns when %j is not kept as it is', async (text, warning) => {
+])('produce warns that the input %j will not be stored or retained exactly as given', async (text, warning) => {
   const result = await run('produce schemaless', { stdin: Buffer.from(text, 'latin1') });
   expect(result).toMatchObject({ code: 0, stderr: expect.stringContaining(warning) });
 });
 
-test('topic alter leaves other settings alone, and destructive changes need consent', async () => {
+test('topic alter changes only the given configs, and destructive changes require confirmation', async () => {
   await output('topic create settings --partitions 1 --config retention.ms=60000');
   expect(await json('topic create settings --if-not-exists')).toMatchObject({ created: false });
   await output('topic alter settings --config max.message.bytes=2000');
@@ -272,7 +272,7 @@ test('topic alter leaves other settings alone, and destructive changes need cons
   expect(await output('topic list')).not.toContain('settings');
 });
 
-test('groups are listed, reset and deleted, and reading has created none', async () => {
+test('groups can be listed, reset and deleted, and consume has not created a group', async () => {
   expect(await json('group list')).toEqual([]);
   const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.setOffsets({ groupId: 'billing', topic: 'ranges', partitions: [{ partition: 0, offset: '2' }] });
@@ -289,7 +289,7 @@ test('groups are listed, reset and deleted, and reading has created none', async
   expect(await json('group list')).toEqual([]);
 });
 
-test('acl remove keeps the ACLs that deny unless --deny is given', async () => {
+test('acl remove keeps DENY ACLs unless --deny is given', async () => {
   await output('acl add --principal ann --consumer --topic orders --group billing');
   await output('acl add --principal ann --topic secret --operation read --deny --yes');
   expect(await json('acl list --principal User:ann')).toHaveLength(4);
@@ -298,7 +298,7 @@ test('acl remove keeps the ACLs that deny unless --deny is given', async () => {
   expect(await json('acl list')).toMatchObject([{ permission: 'deny', resourceName: 'secret', operation: 'Read' }]);
 });
 
-test('consume --follow ends quietly when its reader closes the pipe', async () => {
+test('consume --follow exits without an error when the downstream process closes the pipe', async () => {
   const child = spawn(process.execPath, [cliPath, 'consume', 'ranges', '--follow', '--data', cluster.ready.dataDir]);
   child.stdout.destroy();
   let stderr = '';

@@ -13,7 +13,10 @@ import {
   type RecordToWrite,
 } from './readers.ts';
 
-/** Every value is derived from a small integer, its rank, in a way that preserves order. */
+/**
+ * Describes a field type for the random schemas. Each value of the type is derived from a small integer (its rank), and
+ * values sort in the same order as their ranks.
+ */
 type FieldType = {
   readonly avro: unknown;
   readonly proto: string | null;

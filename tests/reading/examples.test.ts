@@ -150,7 +150,7 @@ test('an 8-byte integer key is not mistaken for a record framed with another top
   expect(mcp.records[0]).toMatchObject({ key: '16908897', keyGuess: expect.stringContaining('read as a long') });
 });
 
-test('a search through binary data without a decoder reports that it could not decode it', async () => {
+test('a search reports binary values that it cannot decode', async () => {
   await readers.createTopic('bare', [{ value: hex('0206416e6e00') }]);
   const { mcp } = await expectOffsets('bare', 'value.name == "Ann"', []);
   expect(mcp.undecoded).toEqual({

@@ -1,4 +1,5 @@
-// Filters and field columns on values that have a type in their schema, from the bytes to each client.
+// Tests filters and field columns on values whose schema gives them a type, end to end from the stored bytes to each
+// client.
 
 import { beforeAll, expect, test } from 'vitest';
 import { fieldValue } from '../../renderer/features/messages/browsing/field-columns.ts';
@@ -49,7 +50,7 @@ test('Protobuf durations are compared by length', async () => {
   expect(found.mcp.records[0]?.value).toBe('{"d":"100s","vip":true,"legs":[{"hops":2}]}');
 });
 
-test('field columns show the proto3 defaults that filters see', async () => {
+test('field columns show the same proto3 default values that filters match', async () => {
   const { feed } = await readers.page('calls', '');
   const column = (...steps: string[]): string[] =>
     feed.messages

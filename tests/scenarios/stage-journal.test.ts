@@ -1,5 +1,6 @@
-// Checks the stage against the journals of real drill runs, in a replay and as a live page receives them. The runs in
-// recorded-runs/ were saved before the stage existed, so they also show that such runs still open.
+// Checks the stage (the animated cluster diagram) against the event journals of real drill runs, both in a replay and
+// as a live page receives the events. The runs in recorded-runs/ were saved by a version that had no stage, so they
+// also verify that such older runs still open.
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -22,7 +23,10 @@ function load(drill: string): DrillRunRecord {
 
 const inOrder = (run: DrillRunRecord) => run.events.toSorted((one, other) => one.monotonicMs - other.monotonicMs);
 
-/** The state that the events establish, by name. It is computed without the stage's code and without samples. */
+/**
+ * Computes the expected cluster state from journal events alone, keyed by names such as `leader 0`. It uses neither the
+ * stage's code nor the sampled cluster views, so it is an independent reference.
+ */
 function journalState(events: readonly JournalEvent[]): Record<string, unknown> {
   const state: Record<string, unknown> = {};
   const processes = { killed: 'down', paused: 'paused', resumed: 'up', started: 'up' };
@@ -60,61 +64,64 @@ function shownState({ brokers, partitions, controllerId }: StageState): Record<s
   return state;
 }
 
-describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controller-crash'])('%s', (drill) => {
-  const run = load(drill);
-  const events = inOrder(run);
-  const replay = new StageReplay(run);
+describe.each(['leader-crash', 'acks-one-loses', 'minority-partition', 'controller-crash'])(
+  'the stage for the recorded drill %s',
+  (drill) => {
+    const run = load(drill);
+    const events = inOrder(run);
+    const replay = new StageReplay(run);
 
-  test('the replay equals the journal at each event, and shows no change before its event', () => {
-    for (const { atMs } of events.filter((event) => event.atMs > 0)) {
-      for (const time of [atMs - 1, atMs]) {
-        const expected = journalState(events.filter((event) => event.atMs <= time));
-        expect(shownState(replay.at(time, topic)), `at ${time} ms`).toMatchObject(expected);
+    test('the replay shows the journal’s state at each event, and shows no change before its event', () => {
+      for (const { atMs } of events.filter((event) => event.atMs > 0)) {
+        for (const time of [atMs - 1, atMs]) {
+          const expected = journalState(events.filter((event) => event.atMs <= time));
+          expect(shownState(replay.at(time, topic)), `at ${time} ms`).toMatchObject(expected);
+        }
       }
-    }
-    expect(Object.keys(journalState(events)).length).toBeGreaterThan(2);
-  });
-
-  test('the live stage equals the journal at each event', () => {
-    const live = new LiveStage();
-    let model = buildClusterModel(run.snapshot);
-    const samples = run.deltas.map(({ delta }) => delta);
-    events.forEach((event, index) => {
-      for (let next = samples[0]; next && (next.cluster?.monotonicMs ?? 0) < event.monotonicMs; next = samples[0]) {
-        model = applyDelta(model, next);
-        samples.shift();
-      }
-      model = applyDelta(model, { number: index, events: [event] });
-      const stage = live.at(model, { topic, first: 0, ageMs: 0, drill: run });
-      if (event.atMs > 0) expect(shownState(stage), event.id).toMatchObject(journalState(events.slice(0, index + 1)));
+      expect(Object.keys(journalState(events)).length).toBeGreaterThan(2);
     });
-  });
 
-  test('no record moves over a dead link, and no follower is ahead of its leader unless it has diverged', () => {
-    for (let atMs = 0; atMs <= run.elapsedMs; atMs += 50) {
-      const { links, brokers, partitions } = replay.at(atMs, topic);
-      const silent = brokers.filter(({ process }) => process !== 'running').map(({ id }): number | string => id);
-      const dead = links.filter(
-        (link) => link.state === 'cut' || [link.peer, link.brokerId].some((end) => silent.includes(end)),
-      );
-      expect(dead.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
-      for (const { replicas } of partitions) {
-        const leaderEnd = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? Infinity;
-        const followers = replicas.filter(({ role }) => role === 'in-sync');
-        expect(followers.filter((each) => (each.divergesAt ?? each.logEndOffset ?? 0) > leaderEnd)).toEqual([]);
+    test('the live stage shows the journal’s state at each event', () => {
+      const live = new LiveStage();
+      let model = buildClusterModel(run.snapshot);
+      const samples = run.deltas.map(({ delta }) => delta);
+      events.forEach((event, index) => {
+        for (let next = samples[0]; next && (next.cluster?.monotonicMs ?? 0) < event.monotonicMs; next = samples[0]) {
+          model = applyDelta(model, next);
+          samples.shift();
+        }
+        model = applyDelta(model, { number: index, events: [event] });
+        const stage = live.at(model, { topic, first: 0, ageMs: 0, drill: run });
+        if (event.atMs > 0) expect(shownState(stage), event.id).toMatchObject(journalState(events.slice(0, index + 1)));
+      });
+    });
+
+    test('no records cross a cut link or reach a stopped broker, and no follower is ahead of its leader unless it has diverged', () => {
+      for (let atMs = 0; atMs <= run.elapsedMs; atMs += 50) {
+        const { links, brokers, partitions } = replay.at(atMs, topic);
+        const silent = brokers.filter(({ process }) => process !== 'running').map(({ id }): number | string => id);
+        const dead = links.filter(
+          (link) => link.state === 'cut' || [link.peer, link.brokerId].some((end) => silent.includes(end)),
+        );
+        expect(dead.filter((link) => link.toBroker + link.fromBroker > 0)).toEqual([]);
+        for (const { replicas } of partitions) {
+          const leaderEnd = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? Infinity;
+          const followers = replicas.filter(({ role }) => role === 'in-sync');
+          expect(followers.filter((each) => (each.divergesAt ?? each.logEndOffset ?? 0) > leaderEnd)).toEqual([]);
+        }
       }
-    }
-  });
+    });
 
-  test('the record in the HTML report gives the same stage as the full run', () => {
-    const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
-    const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
-    const embedded = new StageReplay((JSON.parse(data) as { run: ReplayRecord }).run);
-    for (const atMs of [...replay.stops(topic), run.elapsedMs])
-      expect(embedded.at(atMs, topic)).toEqual(replay.at(atMs, topic));
-    expect(data.match(/.{20}(__consumer_offsets|127\.0\.0\.1|\/data)/g)).toBeNull();
-  });
-});
+    test('the replay data embedded in the HTML report produces the same stage as the full run', () => {
+      const report = renderHtmlReport(run, { script: '', sha256: 'hash' });
+      const data = /id="replay-data">(.*?)<\/script>/.exec(report)?.[1] ?? '';
+      const embedded = new StageReplay((JSON.parse(data) as { run: ReplayRecord }).run);
+      for (const atMs of [...replay.stops(topic), run.elapsedMs])
+        expect(embedded.at(atMs, topic)).toEqual(replay.at(atMs, topic));
+      expect(data.match(/.{20}(__consumer_offsets|127\.0\.0\.1|\/data)/g)).toBeNull();
+    });
+  },
+);
 
 function captionsOf(run: DrillRunRecord): readonly string[] {
   const replay = new StageReplay(run);
@@ -135,7 +142,7 @@ test('with acks=1, the old leader’s tail is uncommitted, then diverged, then t
   expect(captionsOf(run).at(-1)).toBe('The run is over. Producer quick (acks=1) lost 59 acknowledged records.');
 });
 
-test('a loss is unknown, not zero, if the logs could not be read back', () => {
+test('captions do not claim that nothing was lost if the logs could not be read back', () => {
   const run = load('minority-partition');
   const unread = { ...run, verdict: run.verdict && { ...run.verdict, ledgers: [] } };
   expect(captionsOf(unread).at(-1)).toBe('The run is over.');
@@ -143,7 +150,7 @@ test('a loss is unknown, not zero, if the logs could not be read back', () => {
   expect(captionsOf(run).join()).toContain('nothing is lost');
 });
 
-test('a cut-off leader’s session runs out, and the producer stays with it until it finds the new leader', () => {
+test('an isolated leader’s broker session expires, and the producer keeps sending to it until it discovers the new leader', () => {
   const replay = new StageReplay(load('minority-partition'));
   const at = (atMs: number) => replay.at(atMs, topic);
   const targets = (atMs: number) =>
@@ -154,7 +161,7 @@ test('a cut-off leader’s session runs out, and the producer stays with it unti
   expect([targets(2500), targets(2801)]).toEqual([[2], [1]]);
 });
 
-test('a controller election shows its votes, and the dead broker’s session starts with the new controller', () => {
+test('a controller election shows its votes, and the dead broker’s session timer starts when the new controller is elected', () => {
   const replay = new StageReplay(load('controller-crash'));
   expect(replay.at(1400, topic)).toMatchObject({ controllerId: null, brokers: [{ session: null }, {}, {}] });
   expect(replay.at(1596, topic).brokers).toMatchObject([
@@ -164,7 +171,7 @@ test('a controller election shows its votes, and the dead broker’s session sta
   ]);
 });
 
-test('the report allows only the player’s script, and no text of the run can end the data element', () => {
+test('the report’s content security policy allows only the player script, and HTML in the run data is escaped', () => {
   const run = load('leader-crash');
   const marks = run.marks.map((mark) => ({ ...mark, client: '</script><img src=x>' }));
   const report = renderHtmlReport({ ...run, marks }, { script: 'play()', sha256: 'hash' });
@@ -187,7 +194,7 @@ test.each(['leader-crash', 'acks-one-loses', 'minority-partition'])(
   },
 );
 
-test('nothing is replicated from a new leader before its first write, or after the run', () => {
+test('no replication traffic is shown before a new leader’s first write, or after the run has ended', () => {
   const run = load('minority-partition');
   const replay = new StageReplay(run);
   const takeover = replay.stops(topic).find((atMs) => replay.at(atMs, topic).caption.text.includes('took over'));
@@ -204,7 +211,7 @@ test('captions name a dead leader, a frozen controller, a producer that is still
   expect(captionsOf(load('minority-partition')).join()).toContain('between broker 2 and the other brokers is healed');
 });
 
-test('a link that carries records shows a vote only briefly', () => {
+test('a replication link is labeled with a vote only briefly after an election', () => {
   const replay = new StageReplay(load('controller-crash'));
   const label = (atMs: number) => replay.at(atMs, topic).links.find(({ key }) => key === 'replicate 2 3')?.label;
   expect([label(1596), label(2600)]).toEqual(['vote', null]);
@@ -215,7 +222,8 @@ test('the caption of a killed broker reports whether it was the active controlle
     const run = load(drill);
     const replay = new StageReplay(run);
     const killedMs = run.events.find(({ entry }) => entry.kind === 'process.killed')?.atMs ?? NaN;
-    // The later time is after the next sample, which already reports the broker as killed.
+    // Check the caption at the kill and 150 ms later, when the next sampled cluster view already reports the broker as
+    // killed.
     return [killedMs, killedMs + 150].map((atMs) => replay.at(atMs, topic).caption.text);
   };
   for (const text of killCaptions('controller-crash'))

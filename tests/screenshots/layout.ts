@@ -15,7 +15,7 @@ import { TestCluster } from '../support/cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { fillCluster } from './cluster-content.ts';
 
-/** `act` opens a dialog or another state that has no address. */
+/** A screen to inspect. The optional `act` opens a dialog or another state that has no URL of its own. */
 type Screen = { readonly name: string; readonly address: string; readonly act?: (page: Page) => Promise<unknown> };
 
 const variants = [

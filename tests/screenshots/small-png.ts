@@ -52,7 +52,8 @@ export function animatePngs(frames: readonly AnimationFrame[]): Buffer {
     // The first byte of each line is its filter type, not a pixel.
     const changed = lines.map((value, at) => (at % (width + 1) > 0 && before?.[at] === value ? transparent : value));
     const data = deflateSync(changed, { level: 9, memLevel: 9 });
-    // The delay is a fraction of a second. The last two bytes keep the previous frame and draw over it.
+    // The fcTL timing fields are the delay as a fraction of a second (numerator and denominator), followed by two bytes
+    // that tell the viewer to keep the previous frame and draw over it.
     const timing = Buffer.from([0, 0, 0, 0, 0, 1]);
     timing.writeUInt16BE(frames[index]?.delayMs ?? 0, 0);
     timing.writeUInt16BE(1000, 2);

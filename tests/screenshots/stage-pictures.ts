@@ -1,10 +1,11 @@
-// `npm run stage-pictures` runs drills and photographs their replays in the HTML report. By default it writes the
-// README's animation, docs/images/stage.png. Requires `npm run build` and Chromium (see tests/support/chromium.ts).
+// `npm run stage-pictures` runs drills and takes screenshots of their replays in the HTML report. By default it writes
+// the README's animation, docs/images/stage.png. Requires `npm run build` and Chromium (see tests/support/chromium.ts).
 //
 // Options:
-// - `--sequences DIR`: instead, write up to eight stills of each failover drill to DIR/A, DIR/B and so on. They do not
-//   show the drill's name, so a reader can check whether the stage explains itself.
-// - `--runs DIR`: where the runs are kept (default test-results/stage-runs). A drill that has a run there is not repeated.
+// - `--sequences DIR`: instead, write up to eight screenshots of each failover drill to DIR/A, DIR/B and so on. They do
+//   not show the drill's name, so a reader can check whether the diagram is understandable without it.
+// - `--runs DIR`: where the runs are kept (default test-results/stage-runs). A drill that has a run there is not
+//   repeated.
 // - `--theme dark|light` (default dark)
 
 import { execFileSync } from 'node:child_process';
@@ -26,10 +27,13 @@ const sequenceDrills = ['leader-crash', 'acks-one-loses', 'minority-partition', 
 const stillsMax = 8;
 const animationPath = 'docs/images/stage.png';
 const animationBytesMax = 3_000_000;
-/** The animation shows this much of the run per frame, and each frame for `frameMs`: half of the real speed. */
+/**
+ * The drill time that one animation frame covers. Each frame is shown for `frameMs`, so the animation plays at half
+ * speed.
+ */
 const runMsPerFrame = 50;
 const frameMs = 100;
-/** How long the animation rests on a new caption. */
+/** How long the animation pauses on a new caption, so that it can be read. */
 const readingMs = 1500;
 
 const { values } = parseArgs({
@@ -61,7 +65,7 @@ function record(drill: string): DrillRunRecord {
   mkdirSync(values.runs, { recursive: true });
   const path = join(values.runs, `${drill}.jsonl`);
   if (!existsSync(path)) {
-    // Start with more traffic, so that all clients have settled before the fault.
+    // Make the drill write more records at its start, so that all clients are in a steady state before the fault.
     const file = join(values.runs, `${drill}.yaml`);
     writeFileSync(file, readFileSync(`dist/drills/${drill}.yaml`, 'utf8').replace(/more: \d+/, 'more: 1800'));
     execFileSync(process.execPath, ['dist/cli/main.js', 'drill', 'run', file, '--journal', path]);
@@ -102,7 +106,7 @@ async function writeSequence(page: Page, run: DrillRunRecord, directory: string)
   const [firstFaultMs = 0, lastFaultMs = 0] = [faults[0], faults.at(-1)];
   const decisions = timesOf(run, 'quorum.leaderElected', 'broker.fenced').filter((atMs) => atMs > lastFaultMs);
   const afterFaultMs = stops.find((stop) => stop > lastFaultMs) ?? run.elapsedMs;
-  // The moments in order of importance.
+  // The times at which to take a screenshot, most important first, because only the first `stillsMax` are used.
   const wanted = [
     firstFaultMs - 30,
     run.elapsedMs,

@@ -361,8 +361,8 @@ export class ClientFleet {
   }
 
   /**
-   * Passing true pauses the client that moves replicas between log directories, so that the cluster can recover.
-   * Passing false resumes that client and the client that changes quorum voters.
+   * Pass true to pause the client that moves replicas between log directories, so that the cluster can recover. Pass
+   * false to resume both that client and the client that changes quorum voters.
    */
   rest(isResting: boolean): void {
     if (this.#mover !== null) this.#mover.isResting = isResting;
@@ -538,12 +538,15 @@ export class ClientFleet {
     await group.stop();
   }
 
-  /** Describes the records that were delivered to the share group again after their acknowledgement was confirmed. */
+  /**
+   * Returns a message for each record that was delivered to the share group again after its acknowledgement was
+   * confirmed.
+   */
   shareRedeliveries(inSync: readonly IsrSnapshot[]): string[] {
     return this.#shareGroup?.ledger.redeliveries(jobsTopic, inSync) ?? [];
   }
 
-  /** Describes the confirmed admin changes that are missing from any broker's metadata. */
+  /** Returns a message for each confirmed admin change that is missing from some broker's metadata. */
   async checkAdmin(): Promise<string[]> {
     const wrong: string[] = [];
     for (const broker of this.#options.brokerIds) wrong.push(...(await this.#admin.check(broker)));

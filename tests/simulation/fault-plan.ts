@@ -29,7 +29,7 @@ export type FaultKind =
   | 'no-descriptors' // No more files can be opened.
   | 'directory-fails' // One of two log directories fails. The broker restarts after the repair.
   | 'skew-clock'
-  | 'split-decision'; // Kills a transaction coordinator after it logs a commit or abort that a cut-off follower lacks.
+  | 'split-decision'; // Kills a transaction coordinator after it has logged a commit or abort decision that an isolated follower has not received.
 
 /**
  * Events that can trigger a fault but appear in no broker's journal: a broker has started, a client sends EndTxn to a
@@ -123,7 +123,9 @@ const usualKinds: readonly FaultKind[] = [
   'skew-clock',
 ];
 
-/** Events after which a fault is most likely to expose a bug. */
+/**
+ * The journal events that can trigger a fault. A fault right after one of these events is most likely to expose a bug.
+ */
 const triggers: readonly JournalKind[] = [
   'quorum.voteAnswered',
   'quorum.candidate',

@@ -1,4 +1,4 @@
-// Generates a random cluster layout and an outage for the test of the outage prediction.
+// Generates a random cluster layout and a random outage for outage-prediction.test.ts.
 
 import type { OutageTarget } from '../../main/contract/outage/outage-targets.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
@@ -14,7 +14,10 @@ export type OutageLayout = {
   /** The first `voterCount` brokers are also the voters. */
   readonly brokers: readonly { readonly id: number; readonly rack: string }[];
   readonly voterCount: number;
-  /** These brokers cannot fetch from other brokers, so they are alive but outside the ISRs of all other leaders. */
+  /**
+   * The brokers that are prevented from fetching from other brokers. They stay alive, but drop out of the ISR of every
+   * partition that another broker leads.
+   */
   readonly lagging: readonly number[];
   readonly topics: readonly TopicLayout[];
   readonly offsetsTopic: { readonly replicationFactor: number; readonly minInSyncReplicas: number };

@@ -8,13 +8,16 @@ import { randomOutageLayout } from './outage-layout.ts';
 import { OutageTrial } from './outage-trial.ts';
 import { seedsTimeoutMs } from './seed-tests.ts';
 
-/** These seeds cover both causes of stopped groups (2), a lost quorum (4), and ELR and unclean elections (8). */
+/**
+ * The seeds that run by default. Seed 2 covers both causes of stopped consumer groups, seed 4 covers a lost quorum, and
+ * seed 8 covers ELR and unclean elections.
+ */
 const defaultSeeds = [2, 4, 8];
 const seedCount = Number(process.env['HIGHWATER_OUTAGE_SEEDS'] ?? 0);
 const seeds = seedCount > 0 ? Array.from({ length: seedCount }, (_, index) => index + 1) : defaultSeeds;
 
 it.each(seeds)(
-  'the prediction for layout %i equals what the brokers do',
+  'the outage prediction for random layout %i matches the behavior of the simulated brokers',
   async (seed) => {
     const layout = randomOutageLayout(new SimulatedWorld({ seed }).random);
     const trial = new OutageTrial(seed, layout);
@@ -34,7 +37,8 @@ it.each(seeds)(
     expect(prediction.unknown.reasons).toEqual([]);
     expect({ ...observed, uncleanElections }).toEqual({
       offline: prediction.offline,
-      // Clients cannot write to internal topics. Commits and transactions show whether those accept writes.
+      // Exclude internal topics, because clients cannot produce to them. Offset commits and transactions show instead
+      // whether the internal topics accept writes.
       writesRefused: prediction.writesRefused.filter((name) => !name.startsWith('__')),
       uncleanElections: prediction.uncleanElections,
       groupsStopped: prediction.groupsStopped,

@@ -1,4 +1,5 @@
-// Builds a layout on simulated brokers, and observes through the Kafka protocol what still works after an outage.
+// Sets up an OutageLayout on simulated brokers, and checks through the Kafka protocol which operations still work after
+// an outage.
 
 import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import type { OutageCluster } from '../../main/contract/outage/outage-cluster.ts';
@@ -15,13 +16,19 @@ import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
 import type { OutageLayout } from './outage-layout.ts';
 
-/** This is long enough for an election, a session timeout and an ISR shrink, one after another. */
+/**
+ * The time allowed for the cluster to settle. It covers an election, a session timeout and an ISR shrink, one after
+ * another.
+ */
 const settleMs = 6000;
 const timeoutMs = 300;
-/** This exceeds the brokers’ own timeouts, so that an abandoned request never delays the next one. */
+/**
+ * The time to wait for a response. It exceeds the brokers' own timeouts, so that a request is never abandoned while it
+ * could still delay the next one.
+ */
 const responseTimeoutMs = 8000;
 const firstControllerPort = 19192;
-/** These ids belong to the three partitions of `__transaction_state`, one to each. */
+/** Each of these transactional ids hashes to a different one of the three partitions of `__transaction_state`. */
 const transactionalIds = ['a', 'b', 'c'];
 
 export class OutageTrial {
@@ -67,16 +74,21 @@ export class OutageTrial {
       if (errorCode !== ErrorCode.NONE) throw new Error(`creating ${name} failed with error ${errorCode}`);
       this.#topicIds.set(name, topicId);
     }
-    // The first round creates the internal topics. The second one writes to all topics, so that followers can lag.
+    // Run the client operations twice. The first round creates the internal topics. The second round writes to all
+    // topics, so that followers that cannot fetch fall behind.
     for (let round = 0; round < 2; round++) {
       await this.observe();
       await cluster.world.runFor(settleMs / 2);
     }
-    // The third round gives each transactional id its producer id, which needs a controller.
+    // Run a third round before the outage, so that each transactional id has a producer id. Allocating one requires an
+    // active controller.
     await this.observe();
   }
 
-  /** Returns the input of the prediction. Placement, ISRs and ELRs come from the brokers. */
+  /**
+   * Returns the cluster description from which the outage is predicted. Replica assignments, ISRs and ELRs are read
+   * from the brokers.
+   */
   async describe(): Promise<OutageCluster> {
     const { brokers, voterCount, topics, groups, offsetsTopic, transactionTopic } = this.#layout;
     const described = await this.#cluster.ask(this.#anyBroker, describeTopicPartitionsApi, { topics: [] });
@@ -109,7 +121,10 @@ export class OutageTrial {
     await this.#cluster.world.runFor(settleMs);
   }
 
-  /** Writes to every partition, commits for every group, starts every transactional producer and asks the quorum. */
+  /**
+   * Writes to every partition, commits an offset for every group, initializes every transactional producer, and checks
+   * whether the metadata quorum responds.
+   */
   async observe() {
     const partitions = (await this.describe()).topics.flatMap(({ name, partitions: list }) =>
       list.map(({ partition, leader }) => ({ name: `${name}-${partition}`, topic: name, partition, leader })),

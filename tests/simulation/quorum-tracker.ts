@@ -61,7 +61,10 @@ export class QuorumTracker {
     else this.#voters.set(node, voters);
   }
 
-  /** Describes the nodes whose voter set differs from `voters`. Call it only when every node has the complete log. */
+  /**
+   * Returns a message for each node whose voter set differs from `voters`. Call it only when every node has the
+   * complete log.
+   */
   differences(voters: readonly number[]): string[] {
     const text = (ids: readonly number[]): string => [...ids].sort((a, b) => a - b).join(', ');
     const wrong = [...this.#voters].filter(([, reported]) => text(reported) !== text(voters));

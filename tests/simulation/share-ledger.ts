@@ -40,8 +40,8 @@ export class ShareDeliveryTracker {
   }
 
   /**
-   * Describes the redeliveries by a current leader. Redeliveries by a stale leader are allowed: as with ordinary
-   * fetches, Kafka lets a leader that is cut off keep serving until it learns of its successor.
+   * Returns a message for each redelivery by a current leader. Redeliveries by a stale leader are allowed: as with
+   * ordinary fetches, Kafka lets a leader that is cut off keep serving until it learns of its successor.
    */
   redeliveries(topic: string, inSync: readonly IsrSnapshot[]): string[] {
     const isLeading = ({ record, startMs, leader }: Delivery): boolean =>

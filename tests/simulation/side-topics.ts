@@ -45,8 +45,8 @@ const usual: readonly OptionalTopic[] = [
 ];
 
 /**
- * The topic whose replicas keep moving between log directories. It soon has more segments than a move copies in one
- * step.
+ * The topic whose replicas keep moving between log directories. It grows quickly, so that a move needs several steps to
+ * copy all of its segments.
  */
 const ledger: OptionalTopic = {
   name: ledgerTopicName,

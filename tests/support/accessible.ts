@@ -32,7 +32,10 @@ const quickAxe = `((WeakMap) => { ${axe.source} })(class {
 }`;
 
 const colourRules = ['color-contrast', 'link-in-text-block'];
-/** The color rules take most of axe's time, so `npm test` applies them only where a test names them. */
+/**
+ * axe's color rules take most of its time, so `npm test` disables them by default. They run only in tests that request
+ * them explicitly.
+ */
 const defaultRules: RunOptions =
   process.env['HIGHWATER_QUICK_TESTS'] === undefined
     ? {}

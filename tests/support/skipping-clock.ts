@@ -4,15 +4,16 @@ import { nodeClock } from '../../main/runtime/node/node-clock.ts';
 import type { Clock } from '../../main/runtime/runtime.ts';
 
 export type AdvanceableClock = Clock & {
-  /** Advances both clocks. */
+  /** Advances both the monotonic clock and the wall clock. */
   advance(ms: number): void;
   /** Advances only the wall clock, as when the machine sleeps. */
   sleep(ms: number): void;
 };
 
 /**
- * Time stands still, except that a timer of up to `skippedMsMax` fires at once and moves the clock to its deadline.
- * Longer timers, such as request timeouts, fire only when `advance` passes them.
+ * Creates a clock that does not advance on its own. A timer of up to `skippedMsMax` fires immediately and moves the
+ * clock to its deadline. Longer timers, such as request timeouts, fire only when `advance` moves the clock past their
+ * deadline.
  */
 export function createAdvanceableClock(skippedMsMax: number): AdvanceableClock {
   const real = nodeClock();

@@ -2,7 +2,10 @@
 
 import { groupId, groupTopicName, longTopicName } from './large-cluster.ts';
 
-/** Each `ready` selector must match only on its own screen, so that the previous screen cannot satisfy it. */
+/**
+ * The screens whose opening time is measured. Each `ready` selector must match only on its own screen, so that the
+ * previous screen cannot satisfy it.
+ */
 export const measuredScreens: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
   { name: 'Topics', hash: '#/topics', ready: row1('Topics') },
   {

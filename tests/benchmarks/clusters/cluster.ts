@@ -49,8 +49,8 @@ export type BenchmarkCluster = {
 };
 
 /**
- * Returns the repository root: the working directory under npm, otherwise the matching ancestor of this script or its
- * bundle.
+ * Returns the repository root. Under npm it is the working directory. Otherwise it is found among the parent
+ * directories of this script or its bundle.
  */
 export function findProjectRoot(): string {
   const marker = 'tests/benchmarks/run.ts';

@@ -1,6 +1,7 @@
-// Repeats one pass of latency and throughput measurements on a new cluster. The first pass gives the cold figures,
-// which a test suite gets. The passes continue until the figures stop improving, and the last ones give the warm
-// figures. The difference matters most for Kafka, whose JVMs compile their code during the first minutes of load.
+// Repeats the same latency and throughput measurements in several passes on a new cluster. The first pass gives the
+// cold results, which is the performance that a test suite sees on a freshly started cluster. Passes continue until the
+// results stop improving, and the last passes give the warm results. The difference matters most for Kafka, whose JVMs
+// compile their code during the first minutes of load.
 
 import { median, type Benchmark, type BenchmarkContext, type BenchmarkMetric } from './figures.ts';
 import { latencyBenchmark } from './latency.ts';
@@ -13,7 +14,7 @@ const steps = [kafkaToolsBenchmark, latencyBenchmark, basicThroughputBenchmark];
 const passLatencySeconds = 6;
 /** A pass is too short for a meaningful 99.9th percentile. */
 const measured = steps.flatMap(({ figures }) => figures).filter(({ key }) => key !== 'latency-p999');
-/** The figures that decide whether the cluster is warm. Lower is better for all of them. */
+/** The keys of the metrics that decide whether the cluster has warmed up. Lower is better for all of them. */
 const warmUpKeys = ['tool-latency', 'tool-produce-cpu', 'latency-p50', 'produce-cpu-acks-all-none'];
 /** The cluster is warm once this many consecutive passes have not beaten the best earlier pass by `improvementMin`. */
 const steadyPassCount = 2;

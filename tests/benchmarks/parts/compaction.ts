@@ -19,8 +19,8 @@ const cpu: BenchmarkMetric = { key: 'compaction-cpu', title: 'broker CPU for tha
 
 const pauseMs = 1000;
 /**
- * The log cleaner's default backoff. After shortening the backoff, the benchmark waits this long so that a pause which
- * began under the default has ended.
+ * The log cleaner's default backoff. After shortening the backoff, the benchmark waits this long, because the cleaner
+ * may still be sleeping for the default duration.
  */
 const formerPauseMs = 15_000;
 

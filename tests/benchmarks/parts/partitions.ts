@@ -55,7 +55,7 @@ export const manyPartitionsBenchmark: Benchmark = {
   ],
   run: async ({ cluster, observer, options, note, say }) => {
     const names = Array.from({ length: options.topics }, (_, index) => `many-${index}`);
-    /** Waits until the cluster observer `from` reports that every partition satisfies `isRight`. */
+    /** Waits until the metadata that `from` reports satisfies `isRight` for every partition. */
     const all = async (
       what: string,
       from: ClusterObserver,

@@ -69,7 +69,7 @@ export const throughputBenchmark: Benchmark = {
   },
 };
 
-/** Only the case with acks=all and no compression, without a warm-up. */
+/** A reduced throughput benchmark that measures only acks=all without compression, and has no warm-up. */
 export const basicThroughputBenchmark: Benchmark = {
   name: 'basic-throughput',
   profile: 'kafka',

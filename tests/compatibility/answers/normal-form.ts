@@ -19,7 +19,10 @@ type Values = Readonly<Record<string, unknown>>;
 const clockSinceMs = Date.UTC(2026, 0, 1);
 const clockUntilMs = Date.UTC(2050, 0, 1);
 
-/** The fields whose values the server generates. For `producerId`, 0 also counts as a generated value. */
+/**
+ * The fields whose values the server generates, and which therefore differ between clusters. A `producerId` of 0 also
+ * counts as a generated value.
+ */
 const generatedFields: ReadonlySet<string> = new Set(['producerId', 'sessionId', 'subscriptionId']);
 
 /** Fields that are ignored because they depend on the cluster's uptime, its disk or a secret key. */

@@ -5,7 +5,6 @@ import { formatRecordCountTable, type RecordCountComparison } from './counts.ts'
 import { interoperabilityStages } from './stages.ts';
 
 export type StageOutcome = {
-  /** The name of the stage. */
   readonly name: string;
   readonly problems: readonly string[];
   readonly handovers: readonly RecordCountComparison[];

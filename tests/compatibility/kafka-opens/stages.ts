@@ -82,8 +82,8 @@ export const interoperabilityStages: readonly InteroperabilityStage[] = [
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 /**
- * Renames the partition directory `stamped-0` to `stamped-00`. Highwater uses that name on case-insensitive file
- * systems (Windows, macOS) when a topic `STAMPED` already has the usual one.
+ * Renames the partition directory `stamped-0` to `stamped-00`. On case-insensitive file systems (Windows, macOS),
+ * Highwater uses the longer name when a topic `STAMPED` already occupies `STAMPED-0`.
  */
 function renameForCaseClash(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));

@@ -18,10 +18,11 @@ export type KafkaTestOutcome = {
   readonly name: string;
   readonly id: string;
   /**
-   * Besides passing or failing, a test can be:
-   * - `differs`: it fails for a known reason.
-   * - `inside`: it needs access to Kafka's internal classes.
-   * - `repeated`: it repeats another run on a cluster type that makes no difference to Highwater.
+   * The status of the test. Besides `passed` and `failed`, it can be:
+   * - `differs`: the test fails for a known reason.
+   * - `inside`: the test needs access to Kafka's internal classes.
+   * - `repeated`: the test duplicates another run, differing only in a cluster type that Highwater does not
+   *   distinguish.
    */
   readonly is: 'passed' | 'failed' | 'differs' | 'inside' | 'repeated';
   readonly reason: string;

@@ -13,7 +13,7 @@ export type ProgramCaseContext = {
 };
 
 export type ProgramTestCase = {
-  /** Unique within its program. */
+  /** The name of the case, which must be unique within its program. */
   readonly name: string;
   /** Returns the normalized output. Throws if an assertion fails. */
   run(): Promise<string>;

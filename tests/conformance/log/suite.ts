@@ -195,8 +195,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // Pass a verification guard only for sequence 0. The program that generated the vectors reused its first guard,
-      // which is valid for only one append.
+      // Pass a verification guard only for sequence 0. The program that generated the vectors reused its first guard
+      // for every batch, and a guard is valid for only one append.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {

@@ -18,7 +18,7 @@ const country = { name: 'country', type: 'string', default: '' };
 const customerSchemas = [[name], [name, country]].map((fields) => ({ type: 'record', name: 'Customer', fields }));
 
 /**
- * The records of the `customerRecords` topic. The first half is written with schema version 1, which has no country field.
+ * The records of the `customers` topic. The first half is written with schema version 1, which has no country field.
  */
 export const customerRecords = Array.from({ length: 60 }, (_, index) => ({
   name: `customer-${index}`,
@@ -60,7 +60,7 @@ export class JourneyCluster {
   }
 
   /**
-   * Fills the topics `customerRecords` and `accounts`, and commits offsets for the group `audit` that leave some records
+   * Fills the topics `customers` and `accounts`, and commits offsets for the group `audit` that leave some records
    * unread.
    */
   async seed(): Promise<void> {
@@ -106,7 +106,10 @@ export class JourneyCluster {
     await this.#addConnectWorker();
   }
 
-  /** Gives both clusters a Connect address. The sink `json` reads `customerRecords` as the group `audit`. */
+  /**
+   * Sets a Kafka Connect URL on both the local cluster and the external connection. The sink connector `json` reads the
+   * topic `customers` as the group `audit`.
+   */
   async #addConnectWorker(): Promise<void> {
     this.connectWorker.kafkaClusterId = this.cluster.ready.clusterId;
     Object.assign(this.connectWorker.connector('json').info.config, {

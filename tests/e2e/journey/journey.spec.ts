@@ -94,7 +94,7 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('Health finds a weak topic, proposes its fix, and predicts the loss of its broker', async ({
+    test('the Health screen reports an at-risk topic, proposes a fix, and predicts the effect of losing the topic’s broker', async ({
       page,
       journey,
     }) => {
@@ -122,7 +122,7 @@ for (const [kind, prefix] of [
     });
 
     if (kind === 'local') {
-      test('the course keeps its progress, terms are explained, and drills hide their outcome', async ({
+      test('the course keeps its progress, glossary terms show explanations, and drills do not reveal their outcome in advance', async ({
         page,
         journey,
       }) => {
@@ -254,7 +254,10 @@ for (const [kind, prefix] of [
       await next.close();
     });
 
-    test('a connector shows its root cause and links, and an edit keeps its password', async ({ page, journey }) => {
+    test('a connector’s page shows the root cause of a failure and related links, and editing its config keeps the password', async ({
+      page,
+      journey,
+    }) => {
       const connectors = new ConnectorsPage(page);
       await open(page, journey, 'connectors');
       await expect(connectors.row('db')).toContainText(/Degraded.*no table orders/);
@@ -273,7 +276,7 @@ for (const [kind, prefix] of [
       });
     });
 
-    test('a page without an address reopens the last screen, and forms keep their input @extended', async ({
+    test('opening the app without a route restores the last screen, and forms keep their input @extended', async ({
       page,
       journey,
     }) => {
@@ -301,7 +304,10 @@ for (const [kind, prefix] of [
   });
 }
 
-test('the connection form asks which profile to import, and does not carry a login over', async ({ page, journey }) => {
+test('the connection form asks which configuration profile to import, and clears the password when the profile changes', async ({
+  page,
+  journey,
+}) => {
   await page.goto(`${journey.url}#/workspaces`);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   const form = page.getByRole('dialog');
@@ -330,7 +336,10 @@ test('the clone dialog previews the selected topics', async ({ page, journey }) 
   await expect(clusters.dialog().getByRole('button', { name: 'Clone', exact: true })).toBeDisabled();
 });
 
-test('dropping a project file with its seed creates and starts its cluster', async ({ page, journey }) => {
+test('dropping a project file together with its seed data creates and starts the project’s cluster', async ({
+  page,
+  journey,
+}) => {
   const clusters = new WorkspacesPage(page);
   await clusters.open(journey.url);
   const project = 'name: shop\ncluster: { brokerIds: [7] }\ntopics:\n  gifts: { seed: data/gifts.jsonl }\n';

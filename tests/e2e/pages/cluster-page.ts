@@ -17,7 +17,7 @@ export class ClusterPage {
 
   /** Opens the page on the partition table. */
   async open(url: string): Promise<void> {
-    // Without an address, the app would reopen the screen that an earlier test left.
+    // Always open an explicit route. Otherwise the app would restore the screen that an earlier test had open.
     await this.page.goto(url.includes('#') ? url : `${url}#/cluster`);
     await this.showTable();
   }
@@ -35,7 +35,7 @@ export class ClusterPage {
     return this.page.getByRole('region', { name: 'Stage' });
   }
 
-  /** The sentence about a broker in the stage's text equivalent. */
+  /** The list item that describes a broker in the text alternative of the stage (the animated cluster diagram). */
   brokerOnStage(brokerId: number): Locator {
     return this.stage()
       .getByRole('listitem')

@@ -1,4 +1,4 @@
-// The Connectors screen, for the journey suite and the campaign against real workers.
+// Page object for the Connectors screen, used by the journey suite and by `npm run connect-campaign`.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 
@@ -13,7 +13,7 @@ export class ConnectorsPage {
     return this.page.getByRole('dialog');
   }
 
-  /** The state in the header of a connector's page. */
+  /** The connector's state, as shown in the header of its page. */
   get state(): Locator {
     return this.page.getByRole('status', { name: 'State' });
   }

@@ -18,9 +18,9 @@ const quietMs = 8000;
 const topicCount = 3;
 
 /**
- * Returns false for a corruption that raises the high watermark in a Fetch response. In the metadata log a raised value
- * can look valid, and Kafka's protocol has no checksum for it. A node that accepted the value would later exit rather
- * than truncate records that it considers committed.
+ * Returns false for a corruption that raises the high watermark in a Fetch response, which the fuzzer must skip. A
+ * follower of the metadata log cannot detect such a corruption, because Kafka's protocol has no checksum for that
+ * field. The follower would accept the value, and later exit rather than truncate records that it considers committed.
  */
 function isFair({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;

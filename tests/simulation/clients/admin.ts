@@ -50,7 +50,7 @@ export class TopicAdmin {
     }
   }
 
-  /** Describes the confirmed changes that are missing from one broker's metadata. */
+  /** Returns a message for each confirmed change that is missing from one broker's metadata. */
   async check(broker: number): Promise<string[]> {
     const wrong: string[] = [];
     for (const [topic, expected] of this.#expected) {

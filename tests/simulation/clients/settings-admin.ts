@@ -57,7 +57,10 @@ export class SettingsAdmin {
     this.#note(`${kind.name} ${key} = ${value ?? 'nothing'}: ${code === null ? 'no answer' : errorName(code)}`);
   }
 
-  /** Describes the settings that differ from their confirmed value on any broker, or that differ between brokers. */
+  /**
+   * Returns a message for each setting that differs from its confirmed value on some broker, or that differs between
+   * brokers.
+   */
   async check(brokers: readonly number[]): Promise<string[]> {
     const wrong: string[] = [];
     for (const { kind, key, possible } of this.#settings) {

@@ -101,8 +101,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Adds or removes voters. Adding is more likely, so that most nodes are usually voters. Only such a quorum can show
-   * whether an isolated leader wrongly removes the other voters.
+   * Adds or removes voters. Adding is more likely, so that most nodes are usually voters. The simulation needs a large
+   * voter set to detect an isolated leader that wrongly removes the other voters.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;
@@ -164,7 +164,7 @@ export class VoterAdmin {
     for (const { id } of quorum.voters) this.#expected.set(id, { votes: true, epoch });
   }
 
-  /** Describes the nodes whose voter status contradicts a confirmed change. */
+  /** Returns a message for each node whose voter status contradicts a confirmed change. */
   async check(): Promise<string[]> {
     return [...this.#broken, ...this.#differences(await this.#known())];
   }

@@ -1,5 +1,5 @@
-// A Kafka Connect worker for tests, built from recorded responses. It starts with the recorded connectors and applies
-// changes to them at once. `override` replaces a route's response, usually with a recorded error.
+// A fake Kafka Connect worker, built from responses recorded from real workers. It starts with the recorded connectors
+// and applies changes to them immediately. `override` replaces a route's response, usually with a recorded error.
 
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -13,7 +13,10 @@ type Instance = { id?: number; state: string; worker_id: string; trace?: string 
 export type RecordedConnectorStatus = { connector: Instance; tasks: Instance[]; type: string };
 type Connector = { status: RecordedConnectorStatus; info: { config: Config; tasks: { task: number }[]; type: string } };
 type Definition = { name: string; required: boolean };
-/** A string body is sent as it is. `hang up` closes the connection without a response. */
+/**
+ * A response of the fake worker. A string body is sent unchanged. The value `hang up` closes the connection without a
+ * response.
+ */
 type Response = { readonly status: number; readonly body: unknown } | 'hang up';
 export type ReceivedRequest = {
   readonly route: string;
@@ -31,7 +34,10 @@ export class FakeConnectWorker {
     Object.entries(findRecordedExchange<Record<string, Connector>>('Kafka is down', 'info').body),
   );
   readonly requests: ReceivedRequest[] = [];
-  /** The body of each connector's offsets, as text, because it has numbers above 2^53. */
+  /**
+   * The response body of each connector's offsets endpoint. It is stored as text, because it contains integers above
+   * 2^53.
+   */
   readonly offsets = new Map([
     ['db', '{"offsets":[{"partition":{"table":"t0"},"offset":{"lsn":9007199254740993}}]}'],
     ['snk', JSON.stringify(findRecordedExchange('running', 'snk/offsets').body)],
@@ -64,12 +70,14 @@ export class FakeConnectWorker {
     return connector;
   }
 
-  /** `route` is a method and a path, such as `GET /health`. */
+  /**
+   * Replaces the response to the next `times` requests for `route`, which is a method and a path such as `GET /health`.
+   */
   override(route: string, response: Response, times = Infinity): void {
     this.#overrides.set(route, { response, times });
   }
 
-  /** The requests that can change something. */
+  /** The received requests that can modify the worker's state. */
   get changes(): readonly ReceivedRequest[] {
     return this.requests.filter(({ route }) => !route.startsWith('GET') && !route.endsWith('/validate'));
   }
@@ -155,7 +163,7 @@ export class FakeConnectWorker {
   }
 }
 
-/** A failed task stays failed under a pause. */
+/** Sets the state of a connector and its tasks. A failed task stays failed when the connector is paused or resumed. */
 function setState({ status, info }: Connector, state: string): void {
   status.connector.state = state;
   if (state === 'STOPPED') status.tasks = [];
@@ -173,7 +181,10 @@ function restart(status: RecordedConnectorStatus, query: URLSearchParams): Respo
   return response;
 }
 
-/** Returns a plugin's recorded definitions or, if there is a body, validates it for missing settings. */
+/**
+ * Responds with a plugin's recorded config definitions. If the request has a body, checks that config for missing
+ * required settings instead.
+ */
 function plugin(className: string, body: string): Response {
   const notes: Config = {
     'demo.DemoSource': 'settings with a password',

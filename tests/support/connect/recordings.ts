@@ -14,7 +14,10 @@ const recordings = readFileSync(new URL('recorded-responses.jsonl', import.meta.
   .trim()
   .split('\n');
 
-/** Returns a new copy of the first recording that has this note, and whose path ends with `pathEnd`. */
+/**
+ * Returns a fresh copy of the first recorded request and response that is labeled `note` and whose request path ends
+ * with `pathEnd`.
+ */
 export function findRecordedExchange<Body = unknown>(note: string, pathEnd = ''): RecordedHttpExchange<Body> {
   for (const line of recordings.filter((each) => each.includes(JSON.stringify(note)))) {
     const recording = JSON.parse(line) as RecordedHttpExchange<Body>;

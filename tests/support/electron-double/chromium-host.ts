@@ -79,7 +79,8 @@ export class ChromiumHost {
     this.#ownPagesExpected += 1;
     const page = await context.newPage();
     this.#owners.set(page, owner);
-    // The opener reports every attempt in order, whereas Playwright can miss a pop-up whose first request is blocked.
+    // Watch for pop-ups through the opening page's DevTools session, which reports every attempt in order. Playwright
+    // can miss a pop-up whose first request is blocked.
     const devTools = await context.newCDPSession(page);
     devTools.on('Page.windowOpen', ({ url }) => owner.onWindowOpen(this.protocol.fromBrowser(url)));
     await devTools.send('Page.enable');

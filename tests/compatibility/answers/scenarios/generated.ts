@@ -96,8 +96,8 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
 const enumSizes: Readonly<Record<string, number>> = { isolationLevel: 2, configOperation: 4 };
 
 /**
- * Makes a random request plausible by removing duplicate entries, and topics without partitions. Kafka's responses to
- * such entries depend on its internal data structures.
+ * Removes duplicate entries and topics without partitions from a random request. Real clients do not send such entries,
+ * and Kafka's responses to them depend on its internal data structures.
  */
 function makePlausible<T>(value: T): T {
   if (Array.isArray(value)) {

@@ -30,7 +30,7 @@ import { defineSequence, type RandomRequestSequence } from './walk.ts';
 
 const hourMs = 3_600_000;
 
-/** The values to try for each topic config. A config is reset to the first value in its list. */
+/** The values to try for each topic config. The first value in each list is the one that the config is reset to. */
 const settings: Readonly<Record<string, readonly string[]>> = {
   'max.message.bytes': ['1048588', '200', '100'],
   'message.timestamp.type': ['CreateTime', 'LogAppendTime'],
@@ -154,8 +154,8 @@ class Log {
 
   async deleteRecords(): Promise<void> {
     const offset = this.#walk.pick([-1, 0, this.#walk.random.below(this.#end + 1), this.#end + 5]);
-    // An offset of -1 deletes up to the high watermark. The high watermark counts transaction markers too, and is the
-    // same in both clusters.
+    // An offset of -1 deletes all records up to the high watermark, which is the same in both clusters, including the
+    // offsets of transaction markers.
     const body = { topics: [{ name: this.#place.name, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs: 5000 };
     await this.#walk.side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
     await this.read();
@@ -244,8 +244,8 @@ class Log {
 }
 
 /**
- * Waits until DescribeConfigs shows the values, and a little longer, because a broker applies them shortly after
- * reporting them.
+ * Waits until DescribeConfigs shows the new config values, and then a little longer, because a broker applies config
+ * changes shortly after it starts reporting them.
  */
 async function untilConfigsApplied(
   side: ScenarioClient,
