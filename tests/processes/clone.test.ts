@@ -116,7 +116,7 @@ test('a clone has its source’s structure, schemas and masked records, and none
   await clone.down();
 });
 
-test('clone never overwrites an existing directory or file, and creates nothing without --yes', async () => {
+test('clone never overwrites an existing directory or file, and requires confirmation', async () => {
   mkdirSync(inScratch('taken'));
   writeFileSync(inScratch('taken/notes.txt'), 'mine');
   const clone = (...args: string[]) => runCaptured(cloneCommand, [...asReader, ...args]);
