@@ -82,11 +82,11 @@ export async function startFixtureServer(
       if (message.type === 'subscribe' && message.channel === 'cluster.delta') subscribers.add(client);
       if (message.type === 'unsubscribe' && message.channel === 'cluster.delta') subscribers.delete(client);
       if (message.type !== 'request' || scenario === 'silent') return;
-      void answer(message, send);
+      void respond(message, send);
     });
   }
 
-  async function answer(
+  async function respond(
     message: Extract<ClientMessage, { type: 'request' }>,
     send: (message: HostMessage) => void,
   ): Promise<void> {

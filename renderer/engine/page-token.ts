@@ -36,8 +36,8 @@ export async function obtainToken(page: Page): Promise<string | null> {
  */
 async function exchangeCode(page: Page, code: string): Promise<string | null> {
   try {
-    const answer = await page.fetch(`/enter?code=${encodeURIComponent(code)}`, { method: 'POST' });
-    return answer.ok ? await answer.text() : null;
+    const response = await page.fetch(`/enter?code=${encodeURIComponent(code)}`, { method: 'POST' });
+    return response.ok ? await response.text() : null;
   } catch {
     return null;
   }

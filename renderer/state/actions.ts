@@ -27,14 +27,14 @@ export const brokerActions: readonly BrokerAction[] = ['kill', 'pause', 'resume'
 /** Returns the reason why `verb` is unavailable for the broker in its current state, or null if it is available. */
 export function brokerActionDisabledReason(verb: BrokerAction, broker: BrokerView): string | null {
   if (isExternalBroker(broker)) return 'not our process';
-  const standing = brokerStatus(broker);
-  const down = standing === 'stopped' || standing === 'killed' || standing === 'crashed';
+  const status = brokerStatus(broker);
+  const down = status === 'stopped' || status === 'killed' || status === 'crashed';
   if (verb === 'start') return down ? null : 'already running';
   if (down) return 'not running';
   if (verb === 'kill') return null;
-  if (verb === 'resume') return standing === 'frozen' ? null : 'not frozen';
-  if (standing === 'frozen') return 'frozen';
-  return standing === 'stopping' ? 'shutting down' : null;
+  if (verb === 'resume') return status === 'frozen' ? null : 'not frozen';
+  if (status === 'frozen') return 'frozen';
+  return status === 'stopping' ? 'shutting down' : null;
 }
 
 /** Whether the broker is external. A broker that Highwater manages always has a log directory, even when stopped. */
@@ -153,14 +153,14 @@ export class ClusterActions {
   }
 
   async electLeaders(topic: string, partitions: number[] | null, unclean: boolean): Promise<void> {
-    const answer = await this.#requestOrNotify(
+    const response = await this.#requestOrNotify(
       'topic.electLeaders',
       { topic, partitions, unclean },
       `No election for ${topic}`,
     );
-    if (answer === undefined) return;
-    const elected = answer.results.filter((result) => result.code === 'NONE').length;
-    const refused = answer.results.find((result) => result.code !== 'NONE' && result.code !== 'ELECTION_NOT_NEEDED');
+    if (response === undefined) return;
+    const elected = response.results.filter((result) => result.code === 'NONE').length;
+    const refused = response.results.find((result) => result.code !== 'NONE' && result.code !== 'ELECTION_NOT_NEEDED');
     if (refused) {
       this.#notices.refused(`No election for ${topic}-${refused.partition}`, {
         code: refused.code,
@@ -178,25 +178,25 @@ export class ClusterActions {
     let elected = 0;
     for (const [topic, some] of partitions) {
       const input = { topic, partitions: [...some], unclean: false };
-      const answer = await this.#requestOrNotify('topic.electLeaders', input, `No election for ${topic}`);
-      if (answer === undefined) return;
-      elected += answer.results.filter(({ code }) => code === 'NONE').length;
+      const response = await this.#requestOrNotify('topic.electLeaders', input, `No election for ${topic}`);
+      if (response === undefined) return;
+      elected += response.results.filter(({ code }) => code === 'NONE').length;
     }
     this.#notices.done(elected === 0 ? 'No election was needed.' : `${plural(elected, 'preferred leader')} elected.`);
   }
 
   async deleteTopics(topics: readonly string[]): Promise<void> {
     const what = topics.length === 1 ? `Topic ${topics[0]}` : plural(topics.length, 'topic');
-    const answer = await this.#requestOrNotify(
+    const response = await this.#requestOrNotify(
       'topics.delete',
       { topics: [...topics] },
       `${what} could not be deleted`,
     );
-    if (answer === undefined) return;
-    const [first] = answer.refused;
+    if (response === undefined) return;
+    const [first] = response.refused;
     if (first === undefined) this.#notices.done(`${what} ${topics.length === 1 ? 'was' : 'were'} deleted.`);
     else {
-      const others = answer.refused.length === 1 ? '' : ` and ${answer.refused.length - 1} more`;
+      const others = response.refused.length === 1 ? '' : ` and ${response.refused.length - 1} more`;
       const { code, message } = first;
       this.#notices.refused(`Topic ${first.topic}${others} could not be deleted`, {
         code,
@@ -222,8 +222,8 @@ export class ClusterActions {
 
   async undoOffsets(groupId: string, number: number): Promise<void> {
     const whatFailed = `The old offsets of ${groupId} were not put back`;
-    const answer = await this.#requestOrNotify('groups.undoOffsetChange', { groupId, number }, whatFailed);
-    if (answer === undefined) return;
+    const response = await this.#requestOrNotify('groups.undoOffsetChange', { groupId, number }, whatFailed);
+    if (response === undefined) return;
     this.#notices.done(`The old offsets of ${groupId} are back.`, null, `offsets of ${groupId}`);
   }
 

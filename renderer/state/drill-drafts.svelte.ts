@@ -24,15 +24,15 @@ function tooLong({ length }: string): Pick<DrillDraft, 'problems' | 'summary'> |
 
 export class DrillDrafts {
   readonly #check: Check;
-  readonly #kept: DraftStore;
+  readonly #store: DraftStore;
 
-  constructor(check: Check, kept: DraftStore) {
+  constructor(check: Check, store: DraftStore) {
     this.#check = check;
-    this.#kept = kept;
+    this.#store = store;
   }
 
   get all(): ReadonlyMap<string, DrillDraft> {
-    return this.#kept.drills;
+    return this.#store.drills;
   }
 
   /** Saves the source without validating it. */
@@ -61,10 +61,10 @@ export class DrillDrafts {
   }
 
   forget(name: string): void {
-    this.#kept.drills = new Map([...this.all].filter(([each]) => each !== name));
+    this.#store.drills = new Map([...this.all].filter(([each]) => each !== name));
   }
 
   #set(name: string, draft: DrillDraft): void {
-    this.#kept.drills = new Map(this.all).set(name, draft);
+    this.#store.drills = new Map(this.all).set(name, draft);
   }
 }

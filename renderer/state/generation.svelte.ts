@@ -41,7 +41,7 @@ export class GenerationRun {
 
   /** Writes a single message without pacing, so that a refusal is reported immediately. */
   async begin(): Promise<void> {
-    await this.#writePortion({ from: 0, count: 1, atLeastMs: 0 });
+    await this.#writeBatch({ from: 0, count: 1, atLeastMs: 0 });
     this.#begun = 1;
   }
 
@@ -54,7 +54,7 @@ export class GenerationRun {
         nowMs: () => performance.now(),
         pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
         isRunning: () => this.isRunning,
-        ask: (portion) => this.#writePortion(portion),
+        ask: (batch) => this.#writeBatch(batch),
         onRefused: ({ count }, error) => this.#refused(count, toRefusal(error)),
         onPortion: (tookMs) => {
           this.tookMs = tookMs;
@@ -65,12 +65,12 @@ export class GenerationRun {
     this.isRunning = false;
   }
 
-  async #writePortion(portion: GenerationBatch): Promise<void> {
+  async #writeBatch(batch: GenerationBatch): Promise<void> {
     const { topic, plan } = this.choices;
-    const answer = await this.#bridge.request('messages.generate', { topic, plan, ...portion });
-    this.written += answer.written;
-    this.failed += answer.failed;
-    this.problem = answer.problem ?? (answer.written === 0 ? this.problem : null);
+    const response = await this.#bridge.request('messages.generate', { topic, plan, ...batch });
+    this.written += response.written;
+    this.failed += response.failed;
+    this.problem = response.problem ?? (response.written === 0 ? this.problem : null);
   }
 
   #refused(count: number, { message }: ErrorResponse): void {

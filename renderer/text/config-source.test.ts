@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ConfigView } from '../../main/contract/endpoints/topics.ts';
-import { inheritedConfig } from './config-source.ts';
+import { findInheritedConfig } from './config-source.ts';
 
 const own = { name: 'retention.ms', value: '86400000', source: 'topic' } as const;
 const config: ConfigView = {
@@ -13,13 +13,13 @@ const config: ConfigView = {
 };
 
 test('converts an inherited broker value to the unit of the topic config', () => {
-  expect(inheritedConfig(config)).toMatchObject({ value: '604800000', source: 'default' });
+  expect(findInheritedConfig(config)).toMatchObject({ value: '604800000', source: 'default' });
   const unlimited = { name: 'log.retention.minutes', value: '-1', source: 'static' } as const;
-  expect(inheritedConfig({ ...config, synonyms: [own, unlimited] })?.value).toBe('-1');
+  expect(findInheritedConfig({ ...config, synonyms: [own, unlimited] })?.value).toBe('-1');
   const inMs = { name: 'log.retention.ms', value: '500000', source: 'cluster' } as const;
-  expect(inheritedConfig({ ...config, synonyms: [own, inMs] })?.value).toBe('500000');
+  expect(findInheritedConfig({ ...config, synonyms: [own, inMs] })?.value).toBe('500000');
 });
 
 test('returns null if Kafka reports no inherited value', () => {
-  expect(inheritedConfig({ ...config, synonyms: [own] })).toBeNull();
+  expect(findInheritedConfig({ ...config, synonyms: [own] })).toBeNull();
 });

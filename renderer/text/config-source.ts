@@ -28,7 +28,7 @@ const unitMs: Readonly<Record<string, number>> = {
 };
 
 /** Returns the value that applies without a topic override, in the topic config's unit, or null if it is unknown. */
-export function inheritedConfig(config: ConfigView): Inherited | null {
+export function findInheritedConfig(config: ConfigView): Inherited | null {
   const below = config.synonyms.find((synonym) => synonym.source !== 'topic');
   if (below) {
     const unit = unitMs[below.name];

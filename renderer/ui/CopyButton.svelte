@@ -8,7 +8,9 @@
   const { text, label, copiedLabel = 'Copied' }: { text: string; label: string; copiedLabel?: string } = $props();
   const shownForMs = 1_500;
   let outcome = $state<'copied' | 'refused' | null>(null);
-  const told = $derived(outcome === null ? '' : outcome === 'copied' ? copiedLabel : 'The browser refused to copy it');
+  const outcomeText = $derived(
+    outcome === null ? '' : outcome === 'copied' ? copiedLabel : 'The browser refused to copy it',
+  );
 
   async function copy(): Promise<void> {
     // The browser may deny clipboard access, for example when the page is not focused.
@@ -20,8 +22,8 @@
   }
 </script>
 
-<IconButton {label} tip={told || label} onclick={copy}>
+<IconButton {label} tip={outcomeText || label} onclick={copy}>
   {#if outcome === 'copied'}<Check size={14} color="var(--ok-text)" />
   {:else if outcome === 'refused'}<X size={14} color="var(--lost-text)" />{:else}<Copy size={14} />{/if}
 </IconButton>
-<span class="visually-hidden" aria-live="polite">{told}</span>
+<span class="visually-hidden" aria-live="polite">{outcomeText}</span>

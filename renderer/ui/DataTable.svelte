@@ -44,7 +44,7 @@
   import type { MenuItem } from './Menu.svelte';
   import RowMenu from './RowMenu.svelte';
   import { sortRows } from './sort-rows.ts';
-  import { overscanRows, scrollToRow, type TablePlace, visibleRowWindow } from './window-of-rows.ts';
+  import { overscanRows, scrollToRow, type TableScrollAnchor, visibleRowWindow } from './window-of-rows.ts';
   import { observeSize } from './observe-size.ts';
 
   type Props = {
@@ -68,9 +68,9 @@
     /** Called with the rendered rows whenever they change. */
     onview?: (rows: readonly Row[]) => void;
     /** A position to scroll to once, as soon as its row exists. */
-    returnTo?: TablePlace | null;
+    returnTo?: TableScrollAnchor | null;
     /** Called when the table scrolls. The place is null at the top. */
-    onplace?: (place: TablePlace | null) => void;
+    onplace?: (place: TableScrollAnchor | null) => void;
     /** The row's own actions in its context menu, which always offers to open and to copy the row. */
     menu?: (row: Row) => readonly MenuItem[];
     empty?: Snippet;
@@ -184,7 +184,7 @@
     scroller?.scrollTo({ top: 0 });
   }
 
-  let firstShown: TablePlace | null = null;
+  let firstShown: TableScrollAnchor | null = null;
   $effect.pre(() => {
     const list = sorted;
     if (!keepPlace || !scroller) return;

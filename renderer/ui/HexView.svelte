@@ -59,7 +59,7 @@
     if (top !== null) scroller.scrollTo({ top: Math.max(0, top - rowHeight * 2) });
   });
 
-  function aim(event: Event): void {
+  function trackPointedByte(event: Event): void {
     const cell = event.target instanceof Element ? event.target.closest('[data-at]') : null;
     onhover?.(cell === null ? null : Number(cell.getAttribute('data-at')));
   }
@@ -91,7 +91,7 @@
   bind:this={scroller}
   {@attach observeSize((view) => (viewHeight = view.height))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
-  onpointermove={aim}
+  onpointermove={trackPointedByte}
   onpointerleave={() => onhover?.(null)}
   onclick={(event) => {
     const cell = event.target instanceof Element ? event.target.closest('[data-at]') : null;

@@ -56,13 +56,13 @@
     if (open) isNear = true;
   });
   let given = $state.raw<Readonly<Record<string, unknown>> | null>(null);
-  const comeNear = (): void => void (isNear = true);
+  const markNear = (): void => void (isNear = true);
   const atRest = {
     'aria-haspopup': 'menu',
     'aria-expanded': 'false',
     'data-state': 'closed',
-    onpointerenter: comeNear,
-    onfocus: comeNear,
+    onpointerenter: markNear,
+    onfocus: markNear,
     // Open the menu on a click too, because a screen reader can click the button without hovering over it or focusing
     // it.
     onclick: () => (open = true),

@@ -37,18 +37,18 @@
     onchange,
     ...field
   }: Props = $props();
-  let misfit = $state<string | null>(null);
+  let validationMessage = $state<string | null>(null);
   let input = $state<HTMLInputElement>();
   // Clear the error when the parent replaces an invalid value with a valid one.
   $effect(() => {
     void value;
-    if (input?.validity.valid) [misfit, fits] = [null, true];
+    if (input?.validity.valid) [validationMessage, fits] = [null, true];
   });
 
   function check(): void {
     if (input === undefined) return;
-    misfit = numberValidationMessage(input);
-    fits = misfit === null;
+    validationMessage = numberValidationMessage(input);
+    fits = validationMessage === null;
   }
   function read(): void {
     check();
@@ -56,7 +56,7 @@
   }
 </script>
 
-<Field {...field} {inline} error={inline ? error : (misfit ?? error)}>
+<Field {...field} {inline} error={inline ? error : (validationMessage ?? error)}>
   {#snippet control(props)}
     <input
       {...props}
@@ -70,8 +70,8 @@
       bind:value
       bind:this={input}
       style:width={width && `${width}px`}
-      aria-invalid={misfit !== null || props['aria-invalid']}
-      data-tip={inline ? (misfit ?? describeRange(min, max)) : undefined}
+      aria-invalid={validationMessage !== null || props['aria-invalid']}
+      data-tip={inline ? (validationMessage ?? describeRange(min, max)) : undefined}
       oninput={read}
       oninvalid={check}
     />

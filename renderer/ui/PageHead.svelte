@@ -10,12 +10,12 @@
   const { title, crumbs = [], facts, actions, mono = false }: Props = $props();
   /** The length from which a title may be truncated. Shorter titles fit on every screen. */
   const longFrom = 40;
-  const givesWay = $derived((crumbs.at(-1)?.label.length ?? 0) >= longFrom / 2);
+  const isCrumbShrinkable = $derived((crumbs.at(-1)?.label.length ?? 0) >= longFrom / 2);
 </script>
 
 <div class="head">
   {#if crumbs.length > 0}
-    <nav aria-label="Breadcrumb" class:gives={givesWay}>
+    <nav aria-label="Breadcrumb" class:gives={isCrumbShrinkable}>
       {#each crumbs as crumb (crumb.href)}<a href={crumb.href}>{crumb.label}</a><span aria-hidden="true">/</span>{/each}
     </nav>
   {/if}

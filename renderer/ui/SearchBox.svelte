@@ -24,8 +24,8 @@
       return;
     }
     // Inside a form, Enter submits the form instead.
-    const goesOn = event.key === 'ArrowDown' || (event.key === 'Enter' && event.currentTarget.form === null);
-    if (goesOn && focusNextList(event.currentTarget)) event.preventDefault();
+    const movesFocusToList = event.key === 'ArrowDown' || (event.key === 'Enter' && event.currentTarget.form === null);
+    if (movesFocusToList && focusNextList(event.currentTarget)) event.preventDefault();
   }
 </script>
 

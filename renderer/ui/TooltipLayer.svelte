@@ -3,9 +3,9 @@
   the term under the pointer or in the focused control's label. No accessible name depends on it, so it is hidden from screen readers.
 -->
 <script lang="ts">
-  import type { Explainer, Explanation } from './explainer.ts';
+  import type { TooltipTermExplainer, Explanation } from './explainer.ts';
 
-  const { explainer }: { explainer: Explainer } = $props();
+  const { explainer }: { explainer: TooltipTermExplainer } = $props();
   const showAfterMs = 350;
   const margin = 8;
   /** Truncate long text, such as a message value. The details panel shows the rest. */
@@ -25,7 +25,7 @@
   /** Update the tooltip when its source changes while it is open, as a lag or a status can. */
   const changes = new MutationObserver(() => (text = target && tipOf(target)));
 
-  function aim(event: Event): void {
+  function updateTarget(event: Event): void {
     const at = event.target instanceof Element ? event.target : null;
     const under = at?.closest('.truncate, .whole-words') ?? null;
     const next = at?.closest('[data-tip]') ?? under;
@@ -48,7 +48,7 @@
   }
 
   function onfocusin(event: FocusEvent): void {
-    aim(event);
+    updateTarget(event);
     const control = event.target;
     if (isNavigating && control instanceof Element) explainLater(() => explainer.forControl(control));
   }
@@ -103,7 +103,7 @@
 </script>
 
 <svelte:document
-  onpointerover={aim}
+  onpointerover={updateTarget}
   {onpointermove}
   {onfocusin}
   onfocusout={hide}

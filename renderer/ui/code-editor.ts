@@ -35,7 +35,7 @@ const colours = HighlightStyle.define([
   { tag: [tags.keyword, tags.typeName], color: 'var(--field-3)' },
 ]);
 
-const look = EditorView.theme({
+const editorTheme = EditorView.theme({
   '&': { height: '100%', color: 'var(--text-1)', backgroundColor: 'transparent', fontSize: '12px' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '18px', overflow: 'auto' },
@@ -64,7 +64,7 @@ export function createEditor(host: HTMLElement, options: EditorOptions): CodeEdi
     // Tab is deliberately unbound, so that keyboard users can leave the editor.
     keymap.of([...defaultKeymap, ...historyKeymap, ...lintKeymap]),
     syntaxHighlighting(colours),
-    look,
+    editorTheme,
     EditorView.lineWrapping,
     // Set tabindex explicitly, so that accessibility checkers see that the scroller is reachable by keyboard.
     EditorView.contentAttributes.of({ 'aria-label': options.label, tabindex: '0' }),

@@ -8,7 +8,7 @@ export type Explanation = {
   readonly box: DOMRect;
 };
 
-export type Explainer = {
+export type TooltipTermExplainer = {
   /** Explains the word at a point in the element's own text, or returns null if it needs no explanation. */
   atPoint(element: Element, x: number, y: number): Explanation | null;
   /** Explains the label of a control that received keyboard focus. */

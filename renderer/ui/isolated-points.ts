@@ -2,7 +2,7 @@
 
 type Value = number | null | undefined;
 
-const isThere = (value: Value): boolean => typeof value === 'number';
+const hasValue = (value: Value): boolean => typeof value === 'number';
 
 /** Values whose `times` are more than `mostApart` apart are not neighbors. */
 export function findIsolatedPointIndexes(
@@ -11,8 +11,8 @@ export function findIsolatedPointIndexes(
   mostApart = Infinity,
 ): number[] {
   const isJoined = (index: number, other: number): boolean =>
-    isThere(values[other]) && Math.abs((times[index] ?? 0) - (times[other] ?? 0)) <= mostApart;
+    hasValue(values[other]) && Math.abs((times[index] ?? 0) - (times[other] ?? 0)) <= mostApart;
   return values.flatMap((value, index) =>
-    isThere(value) && !isJoined(index, index - 1) && !isJoined(index, index + 1) ? [index] : [],
+    hasValue(value) && !isJoined(index, index - 1) && !isJoined(index, index + 1) ? [index] : [],
   );
 }

@@ -4,7 +4,7 @@
 export const overscanRows = 6;
 
 /** A scroll position that survives added rows: the first visible row, and the pixels of it that are scrolled out. */
-export type TablePlace = { readonly key: string | number; readonly within: number };
+export type TableScrollAnchor = { readonly key: string | number; readonly within: number };
 
 export type RowWindow = { readonly first: number; readonly end: number };
 

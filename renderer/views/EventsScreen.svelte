@@ -40,7 +40,7 @@
   const { cluster, preferences, router } = getPage();
   const model = getModel();
 
-  const looks: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
+  const toneStyles: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
     bad: { shape: 'cross', tone: 'lost' },
     warn: { shape: 'half', tone: 'degraded' },
     good: { shape: 'disc', tone: 'ok' },
@@ -111,7 +111,7 @@
 
 {#snippet kindCell(row: Row)}
   {@const reading = eventStyleOf(row.event.entry)}
-  <StateGlyph shape={looks[reading.tone].shape} tone={looks[reading.tone].tone} size={10} />
+  <StateGlyph shape={toneStyles[reading.tone].shape} tone={toneStyles[reading.tone].tone} size={10} />
   <span class="truncate kind {reading.tone}">{reading.label}</span>
 {/snippet}
 {#snippet sinceCell(row: Row)}

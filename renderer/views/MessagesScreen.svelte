@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { BrowsingPreferences } from '../features/messages/browsing/browser-memory.ts';
   import MessageBrowser from '../features/messages/MessageBrowser.svelte';
-  import { topicsByTraffic } from '../features/messages/topics-by-traffic.ts';
+  import { sortTopicsByTraffic } from '../features/messages/topics-by-traffic.ts';
   import { getModel, getPage } from '../state/context.ts';
   import { missingTopicText } from '../text/external-words.ts';
   import Button from '../ui/Button.svelte';
@@ -22,7 +22,7 @@
   $effect(() => {
     if (named !== undefined || router.route.screen !== 'messages' || !clusterPreferences.isLoaded) return;
     const last = memory.visits.find(({ topic }) => model.current.topics.some((one) => one.topic === topic));
-    const topic = last?.topic ?? topicsByTraffic(model.current)[0]?.topic;
+    const topic = last?.topic ?? sortTopicsByTraffic(model.current)[0]?.topic;
     if (topic === undefined) return;
     router.replace('messages', [topic]);
     if (last !== undefined && Object.keys(router.route.query).length === 0) router.setQuery(last.query);

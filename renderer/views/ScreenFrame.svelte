@@ -46,8 +46,8 @@
       }
     };
     // Set a timeout, because a busy machine may never become idle.
-    const asked = requestIdleCallback(fetchAll, { timeout: 2_000 });
-    return () => cancelIdleCallback(asked);
+    const idleCallbackId = requestIdleCallback(fetchAll, { timeout: 2_000 });
+    return () => cancelIdleCallback(idleCallbackId);
   });
   // In a window narrower than the app's minimum width, scroll back to the left when the screen changes.
   $effect(() => {

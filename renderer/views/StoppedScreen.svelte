@@ -9,7 +9,7 @@
 
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { router, workspaceActions } = getPage();
-  const look = $derived(workspaceStatusStyle(workspace));
+  const statusStyle = $derived(workspaceStatusStyle(workspace));
   const words = $derived(
     workspace.settings.kind === 'external'
       ? { begin: 'Connect', doing: 'Connecting…' }
@@ -20,8 +20,8 @@
 
 <main>
   <PageHead title={workspace.name} crumbs={[{ label: 'Clusters', href: router.href('workspaces') }]} />
-  <EmptyState title="{workspace.name}: {look.word.toLowerCase()}">
-    {workspace.problem ?? look.meaning}
+  <EmptyState title="{workspace.name}: {statusStyle.word.toLowerCase()}">
+    {workspace.problem ?? statusStyle.meaning}
     {#snippet actions()}
       <Button
         look="primary"

@@ -14,7 +14,7 @@ import {
 } from '../../main/serde/records/record-text.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { bytesOfPart, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
+import { encodePartDraft, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
 import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { type MessageHandlers, connectMessageHandlers, readPartition } from '../support/messages.ts';
@@ -94,9 +94,9 @@ test('random records are unchanged by export and import, “Produce again” and
       ...how,
       topic: again,
       partition: 0,
-      key: encoded(bytesOfPart(key)),
-      value: encoded(bytesOfPart(value)),
-      headers: headers.map((header) => ({ key: header.key, value: encoded(bytesOfPart(header.value)) })),
+      key: encoded(encodePartDraft(key)),
+      value: encoded(encodePartDraft(value)),
+      headers: headers.map((header) => ({ key: header.key, value: encoded(encodePartDraft(header.value)) })),
       count: 1,
     });
   }

@@ -17,7 +17,7 @@ import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { createMessageWriter, encodeJsonText } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
-import { exportEncoder } from '../../renderer/features/messages/export-messages.ts';
+import { createExportEncoder } from '../../renderer/features/messages/export-messages.ts';
 import { exportRange } from '../../renderer/features/messages/export-run.ts';
 import { type FeedQuery, MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
@@ -104,7 +104,11 @@ export async function startMessageSearchHarness() {
     const { feed, query } = await page(topic, expression, { timeZone });
     const positions = feed.bounds.map(({ partition, logStartOffset }) => ({ partition, offset: logStartOffset }));
     const until = feed.bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
-    const options = { form: exportEncoder('json', true), signal: new AbortController().signal, told: () => undefined };
+    const options = {
+      form: createExportEncoder('json', true),
+      signal: new AbortController().signal,
+      told: () => undefined,
+    };
     const exported = await exportRange(bridge, { ...query, positions, until }, options);
     const lines = JSON.parse(await exported.blob.text()) as readonly ExportedLine[];
     const mcp = await readMessages(request, { topic, count: 100, expression, timeZone });

@@ -24,8 +24,8 @@
   const turnOn =
     'highwater up --sasl --user alice:secret --config authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
   const list = new RequestState(cluster.responses.last('access.acls', {}));
-  const ask = (): Promise<void> => list.load(cluster.responses.request('access.acls', {}));
-  $effect(() => void ask());
+  const reload = (): Promise<void> => list.load(cluster.responses.request('access.acls', {}));
+  $effect(() => void reload());
   const text = $derived(router.query('q').toLowerCase());
   const keyOf = (acl: AclView): string => Object.values(acl).join(' ');
   type Kind = keyof typeof operationsByResource;
@@ -38,25 +38,25 @@
     kind === 'cluster' && router.query('on') !== '' ? clusterResourceName : router.query('name').trim(),
   );
   const operation = $derived(operationsByResource[kind].find((each) => each === router.query('may')) ?? null);
-  const asked = $derived(
+  const queriedAccess = $derived(
     (list.value?.acls ?? []).filter(
       (acl) =>
         name === '' ||
         (matchesResource(acl, { type: kind, name }) && (operation === null || appliesToOperation(acl, operation))),
     ),
   );
-  const verdict = $derived(name === '' || operation === null ? null : evaluateAcls(asked));
-  const rows = $derived(asked.filter((acl) => keyOf(acl).toLowerCase().includes(text)));
+  const verdict = $derived(name === '' || operation === null ? null : evaluateAcls(queriedAccess));
+  const rows = $derived(queriedAccess.filter((acl) => keyOf(acl).toLowerCase().includes(text)));
   let sort = $state<TableSortOrder | null>({ column: 'principal', descending: false });
   let open = $state(false);
 
-  async function putBack(acl: AclView): Promise<void> {
+  async function restoreAcl(acl: AclView): Promise<void> {
     try {
       await cluster.bridge.request('access.createAcls', { acls: [acl] });
     } catch (error) {
       notices.refused('The entry could not be put back', toRefusal(error));
     }
-    await ask();
+    await reload();
   }
 
   async function remove(acl: AclView): Promise<void> {
@@ -64,12 +64,12 @@
       await cluster.bridge.request('access.deleteAcl', acl);
       notices.done(`${acl.principal}: ${acl.operation} on ${acl.resourceType} ${acl.resourceName} was deleted.`, {
         label: 'Put it back',
-        run: () => void putBack(acl),
+        run: () => void restoreAcl(acl),
       });
     } catch (error) {
       notices.refused('The entry could not be deleted', toRefusal(error));
     }
-    await ask();
+    await reload();
   }
 </script>
 
@@ -131,7 +131,7 @@
         {verdict.denied.length === 0 ? '' : `Denied: ${formatList(verdict.denied)}.`}</span
       >
     {:else if name !== ''}<span class="words"
-        >{plural(asked.length, 'entry', 'entries')} on it, on * and on prefixes.</span
+        >{plural(queriedAccess.length, 'entry', 'entries')} on it, on * and on prefixes.</span
       >{/if}
   </Toolbar>
   {#if list.refusal}<RefusalBox refusal={list.refusal} />{/if}
@@ -182,7 +182,7 @@
       {/if}
     {/snippet}
   </DataTable>
-  <AclDialog bind:open onsaved={ask} />
+  <AclDialog bind:open onsaved={reload} />
 {/if}
 
 <style>

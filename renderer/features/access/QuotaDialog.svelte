@@ -21,14 +21,14 @@
   let { open = $bindable(), quota, onsaved }: Props = $props();
   const { cluster, notices, clusterPreferences } = getPage();
 
-  type Who = 'client' | 'user' | 'both' | 'address';
-  const whoWords: Readonly<Record<Who, string>> = {
+  type EntityKind = 'client' | 'user' | 'both' | 'address';
+  const entityKindLabels: Readonly<Record<EntityKind, string>> = {
     client: 'A client id',
     user: 'A user',
     both: 'A client id of a user',
     address: 'An address',
   };
-  let who = $state<Who>('client');
+  let who = $state<EntityKind>('client');
   let user = $state('');
   let clientId = $state('');
   let ip = $state('');
@@ -96,7 +96,7 @@
         {#snippet control(props)}
           <select {...props} bind:value={who}>
             {#each ['client', 'user', 'both', 'address'] as const as each (each)}
-              <option value={each}>{whoWords[each]}</option>
+              <option value={each}>{entityKindLabels[each]}</option>
             {/each}
           </select>
         {/snippet}

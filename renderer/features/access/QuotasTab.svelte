@@ -15,8 +15,8 @@
 
   const { cluster } = getPage();
   const quotas = new RequestState(cluster.responses.last('access.quotas', {}));
-  const ask = (): Promise<void> => quotas.load(cluster.responses.request('access.quotas', {}));
-  $effect(() => void ask());
+  const reload = (): Promise<void> => quotas.load(cluster.responses.request('access.quotas', {}));
+  $effect(() => void reload());
   let sort = $state<TableSortOrder | null>({ column: 'who', descending: false });
   let open = $state(false);
   let edited = $state.raw<QuotaView | null>(null);
@@ -74,7 +74,7 @@
     {/if}
   {/snippet}
 </DataTable>
-<QuotaDialog bind:open quota={edited} onsaved={ask} />
+<QuotaDialog bind:open quota={edited} onsaved={reload} />
 
 <style>
   .words {

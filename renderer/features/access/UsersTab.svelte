@@ -21,13 +21,13 @@
   const secured = $derived(model.current.facts.secured);
   const canLogIn = $derived(secured?.protocol.startsWith('SASL') === true);
   const users = new RequestState(cluster.responses.last('access.users', {}));
-  const ask = (): Promise<void> => users.load(cluster.responses.request('access.users', {}));
-  $effect(() => void ask());
+  const reload = (): Promise<void> => users.load(cluster.responses.request('access.users', {}));
+  $effect(() => void reload());
   let sort = $state<TableSortOrder | null>({ column: 'user', descending: false });
   let open = $state(false);
   /** The user whose password is being set, or null when adding a user. */
   let chosen = $state<string | null>(null);
-  let leaving = $state<string | null>(null);
+  let userToDelete = $state<string | null>(null);
   function setPassword(user: string | null): void {
     chosen = user;
     open = true;
@@ -36,8 +36,8 @@
   async function remove(user: string): Promise<void> {
     await cluster.bridge.request('access.deleteUser', { user });
     notices.done(`User ${user} can’t log in any more.`);
-    leaving = null;
-    await ask();
+    userToDelete = null;
+    await reload();
   }
 </script>
 
@@ -45,7 +45,7 @@
   <IconButton label="New password for {row.user}" onclick={() => setPassword(row.user)}
     ><KeyRound size={14} /></IconButton
   >
-  <IconButton label="Delete user {row.user}" onclick={() => (leaving = row.user)}><Trash size={14} /></IconButton>
+  <IconButton label="Delete user {row.user}" onclick={() => (userToDelete = row.user)}><Trash size={14} /></IconButton>
 {/snippet}
 
 <Toolbar label="Users">
@@ -92,20 +92,20 @@
     {/if}
   {/snippet}
 </DataTable>
-<PasswordDialog bind:open user={chosen} onsaved={ask} />
+<PasswordDialog bind:open user={chosen} onsaved={reload} />
 <Dialog
   bind:open={
-    () => leaving !== null,
+    () => userToDelete !== null,
     (isOpen) => {
-      if (!isOpen) leaving = null;
+      if (!isOpen) userToDelete = null;
     }
   }
-  title="Delete user {leaving ?? ''}?"
+  title="Delete user {userToDelete ?? ''}?"
   width={420}
 >
   <DialogForm
-    onsubmit={() => remove(leaving ?? '')}
-    onclose={() => (leaving = null)}
+    onsubmit={() => remove(userToDelete ?? '')}
+    onclose={() => (userToDelete = null)}
     submit="Delete user"
     close="Keep it"
     danger

@@ -31,15 +31,15 @@
   const { actions, screen } = getPage();
   const model = getModel();
 
-  const standing = $derived(brokerStatus(broker));
-  const look = $derived(brokerStatusStyles[standing]);
-  const down = $derived(standing === 'killed' || standing === 'stopped' || standing === 'crashed');
+  const status = $derived(brokerStatus(broker));
+  const statusStyle = $derived(brokerStatusStyles[status]);
+  const down = $derived(status === 'killed' || status === 'stopped' || status === 'crashed');
   const elsewhere = $derived(isExternalBroker(broker));
   const longPauseMs = $derived(
     (broker.longestPauseMs ?? 0) >= pauseShownFromMs ? (broker.longestPauseMs ?? null) : null,
   );
   const running = $derived(
-    standing === 'active' || standing === 'fenced' || standing === 'stopping' || standing === 'starting',
+    status === 'active' || status === 'fenced' || status === 'stopping' || status === 'starting',
   );
 </script>
 
@@ -49,11 +49,11 @@
   >
 {/snippet}
 
-<div class="card {standing}" {@attach createFlashOnChange(() => standing, 'var(--accent)')}>
+<div class="card {status}" {@attach createFlashOnChange(() => status, 'var(--accent)')}>
   <div class="title">
-    <StateGlyph shape={look.shape} tone={look.tone} />
+    <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} />
     <span class="name">Broker {broker.id}</span>
-    {#if standing !== 'active'}<span class="standing" data-tip={look.meaning}>{look.word}</span>{/if}
+    {#if status !== 'active'}<span class="standing" data-tip={statusStyle.meaning}>{statusStyle.word}</span>{/if}
     <span class="space"></span>
     {#if controller !== null}
       <span class="crown" role="img" aria-label={controller} data-tip={controller}><Crown size={14} /></span>
@@ -92,12 +92,12 @@
       <span class="mono">:{broker.port}</span>{#if running}<span>cpu {formatPercent(broker.cpuShare)}</span>{/if}
     </div>
   {/if}
-  {#if standing === 'unreachable'}
-    <div class="problem" data-tip={look.meaning}>
+  {#if status === 'unreachable'}
+    <div class="problem" data-tip={statusStyle.meaning}>
       {broker.lastSeenWallMs ? `Last seen ${formatTime(broker.lastSeenWallMs)}` : 'Never answered'}
     </div>
-  {:else if standing === 'absent'}
-    <div class="problem">{look.meaning}</div>
+  {:else if status === 'absent'}
+    <div class="problem">{statusStyle.meaning}</div>
   {:else if elsewhere}
     <dl>
       <div data-tip="Growth of the partitions that it leads (computed between two polls)">
@@ -109,10 +109,10 @@
       {@render replicas()}
     </div>
   {:else if down}
-    <div class="problem truncate">{broker.problem ?? look.meaning}</div>
+    <div class="problem truncate">{broker.problem ?? statusStyle.meaning}</div>
     <Button size="small" onclick={() => void actions.broker('start', broker.id)}>Start broker {broker.id}</Button>
-  {:else if standing === 'frozen'}
-    <div class="problem truncate">{look.meaning}</div>
+  {:else if status === 'frozen'}
+    <div class="problem truncate">{statusStyle.meaning}</div>
     <Button size="small" onclick={() => void actions.broker('resume', broker.id)}>Resume broker {broker.id}</Button>
   {:else}
     <dl class:quiet={!running}>

@@ -23,10 +23,10 @@
   const { broker }: { broker: BrokerView } = $props();
   const { router, screen, actions: verbs } = getPage();
   const model = getModel();
-  const look = $derived(brokerStatusStyles[brokerStatus(broker)]);
+  const statusStyle = $derived(brokerStatusStyles[brokerStatus(broker)]);
   const tab = $derived(router.query('tab') || 'metrics');
   const elsewhere = $derived(isExternalBroker(broker));
-  const answers = $derived(broker.process === 'running');
+  const isResponsive = $derived(broker.process === 'running');
   /**
    * The `broker` object is replaced ten times per second. Effects that need only the id read this derived value, so
    * that they do not rerun on each replacement.
@@ -36,14 +36,14 @@
 
 <PageHead title="Broker {broker.id}" crumbs={[{ label: 'Brokers', href: router.href('brokers') }]}>
   {#snippet facts()}
-    <span class="state" data-tip={look.meaning}
-      ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{look.word}</span
+    <span class="state" data-tip={statusStyle.meaning}
+      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
     >
     {#if broker.isController}<span>active controller</span>{/if}
     <span class="mono">{broker.host}:{broker.port}</span>
     {#if broker.pid !== null}<span>pid {broker.pid}</span>{/if}
     <span>{plural(broker.leaderCount, 'leader')}, {plural(broker.replicaCount, 'replica')}</span>
-    {#if answers && !elsewhere}<span>{formatBytes(broker.residentBytes)} resident</span>{/if}
+    {#if isResponsive && !elsewhere}<span>{formatBytes(broker.residentBytes)} resident</span>{/if}
   {/snippet}
   {#snippet actions()}
     <Menu
@@ -74,7 +74,7 @@
     <NeedsLocal title="Its log file is on another machine">Kafka does not report it to clients.</NeedsLocal>
   {:else if tab === 'log'}<BrokerLogFile {brokerId} />
   {:else if tab === 'metrics'}<BrokerMetrics {brokerId} {elsewhere} />
-  {:else if !answers}
+  {:else if !isResponsive}
     <EmptyState title="Broker {broker.id} does not answer">
       Its {tab === 'configs' ? 'configs' : tab === 'loggers' ? 'log levels' : 'log directories'} are available while it runs.
       {#snippet actions()}

@@ -141,8 +141,10 @@
     >{/if}
 {/snippet}
 {#snippet stateCell(broker: BrokerView)}
-  {@const look = brokerStatusStyles[brokerStatus(broker)]}
-  <StateGlyph shape={look.shape} tone={look.tone} size={10} /><span data-tip={look.meaning}>{look.word}</span>
+  {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}
+  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /><span data-tip={statusStyle.meaning}
+    >{statusStyle.word}</span
+  >
 {/snippet}
 
 {#snippet diskCell(broker: BrokerView)}

@@ -14,10 +14,10 @@
   const refreshMs = 5000;
   const loaded = new RequestState<readonly LogDirView[]>();
   $effect(() => {
-    const ask = (): void => void loaded.load(cluster.bridge.request('broker.logDirs', { brokerId }));
-    ask();
+    const reload = (): void => void loaded.load(cluster.bridge.request('broker.logDirs', { brokerId }));
+    reload();
     const timer = setInterval(() => {
-      if (!cluster.paused && !document.hidden) ask();
+      if (!cluster.paused && !document.hidden) reload();
     }, refreshMs);
     return () => clearInterval(timer);
   });

@@ -21,6 +21,6 @@ export function describeBrokerLossImpact(radius: BrokerLossImpact): readonly str
     uncommitted > 0 && `${plural(uncommitted, 'record')} not replicated yet: those of acks=1 would be lost.`,
     groups > 0 && `${plural(groups, 'group needs', 'groups need')} a new coordinator.`,
   ];
-  const said = lines.filter((line) => line !== false);
-  return said.length === 0 ? ['No effect on other brokers or clients.'] : said;
+  const sentences = lines.filter((line) => line !== false);
+  return sentences.length === 0 ? ['No effect on other brokers or clients.'] : sentences;
 }

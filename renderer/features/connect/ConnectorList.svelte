@@ -11,21 +11,23 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { hasFailure, readOnlyReason } from './connector-actions.ts';
-  import { deadLettersOf, groupOf, modelOfWorkers } from './connector-figures.ts';
-  import { asOutdated, connectorStateStyles, runningTasksText, stateRank } from './connector-styles.ts';
+  import { summarizeDeadLetterTopic, findSinkConsumerGroup, clusterModelIfUsedByWorkers } from './connector-figures.ts';
+  import { markConnectorStateOutdated, connectorStateStyles, runningTasksText, stateRank } from './connector-styles.ts';
   import ConnectorEditor from './ConnectorEditor.svelte';
   import ConnectorStateLabel from './ConnectorStateLabel.svelte';
-  import { Polled } from './polled.svelte.ts';
+  import { PolledRequestState } from './polled.svelte.ts';
   import WorkerNotices from './WorkerNotices.svelte';
 
   const { onsettings }: { onsettings: () => void } = $props();
   const page = getPage();
   const { cluster, router } = page;
   const clusterModel = getModel();
-  const list = new Polled(() => cluster.bridge.request('connect.list', {}));
+  const list = new PolledRequestState(() => cluster.bridge.request('connect.list', {}));
 
-  const model = $derived(modelOfWorkers(clusterModel.current, list.value));
-  const connectors = $derived((list.value?.connectors ?? []).map((each) => (list.refusal ? asOutdated(each) : each)));
+  const model = $derived(clusterModelIfUsedByWorkers(clusterModel.current, list.value));
+  const connectors = $derived(
+    (list.value?.connectors ?? []).map((each) => (list.refusal ? markConnectorStateOutdated(each) : each)),
+  );
   const failures = $derived(connectors.filter(hasFailure).length);
   const filter = $derived(router.query('q').toLowerCase());
   const rows = $derived(
@@ -45,7 +47,7 @@
 {/snippet}
 {#snippet stateCell(row: ConnectorView)}<ConnectorStateLabel state={row.state} />{/snippet}
 {#snippet lagCell(row: ConnectorView)}
-  {@const group = groupOf(model, row)}
+  {@const group = findSinkConsumerGroup(model, row)}
   {#if group}
     <a href={router.href('groups', [group.groupId])} aria-label="Lag of {row.name}: {formatCount(group.lag)}">
       {formatCount(group.lag)}
@@ -53,7 +55,7 @@
   {:else if row.type === 'sink'}{formatCount(null)}{/if}
 {/snippet}
 {#snippet deadLettersCell(row: ConnectorView)}
-  {@const letters = deadLettersOf(model, row)}
+  {@const letters = summarizeDeadLetterTopic(model, row)}
   {#if letters}
     <a
       class="letters"
@@ -105,7 +107,7 @@
       align: 'end',
       tip: 'The lag of a sink’s consumer group',
       cell: lagCell,
-      sortBy: (row) => groupOf(model, row)?.lag ?? null,
+      sortBy: (row) => findSinkConsumerGroup(model, row)?.lag ?? null,
     },
     {
       id: 'dead',
@@ -114,7 +116,7 @@
       align: 'end',
       tip: 'Records in the dead letter topic, estimated from its offsets',
       cell: deadLettersCell,
-      sortBy: (row) => deadLettersOf(model, row)?.records ?? null,
+      sortBy: (row) => summarizeDeadLetterTopic(model, row)?.records ?? null,
     },
     {
       id: 'type',

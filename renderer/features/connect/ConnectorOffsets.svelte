@@ -10,22 +10,26 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { modelOfWorkers } from './connector-figures.ts';
-  import { sinkOffsets } from './offset-plan.ts';
+  import { clusterModelIfUsedByWorkers } from './connector-figures.ts';
+  import { listSinkOffsets } from './offset-plan.ts';
   import OffsetsDialog from './OffsetsDialog.svelte';
-  import { Polled } from './polled.svelte.ts';
+  import { PolledRequestState } from './polled.svelte.ts';
 
   type Props = { details: ConnectorDetails; blocked: string | null; onstop: () => void };
   const { details, blocked, onstop }: Props = $props();
   const { cluster, notices } = getPage();
   const model = getModel();
   const { name, type, state: connectorState, topics } = $derived(details.connector);
-  const polled = new Polled(() => cluster.bridge.request('connect.offsets', { name }));
+  const polled = new PolledRequestState(() => cluster.bridge.request('connect.offsets', { name }));
 
   const offsets = $derived(polled.value ?? []);
   const sinkRows = $derived(
     type === 'sink' && polled.value !== null
-      ? sinkOffsets(offsets, [...topics, ...(details.usedTopics ?? [])], modelOfWorkers(model.current, details))
+      ? listSinkOffsets(
+          offsets,
+          [...topics, ...(details.usedTopics ?? [])],
+          clusterModelIfUsedByWorkers(model.current, details),
+        )
       : [],
   );
   const isStopped = $derived(connectorState === 'stopped');

@@ -8,7 +8,7 @@
   import DataTable from '../../ui/DataTable.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import { hasFailure } from './connector-actions.ts';
-  import { deadLettersOf, groupOf, modelOfWorkers } from './connector-figures.ts';
+  import { summarizeDeadLetterTopic, findSinkConsumerGroup, clusterModelIfUsedByWorkers } from './connector-figures.ts';
   import { connectorStateStyles } from './connector-styles.ts';
 
   type Props = { details: ConnectorDetails; blocked: string | null; onrestart: (task: number) => void };
@@ -17,10 +17,10 @@
   const clusterModel = getModel();
 
   const { connector, config, traces, usedTopics } = $derived(details);
-  const model = $derived(modelOfWorkers(clusterModel.current, details));
+  const model = $derived(clusterModelIfUsedByWorkers(clusterModel.current, details));
   const topics = $derived([...new Set([...connector.topics, ...(usedTopics ?? [])])]);
-  const group = $derived(groupOf(model, connector));
-  const letters = $derived(deadLettersOf(model, connector));
+  const group = $derived(findSinkConsumerGroup(model, connector));
+  const letters = $derived(summarizeDeadLetterTopic(model, connector));
   const skipsRecords = $derived(config?.['errors.tolerance']?.trim().toLowerCase() === 'all');
   const instances = $derived(connector.instance === null ? [] : [connector.instance, ...connector.tasks]);
 

@@ -13,25 +13,27 @@
   import PageHead from '../../ui/PageHead.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import { ConnectorActions, hasFailure, readOnlyReason } from './connector-actions.ts';
-  import { asOutdated } from './connector-styles.ts';
+  import { markConnectorStateOutdated } from './connector-styles.ts';
   import ConnectorEditor from './ConnectorEditor.svelte';
   import ConnectorOffsets from './ConnectorOffsets.svelte';
   import ConnectorOverview from './ConnectorOverview.svelte';
   import ConnectorStateLabel from './ConnectorStateLabel.svelte';
   import DeleteConnectorDialog from './DeleteConnectorDialog.svelte';
-  import { Polled } from './polled.svelte.ts';
+  import { PolledRequestState } from './polled.svelte.ts';
   import WorkerNotices from './WorkerNotices.svelte';
 
   const { name }: { name: string } = $props();
   const page = getPage();
   const { cluster, router } = page;
-  const polled = new Polled(() => cluster.bridge.request('connect.describe', { name }));
+  const polled = new PolledRequestState(() => cluster.bridge.request('connect.describe', { name }));
   const actions = new ConnectorActions(page, polled.refresh);
 
   const isMissing = $derived(polled.refusal?.code === 'UNKNOWN_CONNECTOR');
   const details = $derived.by(() => {
     if (polled.value === null || isMissing) return null;
-    return polled.refusal ? { ...polled.value, connector: asOutdated(polled.value.connector) } : polled.value;
+    return polled.refusal
+      ? { ...polled.value, connector: markConnectorStateOutdated(polled.value.connector) }
+      : polled.value;
   });
   const config = $derived(details?.config ? sortConnectorConfig(details.config) : null);
   const configText = $derived(JSON.stringify(config, null, 2));

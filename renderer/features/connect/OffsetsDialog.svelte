@@ -9,9 +9,9 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import {
-    sinkOffsetChange,
+    buildSinkOffsetChange,
     sinkOffsetProblem,
-    sourceOffsetChanges,
+    parseSourceOffsetChanges,
     sourceOffsetsText,
     type SinkOffset,
   } from './offset-plan.ts';
@@ -36,11 +36,11 @@
   const typedFor = (row: SinkOffset): string => typed[keyOf(row)]?.trim() ?? row.offset;
 
   const plan = $derived.by(() => {
-    if (!hasFields) return sourceOffsetChanges(text, initial);
+    if (!hasFields) return parseSourceOffsetChanges(text, initial);
     const changed = (sinkRows ?? []).filter((row) => typedFor(row) !== row.offset);
     const invalid = changed.find((row) => sinkOffsetProblem(row, typedFor(row)) !== null);
     if (invalid !== undefined) return { problem: `Correct the offset of ${keyOf(invalid)}.` };
-    return { changes: changed.map((row) => sinkOffsetChange(row, typedFor(row))) };
+    return { changes: changed.map((row) => buildSinkOffsetChange(row, typedFor(row))) };
   });
   const changes = $derived('changes' in plan ? plan.changes : []);
 

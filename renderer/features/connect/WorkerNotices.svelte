@@ -5,7 +5,7 @@
   import { getModel } from '../../state/context.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import { modelOfWorkers } from './connector-figures.ts';
+  import { clusterModelIfUsedByWorkers } from './connector-figures.ts';
 
   type Props = {
     connect: Omit<ConnectOverview, 'connectors'> | null;
@@ -15,7 +15,7 @@
   const { connect, refusal, onretry }: Props = $props();
   const model = getModel();
   const troubled = $derived(refusal ? [] : (connect?.workers.filter(({ problem }) => problem !== null) ?? []));
-  const isOtherCluster = $derived(modelOfWorkers(model.current, connect) === null);
+  const isOtherCluster = $derived(clusterModelIfUsedByWorkers(model.current, connect) === null);
 </script>
 
 {#if refusal || troubled.length > 0 || isOtherCluster}

@@ -4,7 +4,7 @@ import type { ConnectOverview, ConnectorView } from '../../../main/contract/conn
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
 /** Returns the model unless the workers use another Kafka cluster, whose topics and groups only share the names. */
-export function modelOfWorkers(
+export function clusterModelIfUsedByWorkers(
   model: ClusterModel,
   connect: Pick<ConnectOverview, 'kafkaClusterId'> | null,
 ): ClusterModel | null {
@@ -13,13 +13,13 @@ export function modelOfWorkers(
 }
 
 /** Null if the connector has no consumer group in this cluster. `lag` is null if it is unknown. */
-export function groupOf(model: ClusterModel | null, { groupId }: ConnectorView) {
+export function findSinkConsumerGroup(model: ClusterModel | null, { groupId }: ConnectorView) {
   const group = model?.groups.find((each) => each.groupId === groupId);
   return group === undefined ? null : { groupId: group.groupId, lag: group.totalLag };
 }
 
 /** Null if the dead letter topic is not in this cluster. `records` is an estimate from offsets, or null if unknown. */
-export function deadLettersOf(model: ClusterModel | null, { deadLetterTopic: topic }: ConnectorView) {
+export function summarizeDeadLetterTopic(model: ClusterModel | null, { deadLetterTopic: topic }: ConnectorView) {
   const partitions = topic === null ? undefined : model?.partitions.get(topic);
   if (topic === null || partitions === undefined) return null;
   const records = partitions.reduce<number | null>(

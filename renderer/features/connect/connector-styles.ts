@@ -25,7 +25,7 @@ export const connectorStateStyles: Readonly<Record<ConnectorState, StatusStyle>>
 export const stateRank = (state: ConnectorState): number => Object.keys(connectorStateStyles).indexOf(state);
 
 /** Returns the connector as it is shown after a poll has failed, when its last state may no longer be true. */
-export function asOutdated(connector: ConnectorView): ConnectorView {
+export function markConnectorStateOutdated(connector: ConnectorView): ConnectorView {
   const { word } = connectorStateStyles[connector.state];
   return {
     ...connector,

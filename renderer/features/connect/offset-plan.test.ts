@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sinkOffsetProblem, sourceOffsetChanges, sourceOffsetsText } from './offset-plan.ts';
+import { sinkOffsetProblem, parseSourceOffsetChanges, sourceOffsetsText } from './offset-plan.ts';
 
 test('only edited source offsets are changed, with their exact numbers', () => {
   const current = [
@@ -7,11 +7,11 @@ test('only edited source offsets are changed, with their exact numbers', () => {
     { partition: '{"table":"b"}', offset: '{"lsn":7}' },
   ];
   const text = sourceOffsetsText(current);
-  expect(sourceOffsetChanges(text, current)).toEqual({ changes: [] });
-  expect(sourceOffsetChanges(text.replace('993', '992'), current)).toEqual({
+  expect(parseSourceOffsetChanges(text, current)).toEqual({ changes: [] });
+  expect(parseSourceOffsetChanges(text.replace('993', '992'), current)).toEqual({
     changes: [{ partition: '{"table":"a"}', offset: '{"lsn":9007199254740992}' }],
   });
-  expect(sourceOffsetChanges('[{"partition": {}}]', current)).toHaveProperty('problem');
+  expect(parseSourceOffsetChanges('[{"partition": {}}]', current)).toHaveProperty('problem');
 });
 
 test('a sink offset must be a whole number within the log', () => {

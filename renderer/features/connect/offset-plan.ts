@@ -18,7 +18,7 @@ export type SinkOffset = {
 };
 
 /** Returns the committed offsets, and the other partitions of `topics`, whose offsets can be set for the first time. */
-export function sinkOffsets(
+export function listSinkOffsets(
   offsets: readonly ConnectorOffset[],
   topics: readonly string[],
   model: ClusterModel | null,
@@ -43,7 +43,7 @@ export function sinkOffsetProblem({ offset, logEndOffset }: SinkOffset, typed: s
   return logEndOffset !== null && Number(typed) > logEndOffset ? `The log ends at ${logEndOffset}.` : null;
 }
 
-export function sinkOffsetChange({ topic, partition }: SinkOffset, typed: string): ConnectorOffset {
+export function buildSinkOffsetChange({ topic, partition }: SinkOffset, typed: string): ConnectorOffset {
   return {
     partition: JSON.stringify({ kafka_topic: topic, kafka_partition: partition }),
     offset: typed === '' ? null : `{"kafka_offset":${typed}}`,
@@ -56,7 +56,7 @@ export function sourceOffsetsText(offsets: readonly ConnectorOffset[]): string {
 }
 
 /** Returns the entries of `text` that differ from `current`. A partition that is left out stays unchanged. */
-export function sourceOffsetChanges(
+export function parseSourceOffsetChanges(
   text: string,
   current: readonly ConnectorOffset[],
 ): { readonly changes: readonly ConnectorOffset[] } | { readonly problem: string } {

@@ -8,7 +8,7 @@ const intervalMs = { local: 2000, external: 5000, afterChange: 500 };
 /** Most changes take effect shortly after Connect has accepted them, so the next few polls are faster. */
 const pollsAfterChange = 8;
 
-export class Polled<Value> extends RequestState<Value> {
+export class PolledRequestState<Value> extends RequestState<Value> {
   readonly #request: () => Promise<Value>;
   readonly #intervalMs: number;
   readonly #cluster = getPage().cluster;

@@ -11,10 +11,10 @@
    * Whether a per-client metric equals the overall metric in both runs, as it does with a single client. The table
    * omits these duplicates.
    */
-  const isSaidTwice = (name: string): boolean => name.includes('.') && isAlike(name, name.split('.', 1)[0] ?? name);
+  const isRedundantRow = (name: string): boolean => name.includes('.') && isAlike(name, name.split('.', 1)[0] ?? name);
   const rows = $derived(
     [...new Set([...Object.keys(one.measures), ...Object.keys(other.measures)])]
-      .filter((name) => (one.measures[name] ?? null) !== (other.measures[name] ?? null) && !isSaidTwice(name))
+      .filter((name) => (one.measures[name] ?? null) !== (other.measures[name] ?? null) && !isRedundantRow(name))
       .map((name) => ({
         name,
         here: measureText(name, one.measures[name] ?? null),

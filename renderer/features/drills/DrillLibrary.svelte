@@ -65,7 +65,7 @@
   let answers = $state.raw<ReadonlyMap<string, string>>(new Map());
   let refusal = $state.raw<ErrorResponse | null>(null);
   let starting = $state(false);
-  let asking = $state(false);
+  let isConfirmingRun = $state(false);
   let detailWidth = $state(620);
   let chooser = $state<HTMLInputElement>();
 
@@ -112,10 +112,10 @@
   /**
    * A drill file can run arbitrary commands, so show the drill's commands and ask for confirmation before starting it.
    */
-  async function askOrRun(): Promise<void> {
+  async function confirmOrRun(): Promise<void> {
     // Validate the latest text, because the editor's own check lags behind typing.
     if (draft && name !== undefined) await feed.drafts.write(name, draft.source);
-    if (drill && drill.programs.length > 0) asking = true;
+    if (drill && drill.programs.length > 0) isConfirmingRun = true;
     else await run();
   }
 
@@ -129,8 +129,8 @@
         return;
       }
       const predictions = drill?.questions.map(({ ask }) => answers.get(keyOf(ask)) ?? null) ?? [];
-      const mayRunPrograms = asking;
-      asking = false;
+      const mayRunPrograms = isConfirmingRun;
+      isConfirmingRun = false;
       await cluster.bridge.request('drill.run', { source, predictions, mayRunPrograms });
       router.go('drills', ['run']);
     } catch (error) {
@@ -221,7 +221,7 @@
             >{editing ? 'Back to the story' : 'Edit the file'}</Button
           >
         {/if}
-        <Button look="primary" disabled={busy || starting} onclick={() => void askOrRun()}>
+        <Button look="primary" disabled={busy || starting} onclick={() => void confirmOrRun()}>
           <Play size={14} /> Run it
         </Button>
       </header>
@@ -315,8 +315,8 @@
   {/if}
 {/snippet}
 
-<Dialog bind:open={asking} title="Run this program?">
-  <DialogForm submit="Run it" onsubmit={run} onclose={() => (asking = false)}>
+<Dialog bind:open={isConfirmingRun} title="Run this program?">
+  <DialogForm submit="Run it" onsubmit={run} onclose={() => (isConfirmingRun = false)}>
     <p>The drill file starts a program on this computer. Run it only if you know where the file comes from.</p>
     {#each drill?.programs ?? [] as command, index (index)}<pre>{command}</pre>{/each}
   </DialogForm>

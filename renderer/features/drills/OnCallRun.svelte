@@ -42,7 +42,7 @@
       toMs: Math.min(elapsedMs, shownMs),
     };
   });
-  const said = $derived(
+  const ownActions = $derived(
     run.marks
       .filter(({ client }) => client !== 'on call')
       .slice(-linesMax)
@@ -142,10 +142,12 @@
     <RunCharts {...charts} />
     <section aria-label="What the clients log">
       <PanelHead title="What the clients log" meta="newest first" />
-      {#if said.length === 0}<EmptyState title="Nothing yet">Errors, retries and rebalances of the clients.</EmptyState>
+      {#if ownActions.length === 0}<EmptyState title="Nothing yet"
+          >Errors, retries and rebalances of the clients.</EmptyState
+        >
       {:else}
         <ol class="lines">
-          {#each said as mark (`${mark.client}/${mark.atMs}/${mark.text}`)}
+          {#each ownActions as mark (`${mark.client}/${mark.atMs}/${mark.text}`)}
             <li>
               <b>{formatDuration(mark.atMs)}</b>
               <span

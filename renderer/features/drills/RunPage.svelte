@@ -48,7 +48,7 @@
 
   /** The probe's id, if this run is part of a probe. Such run ids have the form `probe.ID.INDEX`. */
   const probeId = $derived(/^probe\.([^.]+)/.exec(runId)?.[1]);
-  const wayBack = $derived(
+  const breadcrumbs = $derived(
     probeId === undefined
       ? { label: 'Runs', href: router.href('drills', ['runs']) }
       : { label: 'Your program', href: router.href('drills', ['probe', probeId]) },
@@ -137,7 +137,7 @@
 <svelte:window {onkeydown} />
 <PageHead
   title={run?.title ?? runs.find((each) => each.runId === runId)?.title ?? drills.run?.title ?? ''}
-  crumbs={[{ label: 'Drills', href: router.href('drills') }, wayBack]}
+  crumbs={[{ label: 'Drills', href: router.href('drills') }, breadcrumbs]}
 >
   {#snippet facts()}
     {#if run}<span>{runStateLabels[run.state]}</span><span>{(run.elapsedMs / 1000).toFixed(1)} s</span><span

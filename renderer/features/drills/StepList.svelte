@@ -16,9 +16,9 @@
 
 <ol class="steps" aria-label="Steps">
   {#each steps as step (step.index)}
-    {@const look = glyph(step)}
+    {@const stepStyle = glyph(step)}
     <li class:running={step.outcome === 'running'}>
-      <StateGlyph shape={look.shape} tone={look.tone} />
+      <StateGlyph shape={stepStyle.shape} tone={stepStyle.tone} />
       <span class="what">
         {#if onseek}<button type="button" onclick={() => onseek(step.startMs)}>{step.text}</button
           >{:else}{step.text}{/if}

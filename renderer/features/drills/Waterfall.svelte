@@ -19,7 +19,7 @@
   );
   const longest = $derived(Math.max(1, ...rows.map(({ phases }) => totalPhaseDurationMs(phases))));
   const seconds = (atMs: number): string => `${(atMs / 1000).toFixed(2)} s`;
-  const spoken = (phases: readonly OutagePhase[]): string =>
+  const accessibleLabel = (phases: readonly OutagePhase[]): string =>
     phases
       .map(({ name, fromMs, toMs }) => `${outagePhaseLabels[name]} for ${formatDuration(toMs - fromMs)}`)
       .join(', ');
@@ -59,7 +59,7 @@
               <td class="end">{outage.errors}</td>
               <td class="end" data-tip="Metadata answers on the way; {outage.leaderText}">{outage.refreshes}</td>
               <td class="wide">
-                <span class="bars" role="img" aria-label={spoken(phases)}>
+                <span class="bars" role="img" aria-label={accessibleLabel(phases)}>
                   {#each phases as phase (phase.name)}
                     <i
                       class={phase.name}

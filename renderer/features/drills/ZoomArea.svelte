@@ -49,14 +49,14 @@
   }
 
   function wheel(node: HTMLElement): () => void {
-    const turn = (event: WheelEvent): void => {
+    const onWheel = (event: WheelEvent): void => {
       if (!event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
       onzoom(zoomTimeWindow(shown, Math.exp(event.deltaY * wheelStep), timeAt(placeOf(event)), lengthMs));
     };
     // The listener must not be passive, so that it can prevent the browser's own zoom.
-    node.addEventListener('wheel', turn, { passive: false });
-    return () => node.removeEventListener('wheel', turn);
+    node.addEventListener('wheel', onWheel, { passive: false });
+    return () => node.removeEventListener('wheel', onWheel);
   }
 </script>
 

@@ -30,7 +30,7 @@
 
   const { screen } = getPage();
   const model = getModel();
-  const toneLooks: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
+  const toneStyles: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
     bad: { shape: 'cross', tone: 'lost' },
     warn: { shape: 'half', tone: 'degraded' },
     good: { shape: 'disc', tone: 'ok' },
@@ -177,7 +177,7 @@
           {@const { burst } = row}
           {@const event = burst.events[0]}
           {@const reading = eventStyleOf(event.entry)}
-          {@const look = toneLooks[reading.tone]}
+          {@const eventStyle = toneStyles[reading.tone]}
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div
             role="option"
@@ -189,7 +189,7 @@
             onclick={() => (screen.selectedEvent = burst === selected ? null : event.id)}
           >
             <div class="meta">
-              <StateGlyph shape={look.shape} tone={look.tone} size={10} />
+              <StateGlyph shape={eventStyle.shape} tone={eventStyle.tone} size={10} />
               <span class="label {reading.tone}">{reading.label}</span>
               {#if burst.events.length > 1}<span class="times">×{burst.events.length}</span>{/if}
               <span class="source">{eventSubjectText(burst.events)}</span>

@@ -58,11 +58,13 @@ function otherSum(events: EventBurst['events']): string {
     case 'group.memberHolds':
       return holdings(events, first.told);
     case 'quorum.voteAsked': {
-      const asked = distinct(events.flatMap(({ entry }) => (entry.kind === 'quorum.voteAsked' ? [entry.to] : [])));
+      const requestedVoters = distinct(
+        events.flatMap(({ entry }) => (entry.kind === 'quorum.voteAsked' ? [entry.to] : [])),
+      );
       const wanted = first.preVote ? 'pre-vote' : 'vote';
-      return asked.length === 1
-        ? `Node ${first.from} asks node ${asked[0] ?? ''} for its ${wanted} in epoch ${first.epoch}.`
-        : `Node ${first.from} asks nodes ${formatList(asked)} for their ${wanted}s in epoch ${first.epoch}.`;
+      return requestedVoters.length === 1
+        ? `Node ${first.from} asks node ${requestedVoters[0] ?? ''} for its ${wanted} in epoch ${first.epoch}.`
+        : `Node ${first.from} asks nodes ${formatList(requestedVoters)} for their ${wanted}s in epoch ${first.epoch}.`;
     }
     case 'quorum.voteAnswered':
       return `Node ${first.voter} refuses node ${first.candidate} ${formatCount(events.length)} times in epoch ${first.epoch}: ${first.reason}.`;
@@ -98,9 +100,9 @@ function changed(events: readonly JournalEvent[]): readonly number[] {
   );
 }
 
-type Told = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];
+type AssignmentUpdate = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];
 
-function holdings(events: readonly JournalEvent[], told: Told): string {
+function holdings(events: readonly JournalEvent[], told: AssignmentUpdate): string {
   const entries = events.flatMap(({ entry }) => (entry.kind === 'group.memberHolds' ? [entry] : []));
   const memberCount = new Set(entries.map(({ memberId }) => memberId)).size;
   const members = plural(memberCount, 'member');

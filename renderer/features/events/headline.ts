@@ -22,7 +22,7 @@ export type ClusterHeadline = {
 /** Report blocked writes only after this many milliseconds. Shorter pauses are normal on a busy machine. */
 const blockedFromMs = 1000;
 
-const standings: Readonly<Record<BrokerStatus, string>> = {
+const brokerStatusPhrases: Readonly<Record<BrokerStatus, string>> = {
   starting: 'is starting',
   fenced: 'is fenced',
   active: 'is up',
@@ -83,7 +83,7 @@ function warn(sentence: string): ClusterHeadline {
 }
 
 function brokersText(brokers: readonly BrokerView[]): string {
-  return `${formatList(brokers.map((broker) => `broker ${broker.id} ${standings[brokerStatus(broker)]}`))}.`.replace(
+  return `${formatList(brokers.map((broker) => `broker ${broker.id} ${brokerStatusPhrases[brokerStatus(broker)]}`))}.`.replace(
     /^b/,
     'B',
   );

@@ -21,8 +21,8 @@ export type EventDescription = { readonly sentence: string; readonly event: Jour
 export function describeLatestEvent(events: readonly JournalEvent[]): EventDescription | null {
   const recent = events.slice(-narratedEventsMax);
   const bursts = groupIntoBursts(recent, everyFamily);
-  const weighs = (weight: number) => (burst: EventBurst) => eventStyleOf(burst.events[0].entry).weight === weight;
-  const burst = bursts.findLast(weighs(2)) ?? bursts.findLast(weighs(1));
+  const hasWeight = (weight: number) => (burst: EventBurst) => eventStyleOf(burst.events[0].entry).weight === weight;
+  const burst = bursts.findLast(hasWeight(2)) ?? bursts.findLast(hasWeight(1));
   if (!burst) return null;
   const [event] = burst.events;
   return { sentence: timed(describeEventBurst(burst), event, recent), event, tone: eventStyleOf(event.entry).tone };

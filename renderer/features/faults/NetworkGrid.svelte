@@ -17,13 +17,13 @@
   };
   const { ends, conditionOf, isChanged, onchoose, ontoggle, onmend }: Props = $props();
 
-  type Place = { readonly row: number; readonly column: number };
+  type GridCell = { readonly row: number; readonly column: number };
   const uid = $props.id();
-  let active = $state.raw<Place>({ row: 0, column: 1 });
-  let anchor = $state.raw<Place>({ row: 0, column: 1 });
+  let active = $state.raw<GridCell>({ row: 0, column: 1 });
+  let anchor = $state.raw<GridCell>({ row: 0, column: 1 });
   let focused = $state(false);
 
-  const isChosen = ({ row, column }: Place): boolean =>
+  const isChosen = ({ row, column }: GridCell): boolean =>
     row >= Math.min(active.row, anchor.row) &&
     row <= Math.max(active.row, anchor.row) &&
     column >= Math.min(active.column, anchor.column) &&
@@ -64,7 +64,7 @@
     chosenAct();
   }
 
-  function spoken(link: NetworkLink): string {
+  function accessibleLabel(link: NetworkLink): string {
     const text = linkConditionText(conditionOf(link)) || 'no fault';
     return `From ${linkEndpointName(link.from)} to ${linkEndpointName(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
   }
@@ -98,7 +98,7 @@
         <div
           role="gridcell"
           id="{uid}-{row}-{column}"
-          aria-label={from === to ? 'No link' : spoken(link)}
+          aria-label={from === to ? 'No link' : accessibleLabel(link)}
           aria-selected={from !== to && isChosen({ row, column })}
           class="cell"
           class:none={from === to}

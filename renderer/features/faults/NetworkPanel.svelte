@@ -39,7 +39,7 @@
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
   const conditionAt = $derived((link: NetworkLink) => draftedLinkCondition(faults, draft, link));
 
-  const outlook = $derived(describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt)));
+  const predictionLines = $derived(describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt)));
   const noFaultsPreset = {
     label: 'No network faults',
     hint: 'resets every link',
@@ -194,7 +194,9 @@
     <div class="outlook" role="status" aria-label="What follows">
       <h3>{changed.length > 0 ? 'What would follow' : 'What follows'}</h3>
       <ul>
-        {#each outlook as sentence (sentence)}<li>{sentence}</li>{:else}<li class="caption">All links work.</li>{/each}
+        {#each predictionLines as sentence (sentence)}<li>{sentence}</li>{:else}<li class="caption">
+            All links work.
+          </li>{/each}
       </ul>
     </div>
   </div>

@@ -41,12 +41,13 @@ export function predictNetworkEffects(
     one === other || (!conditionOf({ from: one, to: other }).isCut && !conditionOf({ from: other, to: one }).isCut);
   const { leaderId } = model.facts.quorum;
   const voters = quorumVoterIds(model);
-  const hears = (id: number): number => voters.filter((voter) => ids.includes(voter) && isOpen(id, voter)).length;
-  const controllers = voters.filter((id) => ids.includes(id) && hears(id) > voters.length / 2);
+  const countReachableVoters = (id: number): number =>
+    voters.filter((voter) => ids.includes(voter) && isOpen(id, voter)).length;
+  const controllers = voters.filter((id) => ids.includes(id) && countReachableVoters(id) > voters.length / 2);
   const keepsController = leaderId !== null && controllers.includes(leaderId);
   // The winner of an election cannot be predicted, so assume the candidate that reaches the most voters.
   const next = controllers.reduce<number | null>(
-    (best, id) => (best === null || hears(id) > hears(best) ? id : best),
+    (best, id) => (best === null || countReachableVoters(id) > countReachableVoters(best) ? id : best),
     null,
   );
   const controller = keepsController ? leaderId : next;

@@ -16,9 +16,9 @@ export function linkConditionText(link: LinkCondition): string {
   return faults.map(networkMatrixLabel).join(' ');
 }
 
-export function describeNetworkPrediction(outlook: NetworkPrediction): readonly string[] {
+export function describeNetworkPrediction(prediction: NetworkPrediction): readonly string[] {
   const { controllers, keepsController, fenced, moved, leaderless, belowMinInSync, stuck, unreachable, addedMs } =
-    outlook;
+    prediction;
   const lines = [
     controllers.length === 0
       ? 'No broker reaches a majority of the voters: no controller, no elections, no new topics.'

@@ -26,7 +26,7 @@
   const { group }: { group: GroupView } = $props();
   const { actions, cluster, router } = getPage();
   const model = getModel();
-  const look = $derived(groupStatusStyle(group.state));
+  const statusStyle = $derived(groupStatusStyle(group.state));
   const kind = $derived(groupTypeBadge(group.protocolType));
   const commitsNothing = $derived(group.protocolType === 'share');
   const tab = $derived(router.query('tab') || 'lag');
@@ -75,10 +75,16 @@
       label: `Delete offsets of ${topic}`,
       danger: true,
       blocked: active,
-      run: () => ask({ topic }),
+      run: () => confirmDeletion({ topic }),
     })),
     { kind: 'separator' as const },
-    { kind: 'action' as const, label: 'Delete group', danger: true, blocked: active, run: () => ask({ topic: null }) },
+    {
+      kind: 'action' as const,
+      label: 'Delete group',
+      danger: true,
+      blocked: active,
+      run: () => confirmDeletion({ topic: null }),
+    },
   ]);
 
   /**
@@ -103,7 +109,7 @@
     return sum;
   });
 
-  function ask(what: Deletion): void {
+  function confirmDeletion(what: Deletion): void {
     deletion = what;
     deletionOpen = true;
   }
@@ -123,8 +129,8 @@
 
 <PageHead title={group.groupId} crumbs={[{ label: 'Consumer groups', href: router.href('groups') }]}>
   {#snippet facts()}
-    <span class="state" data-tip={look.meaning}
-      ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{look.word}</span
+    <span class="state" data-tip={statusStyle.meaning}
+      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
     >
     {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
     <span>{plural(group.members.length, 'member')}</span>

@@ -63,8 +63,10 @@
 {/snippet}
 
 {#snippet stateCell(group: GroupView)}
-  {@const look = groupStatusStyle(group.state)}
-  <StateGlyph shape={look.shape} tone={look.tone} size={10} /><span data-tip={look.meaning}>{look.word}</span>
+  {@const stateStyle = groupStatusStyle(group.state)}
+  <StateGlyph shape={stateStyle.shape} tone={stateStyle.tone} size={10} /><span data-tip={stateStyle.meaning}
+    >{stateStyle.word}</span
+  >
 {/snippet}
 {#snippet nameCell(group: GroupView)}
   <a class="truncate" href={router.href('groups', [group.groupId])}>{group.groupId}</a>

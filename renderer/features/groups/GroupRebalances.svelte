@@ -23,8 +23,8 @@
   const chosen = $derived(rows.find((row) => row.id === router.query('rebalance')) ?? rows[0] ?? null);
 
   function changeText({ joined, removed }: Rebalance): string {
-    const came = joined.length === 0 ? '' : `+${joined.length}`;
-    return [came, removed.length === 0 ? '' : `−${removed.length}`].filter(Boolean).join(' ') || unknown;
+    const joinedText = joined.length === 0 ? '' : `+${joined.length}`;
+    return [joinedText, removed.length === 0 ? '' : `−${removed.length}`].filter(Boolean).join(' ') || unknown;
   }
   function gapText(row: Rebalance): string {
     const longest = longestUnownedMs(row);

@@ -39,7 +39,7 @@
       {#each groups.slice(0, groupsShownMax) as group (group.groupId)}
         {@const open = isOpen(group)}
         {@const worst = Math.max(1, ...group.partitions.map((partition) => partition.lag ?? 0))}
-        {@const look = groupStatusStyle(group.state)}
+        {@const statusStyle = groupStatusStyle(group.state)}
         <li>
           <button
             type="button"
@@ -53,9 +53,11 @@
               .join('\n')}"
           >
             <span class="chevron" class:open><ChevronRight size={14} /></span>
-            <StateGlyph shape={look.shape} tone={look.tone} size={10} />
+            <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />
             <span class="name truncate">{group.groupId}</span>
-            <span class="caption state">{look.tone === 'ok' ? plural(group.members.length, 'member') : look.word}</span>
+            <span class="caption state"
+              >{statusStyle.tone === 'ok' ? plural(group.members.length, 'member') : statusStyle.word}</span
+            >
             <span class="lag">{lagText(group)}</span>
           </button>
           {#if open}

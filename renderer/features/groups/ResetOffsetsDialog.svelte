@@ -86,13 +86,15 @@
 
   // Reload the preview shortly after the last change to the form.
   $effect(() => {
-    const asked = input;
+    const requested = input;
     void groupState;
-    if (!open || partitionsError !== null || asked === null) return;
+    if (!open || partitionsError !== null || requested === null) return;
     const timer = setTimeout(
       () =>
         void plan.load(
-          cluster.bridge.request('groups.previewReset', asked).then((answer) => ({ ...answer, question: asked })),
+          cluster.bridge
+            .request('groups.previewReset', requested)
+            .then((answer) => ({ ...answer, question: requested })),
         ),
       previewAfterMs,
     );
@@ -109,17 +111,17 @@
   const isPreviewed = $derived(input !== null && plan.value?.question === input && partitionsError === null);
 
   async function apply(): Promise<void> {
-    const asked = input;
-    if (asked === null) return;
-    const { rows } = await cluster.bridge.request('groups.reset', asked);
+    const requested = input;
+    if (requested === null) return;
+    const { rows } = await cluster.bridge.request('groups.reset', requested);
     const failed = rows.filter((row) => row.error !== null);
     if (failed.length > 0) {
       const others = failed.length === rows.length ? '' : ` ${plural(rows.length - failed.length, 'other')} reset.`;
       throw new Error(`${plural(failed.length, 'partition')} refused: ${failed[0]?.error ?? ''}.${others}`);
     }
     open = false;
-    const what = `Offsets of ${asked.groupId} were reset on ${plural(rows.length, 'partition')}.`;
-    await actions.offsetsChanged(asked.groupId, what);
+    const what = `Offsets of ${requested.groupId} were reset on ${plural(rows.length, 'partition')}.`;
+    await actions.offsetsChanged(requested.groupId, what);
   }
 </script>
 

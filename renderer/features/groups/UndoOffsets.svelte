@@ -17,10 +17,10 @@
   const { groupId, version = '', size = 'normal' }: Props = $props();
   const { actions, cluster } = getPage();
   const last = new RequestState<OffsetChangeView | null>();
-  const ask = (): Promise<void> => last.load(cluster.bridge.request('groups.lastOffsetChange', { groupId }));
+  const reload = (): Promise<void> => last.load(cluster.bridge.request('groups.lastOffsetChange', { groupId }));
   $effect(() => {
     void version;
-    void ask();
+    void reload();
   });
   let isUndoing = $state(false);
 
@@ -29,7 +29,7 @@
     isUndoing = true;
     await actions.undoOffsets(groupId, number);
     // Recheck even if the undo was refused, because a refusal means that the group's state has changed.
-    await ask();
+    await reload();
     isUndoing = false;
     await tick();
     // The Undo button disappears once nothing is left to undo, so move focus to the element next to it.

@@ -9,7 +9,7 @@
   const { report, onseek }: Props = $props();
 
   const { onCall } = $derived(report);
-  const said = $derived(onCall?.diagnoses.at(-1));
+  const lastDiagnosis = $derived(onCall?.diagnoses.at(-1));
   const lesson = $derived(incidentLessonText(report));
 </script>
 
@@ -18,8 +18,8 @@
   <div class="told">
     <div>
       {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
-      {#if said !== undefined && onCall?.diagnosedAtMs === null}
-        <p>Your diagnosis: {formatCauseOrRepair(incidentCauses[said.cause], [said.place])}.</p>
+      {#if lastDiagnosis !== undefined && onCall?.diagnosedAtMs === null}
+        <p>Your diagnosis: {formatCauseOrRepair(incidentCauses[lastDiagnosis.cause], [lastDiagnosis.place])}.</p>
       {/if}
       <p class="why"><b>Cause</b> {report.why}</p>
       <p class="why"><b>Fix</b> {report.cure}</p>

@@ -82,7 +82,9 @@
 
   const cell = $derived(router.query('cell').split('/'));
   const chosenFault = $derived(deliveryFaults.find(({ name }) => name === cell[0]));
-  const chosenWay = $derived([...producerVariants, ...consumerVariants].find(({ client }) => client === cell[1]));
+  const chosenClientConfig = $derived(
+    [...producerVariants, ...consumerVariants].find(({ client }) => client === cell[1]),
+  );
   const chosenRun = $derived(chosenFault ? newest.get(chosenFault.name) : undefined);
 </script>
 
@@ -107,7 +109,7 @@
               <button
                 type="button"
                 class:old={isRunning(fault)}
-                aria-pressed={fault === chosenFault && way === chosenWay}
+                aria-pressed={fault === chosenFault && way === chosenClientConfig}
                 aria-label="{way.title}, {fault.title}: {deliveryOutcomeEquation(ledger)}"
                 data-tip={deliveryOutcomeEquation(ledger)}
                 onclick={() => router.setQuery({ cell: `${fault.name}/${way.client}` })}
@@ -161,11 +163,11 @@
   </div>
 {/snippet}
 {#snippet details()}
-  {#if chosenRun && chosenWay && chosenFault}
+  {#if chosenRun && chosenClientConfig && chosenFault}
     {#key chosenRun.runId}<LedgerView
         runId={chosenRun.runId}
-        client={chosenWay.client}
-        title="{chosenWay.title}, {chosenFault.title.toLowerCase()}"
+        client={chosenClientConfig.client}
+        title="{chosenClientConfig.title}, {chosenFault.title.toLowerCase()}"
       />{/key}
   {/if}
 {/snippet}
@@ -187,7 +189,7 @@
     bind:size={panelHeight}
     leastFirst={200}
     first={matrix}
-    second={chosenRun && chosenWay ? details : undefined}
+    second={chosenRun && chosenClientConfig ? details : undefined}
   />
 </LabFrame>
 

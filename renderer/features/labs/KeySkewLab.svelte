@@ -31,29 +31,29 @@
   // Depend on the key distribution's settings as a JSON string, so that the keys are hashed again only when a setting
   // changes.
   const keys = $derived(expandKeyStream(JSON.parse(streamText) as typeof setup.stream));
-  const cured = $derived(readProposedKeyLabLayout(query, setup.layout));
+  const fixedLayout = $derived(readProposedKeyLabLayout(query, setup.layout));
   const before = $derived(computeKeyLoad(setup, keys));
-  const after = $derived(computeKeyLoad(setup, keys, cured));
+  const after = $derived(computeKeyLoad(setup, keys, fixedLayout));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
    * Splitting a hot key across partitions breaks its ordering, so suggest adding consumers if more consumers alone
    * would remove the overload. They do not relieve a broker.
    */
   const cheaper = $derived.by(() => {
-    const cure =
-      cured.keying.kind === 'composite' && setup.brokers === undefined
-        ? findRequiredConsumerCount(setup, keys, cured, parameterRanges.members[1])
+    const fix =
+      fixedLayout.keying.kind === 'composite' && setup.brokers === undefined
+        ? findRequiredConsumerCount(setup, keys, fixedLayout, parameterRanges.members[1])
         : null;
-    if (cure === null) return null;
-    const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${cure.members}` });
-    return { sentence: suggestMoreConsumers(cure), use };
+    if (fix === null) return null;
+    const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${fix.members}` });
+    return { sentence: suggestMoreConsumers(fix), use };
   });
   /** Height in pixels reserved for the header, the tiles and up to four lines of text. */
-  const besides = $derived(cheaper === null ? 208 : 256);
+  const reservedHeight = $derived(cheaper === null ? 208 : 256);
   let height = $state(0);
-  const room = $derived(height - besides);
+  const room = $derived(height - reservedHeight);
   const key = $derived(router.query('key'));
-  const markedIn = (layout: typeof cured): ReadonlySet<number> =>
+  const markedIn = (layout: typeof fixedLayout): ReadonlySet<number> =>
     new Set(key === '' ? [] : findPartitionsForKey(setup, keys, layout, key));
   const onkey = (name: string): void => router.setQuery({ key: name === key ? null : name });
 </script>
@@ -83,20 +83,20 @@
     <LoadPane
       title="With the fix"
       {setup}
-      layout={cured}
+      layout={fixedLayout}
       load={after}
       {most}
       {room}
-      marked={markedIn(cured)}
-      price={describeLayoutDrawbacks(setup, keys, cured)}
+      marked={markedIn(fixedLayout)}
+      price={describeLayoutDrawbacks(setup, keys, fixedLayout)}
       {cheaper}
       {onkey}
     >
-      {#snippet fields()}<LayoutFields layout={cured} />{/snippet}
+      {#snippet fields()}<LayoutFields layout={fixedLayout} />{/snippet}
     </LoadPane>
   </div>
 {/if}
-<KeyLookup {setup} {keys} {cured} />
+<KeyLookup {setup} {keys} cured={fixedLayout} />
 
 <style>
   .sides {

@@ -27,10 +27,10 @@
   const isRunning = $derived(feed.run !== null && feed.run.state !== 'ended');
   let refusal = $state.raw<ErrorResponse | null>(null);
 
-  async function ask(question: Promise<null>): Promise<boolean> {
+  async function awaitRequest(request: Promise<null>): Promise<boolean> {
     refusal = null;
     try {
-      await question;
+      await request;
       return true;
     } catch (error) {
       refusal = toRefusal(error);
@@ -41,7 +41,7 @@
   const setup = $derived(readKeyLabSetup((name) => router.query(name), kept.keyList, usableBrokerIds(model.current)));
   const hasKeys = $derived(setup.stream.kind !== 'list' || setup.stream.list.length > 0);
   async function run(): Promise<void> {
-    if (await ask(cluster.bridge.request('labs.runKeys', setup))) watch();
+    if (await awaitRequest(cluster.bridge.request('labs.runKeys', setup))) watch();
   }
 </script>
 
@@ -76,7 +76,9 @@
     <span class="caption">Only local clusters can run it</span>
   {:else if isRunning}
     {#if !showsRun}<Button onclick={watch}>Watch the run</Button>{/if}
-    <Button disabled={feed.run?.state === 'ending'} onclick={() => void ask(cluster.bridge.request('labs.endKeys', {}))}
+    <Button
+      disabled={feed.run?.state === 'ending'}
+      onclick={() => void awaitRequest(cluster.bridge.request('labs.endKeys', {}))}
       >{feed.run?.state === 'ending' ? 'Cleaning up' : 'End and clean up'}</Button
     >
   {:else}
@@ -100,7 +102,7 @@
   {#if refusal}<RefusalBox {refusal} />{/if}
   <KeySkewRun
     run={feed.run}
-    onchange={async (layout) => void (await ask(cluster.bridge.request('labs.changeKeys', layout)))}
+    onchange={async (layout) => void (await awaitRequest(cluster.bridge.request('labs.changeKeys', layout)))}
   />
 {:else}
   <LabFrame current="keys" about="one key, one partition, one {setup.brokers ? 'leader' : 'consumer'}" {actions}>

@@ -48,7 +48,7 @@
   const isNew = $derived(!areLayoutsEqual(wanted, run.layout));
   let applying = $state(false);
   /** Height in pixels reserved for the header and padding. */
-  const besides = 74;
+  const reservedHeight = 74;
   let height = $state(0);
 
   const lag = $derived(run.samples.at(-1)?.lag ?? 0);
@@ -103,7 +103,7 @@
         {skew}
         recordBytes={setup.recordBytes}
         {most}
-        room={height - besides}
+        room={height - reservedHeight}
       />
     {/if}
   </section>

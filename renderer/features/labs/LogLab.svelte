@@ -23,20 +23,21 @@
 
   const { cluster, router } = getPage();
   const model = getModel();
-  const way = $derived(cleanupScenarios.find(({ name }) => name === router.query('way')) ?? cleanupScenarios[0]);
-  const view = $derived(way && model.current.partitions.get(way.topic)?.[0]);
+  const scenario = $derived(cleanupScenarios.find(({ name }) => name === router.query('way')) ?? cleanupScenarios[0]);
+  const view = $derived(scenario && model.current.partitions.get(scenario.topic)?.[0]);
   /**
    * The log end offset known from the last produce response. It is kept because the cluster model reports new offsets
    * slightly later.
    */
-  let told = { topic: '', end: 0 };
-  const written = (): number => Math.max(view?.logEndOffset ?? 0, view?.topic === told.topic ? told.end : 0);
+  let lastAcknowledged = { topic: '', end: 0 };
+  const written = (): number =>
+    Math.max(view?.logEndOffset ?? 0, view?.topic === lastAcknowledged.topic ? lastAcknowledged.end : 0);
   let refusal = $state.raw<ErrorResponse | null>(null);
   let busy = $state(false);
   let forgotten = 0;
 
   // Trigger retention checks for this topic only. A shorter cluster-wide interval would also affect other topics.
-  const checkedTopic = $derived(way?.name === 'retention' ? view?.topic : undefined);
+  const checkedTopic = $derived(scenario?.name === 'retention' ? view?.topic : undefined);
   $effect(() => {
     const topic = checkedTopic;
     if (topic === undefined || !cluster.connected) return;
@@ -47,27 +48,27 @@
   });
 
   async function write(records: ReturnType<typeof generateUpdateRecords>): Promise<void> {
-    if (way === undefined) return;
+    if (scenario === undefined) return;
     refusal = null;
     busy = true;
     try {
       if (view === undefined) {
         const replicationFactor = Math.min(3, model.current.brokers.length);
         await cluster.bridge.request('topic.create', {
-          topic: way.topic,
+          topic: scenario.topic,
           partitions: 1,
           replicationFactor,
-          configs: way.configs,
+          configs: scenario.configs,
         });
       }
       // Send two batches, because a single one would exceed Kafka's default limit of about 1 MB.
       for (const some of [records.slice(0, updatesPerWrite / 2), records.slice(updatesPerWrite / 2)]) {
         if (some.length === 0) continue;
-        const input = { topic: way.topic, compression: 'none', acks: -1, records: some } as const;
+        const input = { topic: scenario.topic, compression: 'none', acks: -1, records: some } as const;
         const { results } = await cluster.bridge.request('messages.produceMany', input);
         for (const result of results) {
           if ('code' in result) refusal = { code: result.code, message: result.message, advice: null };
-          else told = { topic: way.topic, end: result.offset + 1 };
+          else lastAcknowledged = { topic: scenario.topic, end: result.offset + 1 };
         }
       }
     } catch (error) {
@@ -80,7 +81,7 @@
 </script>
 
 {#snippet actions()}
-  {#if view && way?.name === 'compaction'}
+  {#if view && scenario?.name === 'compaction'}
     <Button
       disabled={busy}
       tip="A record without a value: the cleaner removes the key’s older records, and the tombstone itself no sooner than a minute later"
@@ -96,19 +97,20 @@
   <Toolbar label="Cleanup policy">
     <Segmented
       label="Cleanup"
-      value={way?.name ?? 'compaction'}
+      value={scenario?.name ?? 'compaction'}
       choices={cleanupScenarios.map(({ name, title }) => ({ value: name, label: title }))}
       onchange={(name) => router.setQuery({ way: name })}
     />
-    <p>{way?.story}</p>
+    <p>{scenario?.story}</p>
   </Toolbar>
   {#if refusal}<RefusalBox {refusal} />{/if}
   {#if view}
     {#key view.topic}<ForecastTab {view} isFollowed />{/key}
   {:else}
     <EmptyState title="Nothing written yet">
-      The first click creates the topic {way?.topic}, with segments of 1 MB, and writes {formatCount(updatesPerWrite)} updates
-      of {keyCount} keys. After three or four there is something to remove.
+      The first click creates the topic {scenario?.topic}, with segments of 1 MB, and writes {formatCount(
+        updatesPerWrite,
+      )} updates of {keyCount} keys. After three or four there is something to remove.
     </EmptyState>
   {/if}
 </LabFrame>

@@ -48,7 +48,7 @@
     return newest === undefined ? null : cluster.bridge.request('drill.get', { runId: newest.runId });
   }
 
-  const turns = $derived(last.value ? findRunRebalances(last.value) : []);
+  const rebalances = $derived(last.value ? findRunRebalances(last.value) : []);
   const timeouts = $derived(shortenedTimeoutsText(last.value?.verdict?.shortTimeouts));
 
   async function run(): Promise<void> {
@@ -91,8 +91,8 @@
   </Toolbar>
   {#if refusal}<RefusalBox {refusal} />{/if}
   <div class="groups">
-    {#if timeouts !== null && turns.length > 0}<p class="timeouts">{timeouts}</p>{/if}
-    {#each turns as turn (turn.groupId)}
+    {#if timeouts !== null && rebalances.length > 0}<p class="timeouts">{timeouts}</p>{/if}
+    {#each rebalances as turn (turn.groupId)}
       <section aria-label={titleOf(turn.groupId)}>
         <PanelHead title={titleOf(turn.groupId)}>
           {#snippet facts()}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import Field from '../../ui/Field.svelte';
-  import { layoutOfTopic, selectableTopics } from './topic-layout.ts';
+  import { countPartitionsAndConsumers, selectableTopics } from './topic-layout.ts';
 
   const { router } = getPage();
   const model = getModel();
@@ -11,7 +11,7 @@
 
   function choose(topic: string): void {
     const { partitions, members } =
-      topic === '' ? { partitions: null, members: null } : layoutOfTopic(model.current, topic);
+      topic === '' ? { partitions: null, members: null } : countPartitionsAndConsumers(model.current, topic);
     router.setQuery({
       topic: topic || null,
       partitions: partitions === null ? null : String(partitions),

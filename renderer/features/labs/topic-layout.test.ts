@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { layoutOfTopic, selectableTopics } from './topic-layout.ts';
+import { countPartitionsAndConsumers, selectableTopics } from './topic-layout.ts';
 
 const owned = (topic: string, ...members: (string | null)[]) => ({
   partitions: members.map((memberId, partition) => ({ topic, partition, memberId })),
@@ -15,8 +15,8 @@ const model = {
 } as unknown as ClusterModel;
 
 test("returns a topic's partition count and the consumer count of its largest group", () => {
-  expect(layoutOfTopic(model, 'orders')).toEqual({ partitions: 6, members: 2 });
-  expect(layoutOfTopic({ ...model, groups: [] }, 'orders')).toEqual({ partitions: 6, members: null });
+  expect(countPartitionsAndConsumers(model, 'orders')).toEqual({ partitions: 6, members: 2 });
+  expect(countPartitionsAndConsumers({ ...model, groups: [] }, 'orders')).toEqual({ partitions: 6, members: null });
 });
 
 test('does not offer internal topics or topics with too many partitions for the lab', () => {

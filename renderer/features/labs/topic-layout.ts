@@ -14,7 +14,7 @@ export function selectableTopics({ topics }: Pick<ClusterModel, 'topics'>): read
 }
 
 /** Returns a topic's partition count and the size of its largest group. `members` is null if it has no consumers. */
-export function layoutOfTopic(
+export function countPartitionsAndConsumers(
   { topics, groups }: Pick<ClusterModel, 'topics' | 'groups'>,
   topic: string,
 ): { readonly partitions: number | null; readonly members: number | null } {

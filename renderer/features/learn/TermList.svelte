@@ -2,15 +2,15 @@
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { screenDefinitions } from '../../state/screen-list.ts';
-  import { topicsByTraffic } from '../messages/topics-by-traffic.ts';
-  import type { GlossaryTerm, TermPlace } from './glossary-term.ts';
+  import { sortTopicsByTraffic } from '../messages/topics-by-traffic.ts';
+  import type { GlossaryTerm, GlossaryLinkTarget } from './glossary-term.ts';
 
   const { terms, onleave }: { terms: readonly GlossaryTerm[]; onleave?: () => void } = $props();
   const { cluster, router } = getPage();
   // Chosen once, so that the links do not change with the traffic.
-  const exampleTopic = cluster.model === null ? undefined : topicsByTraffic(cluster.model)[0]?.topic;
+  const exampleTopic = cluster.model === null ? undefined : sortTopicsByTraffic(cluster.model)[0]?.topic;
 
-  function linkTo(place: TermPlace): { href: string; text: string } {
+  function linkTo(place: GlossaryLinkTarget): { href: string; text: string } {
     if ('partitionTab' in place) {
       return exampleTopic === undefined
         ? { href: router.href('topics'), text: 'Topics' }

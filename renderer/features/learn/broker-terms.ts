@@ -1,6 +1,6 @@
 // The glossary's terms for logs, replication and KRaft. Defaults are those of Apache Kafka 4.3.1.
 
-import { drill, everydayTerm, places, term } from './glossary-term.ts';
+import { drillLink, everydayTerm, places, term } from './glossary-term.ts';
 
 export const logTerms = [
   everydayTerm(
@@ -121,12 +121,12 @@ export const logTerms = [
   ),
   term(
     'Flush|fsync|flush.messages',
-    drill('power-loss'),
+    drillLink('power-loss'),
     'Forcing written data from memory to the disk, which by default Kafka does not wait for before it acknowledges a record.',
   ),
   term(
     'Page cache',
-    drill('power-loss'),
+    drillLink('power-loss'),
     'The operating system’s memory for file contents, which survives a crash of the broker’s process but not a power loss.',
   ),
   term(
@@ -147,17 +147,17 @@ export const replicationTerms = [
   term('Follower', places.replicas, 'A replica that copies the log by fetching from the leader.'),
   term(
     'ISR|in-sync replica|in-sync|in sync',
-    drill('slow-follower'),
+    drillLink('slow-follower'),
     'The in-sync replicas: the leader and the followers that have caught up with it within replica.lag.time.max.ms (30 s by default).',
   ),
   term(
     'replica.lag.time.max.ms',
-    drill('slow-follower'),
+    drillLink('slow-follower'),
     'How long a follower may fail to catch up with the leader’s log end before it is removed from the ISR (30 s by default).',
   ),
   term(
     'min.insync.replicas|min ISR',
-    drill('min-isr-refuses'),
+    drillLink('min-isr-refuses'),
     'The smallest ISR with which a partition accepts acks=all writes and advances its high watermark (a value above the replication factor counts as the replication factor).',
   ),
   term(
@@ -172,7 +172,7 @@ export const replicationTerms = [
   ),
   term(
     'Leader epoch',
-    drill('frozen-leader'),
+    drillLink('frozen-leader'),
     'A number that rises with each change of a partition’s leader, by which brokers reject outdated requests and find where two logs diverge.',
   ),
   term(
@@ -182,7 +182,7 @@ export const replicationTerms = [
   ),
   term(
     'Truncation|truncate|truncated|diverged',
-    drill('acks-one-loses'),
+    drillLink('acks-one-loses'),
     'A follower’s removal of the records at the end of its log that the current leader does not have.',
   ),
   term(
@@ -192,12 +192,12 @@ export const replicationTerms = [
   ),
   term(
     'Offline partition|offline',
-    drill('clean-election-waits'),
+    drillLink('clean-election-waits'),
     'A partition without a leader, which can be neither written nor read (a replica is offline when its broker or log directory is down).',
   ),
   term(
     'Election|failover',
-    drill('leader-crash'),
+    drillLink('leader-crash'),
     'The choice of a new leader, which the active controller makes for a partition and the voters make for the quorum.',
   ),
   term(
@@ -207,12 +207,12 @@ export const replicationTerms = [
   ),
   term(
     'Unclean election|unclean leader election|unclean.leader.election.enable|uncleanly',
-    drill('unclean-election-loses'),
+    drillLink('unclean-election-loses'),
     'The election of a replica that may lack committed records, which restores availability at the risk of losing them.',
   ),
   term(
     'Eligible leader replica|ELR',
-    drill('clean-election-waits'),
+    drillLink('clean-election-waits'),
     'A former in-sync replica that still has all committed records and can be elected safely, because the ISR has been below min.insync.replicas ever since it left.',
   ),
   term(
@@ -222,22 +222,22 @@ export const replicationTerms = [
   ),
   term(
     'Rack|broker.rack',
-    drill('rack-power-loss'),
+    drillLink('rack-power-loss'),
     'A broker’s failure zone, which Kafka uses to spread each partition’s replicas over as many zones as possible.',
   ),
   term(
     'Controlled shutdown|rolling restart',
-    drill('rolling-restart'),
+    drillLink('rolling-restart'),
     'A clean stop, in which the controller moves leadership away before the broker exits, so that brokers can be restarted one by one.',
   ),
   term(
     'Network partition',
-    drill('minority-partition'),
+    drillLink('minority-partition'),
     'A network failure that leaves nodes running but unable to reach each other, unrelated to a topic’s partitions.',
   ),
   term(
     'Split brain|split-brain',
-    drill('minority-partition'),
+    drillLink('minority-partition'),
     'Two nodes acting as leader at once, which Kafka contains with majority votes and epochs, so that the replaced leader can’t commit records (though it may still acknowledge acks=1 writes).',
   ),
 ];
@@ -250,7 +250,7 @@ export const kraftTerms = [
   ),
   term(
     'Controller|active controller',
-    drill('controller-crash'),
+    drillLink('controller-crash'),
     'A node of the metadata quorum, of which only the leader, the active controller, registers and fences brokers and elects partition leaders.',
   ),
   term(
@@ -266,7 +266,7 @@ export const kraftTerms = [
   ),
   term(
     'Candidate',
-    drill('controller-crash'),
+    drillLink('controller-crash'),
     'A voter that has raised the epoch and is requesting votes to become the quorum’s leader.',
   ),
   term('Unattached', places.quorum, 'The state of a quorum node that knows the current epoch but not its leader.'),
@@ -277,7 +277,7 @@ export const kraftTerms = [
   ),
   term(
     'Pre-vote|prospective',
-    drill('controller-crash'),
+    drillLink('controller-crash'),
     'A trial vote that a voter must win before it raises the epoch, so that an isolated node can’t depose a healthy leader.',
   ),
   term(
@@ -292,17 +292,17 @@ export const kraftTerms = [
   ),
   term(
     'Heartbeat',
-    drill('leader-crash'),
+    drillLink('leader-crash'),
     'A periodic request that keeps a session alive, sent by a broker to the active controller and by a group member to its coordinator.',
   ),
   term(
     'Session timeout|broker.session.timeout.ms|session.timeout.ms',
-    drill('leader-crash'),
+    drillLink('leader-crash'),
     'The time without a heartbeat after which a broker is fenced (9 s by default) or a member is removed from its group (45 s by default).',
   ),
   term(
     'Fenced|fence|fencing|unfenced',
-    drill('frozen-leader'),
+    drillLink('frozen-leader'),
     'Shut out: a fenced broker can’t be elected or join an ISR and is hidden from clients, and a fenced producer’s epoch is no longer accepted.',
   ),
 ];

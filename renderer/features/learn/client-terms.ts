@@ -1,12 +1,12 @@
 // The glossary's terms for producers, consumers and connections. Defaults are those of Apache Kafka 4.3.1.
 
-import { drill, everydayTerm, places, term } from './glossary-term.ts';
+import { drillLink, everydayTerm, places, term } from './glossary-term.ts';
 
 export const producerTerms = [
   everydayTerm('Producer', places.presets, 'A client that writes records to the leaders of partitions.'),
   term(
     'acks|acknowledgement|acknowledged',
-    drill('acks-one-loses'),
+    drillLink('acks-one-loses'),
     'The producer setting that decides when a write counts as successful: once it is sent (0), once the leader has it (1), or once all in-sync replicas have it (all, the default).',
   ),
   term(
@@ -26,7 +26,7 @@ export const producerTerms = [
   ),
   term(
     'Idempotence|idempotent|enable.idempotence',
-    drill('lost-answers'),
+    drillLink('lost-answers'),
     'The numbering of a producer’s batches, by which the leader recognizes a retry and does not append it twice.',
   ),
   term(
@@ -46,7 +46,7 @@ export const producerTerms = [
   ),
   term(
     'request.timeout.ms|request timeout',
-    drill('late-request'),
+    drillLink('late-request'),
     'How long a client waits for a response before it retries or fails, although the broker may still carry out the request.',
   ),
   term(
@@ -66,7 +66,7 @@ export const producerTerms = [
   ),
   term(
     'Composite key',
-    drill('hot-broker'),
+    drillLink('hot-broker'),
     'A key extended by a suffix, which spreads a hot key over several partitions and gives up the order among its records.',
   ),
   term(
@@ -81,7 +81,7 @@ export const producerTerms = [
   ),
   term(
     'Exactly once|exactly-once',
-    drill('delivery-semantics'),
+    drillLink('delivery-semantics'),
     'The guarantee that each input affects the output in Kafka once, achieved by committing outputs and offsets in one transaction.',
   ),
   term(
@@ -106,7 +106,7 @@ export const producerTerms = [
   ),
   term(
     'Isolation level|isolation.level|read_committed|read_uncommitted',
-    drill('delivery-semantics'),
+    drillLink('delivery-semantics'),
     'The consumer setting that either hides records of open and aborted transactions (read_committed) or returns them (read_uncommitted, the Java client’s default).',
   ),
   term(
@@ -116,7 +116,7 @@ export const producerTerms = [
   ),
   term(
     'Zombie',
-    drill('zombie-fenced'),
+    drillLink('zombie-fenced'),
     'A process that was presumed dead and replaced, but resumes and tries to continue its work.',
   ),
 ];
@@ -165,17 +165,17 @@ export const consumerTerms = [
   ),
   term(
     'Eager rebalance|eager',
-    drill('consumer-crash-eager'),
+    drillLink('consumer-crash-eager'),
     'A rebalance in which every member gives up all its partitions before any are assigned again.',
   ),
   term(
     'Cooperative rebalance|cooperative|cooperative-sticky',
-    drill('consumer-crash-cooperative'),
+    drillLink('consumer-crash-cooperative'),
     'A rebalance in which members give up only the partitions that move, and keep reading the others.',
   ),
   term(
     'KIP-848|consumer protocol',
-    drill('consumer-crash-kip848'),
+    drillLink('consumer-crash-kip848'),
     'The group protocol in which the coordinator computes the assignment and hands it out through heartbeats, without a group-wide pause.',
   ),
   term(
@@ -190,27 +190,27 @@ export const consumerTerms = [
   ),
   term(
     'auto.offset.reset',
-    drill('offset-reset'),
+    drillLink('offset-reset'),
     'The setting that decides where a consumer starts if it has no valid committed offset, by default at the end of the log (latest).',
   ),
   term(
     'Auto-commit|enable.auto.commit',
-    drill('auto-commit'),
+    drillLink('auto-commit'),
     'The consumer’s periodic commit of the offsets of records that it has returned to the application, whether or not they were processed.',
   ),
   term(
     'max.poll.interval.ms',
-    drill('poll-interval'),
+    drillLink('poll-interval'),
     'The longest time between two polls before a consumer counts as failed and loses its partitions (five minutes by default).',
   ),
   term(
     'Poison record',
-    drill('poison-record'),
+    drillLink('poison-record'),
     'A record that makes every consumer fail, and so blocks its partition until the application skips it.',
   ),
   term(
     'Dead letter topic|dead letter',
-    drill('poison-record'),
+    drillLink('poison-record'),
     'An ordinary topic to which an application writes the records that it can’t process, so that it can continue.',
   ),
 ];
@@ -239,12 +239,12 @@ export const accessTerms = [
   ),
   term(
     'NOT_LEADER_OR_FOLLOWER',
-    drill('leader-crash'),
+    drillLink('leader-crash'),
     'The error of a broker that can’t serve a partition in the requested role, after which the client finds the current leader and retries.',
   ),
   term(
     'NOT_ENOUGH_REPLICAS',
-    drill('min-isr-refuses'),
+    drillLink('min-isr-refuses'),
     'The error with which a leader rejects an acks=all write, without appending it, while the ISR is smaller than min.insync.replicas.',
   ),
   term(

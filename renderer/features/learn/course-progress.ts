@@ -5,19 +5,26 @@ import { type CourseStep, type Lesson, lessons, type PageAddress } from '../../.
 import type { Page } from '../../state/context.ts';
 import { drillPreviewText } from '../../text/drill-preview.ts';
 
-export type PlacedStep = { readonly step: CourseStep; readonly lesson: Lesson; readonly lessonNumber: number };
+export type CourseStepWithLesson = {
+  readonly step: CourseStep;
+  readonly lesson: Lesson;
+  readonly lessonNumber: number;
+};
 
-export const courseSteps: readonly PlacedStep[] = lessons.flatMap((lesson, index) =>
+export const courseSteps: readonly CourseStepWithLesson[] = lessons.flatMap((lesson, index) =>
   lesson.steps.map((step) => ({ step, lesson, lessonNumber: index + 1 })),
 );
 
 /** Returns the first unfinished step after `afterId`, or else the first one that was skipped. Null if all are done. */
-export function nextOpenStep(isDone: (id: string) => boolean, afterId: string | null = null): PlacedStep | null {
+export function nextOpenStep(
+  isDone: (id: string) => boolean,
+  afterId: string | null = null,
+): CourseStepWithLesson | null {
   const from = courseSteps.findIndex(({ step }) => step.id === afterId) + 1;
   return [...courseSteps.slice(from), ...courseSteps.slice(0, from)].find(({ step }) => !isDone(step.id)) ?? null;
 }
 
-export function placeOfStep(step: CourseStep): PageAddress {
+export function routeForCourseStep(step: CourseStep): PageAddress {
   return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.place;
 }
 
@@ -30,7 +37,7 @@ export function describeStep(step: CourseStep, drills: readonly DrillSummary[]):
 
 /** Opens the step's screen and shows its task above it. */
 export function beginStep({ preferences, router }: Pick<Page, 'preferences' | 'router'>, step: CourseStep): void {
-  const { screen, path, query } = placeOfStep(step);
+  const { screen, path, query } = routeForCourseStep(step);
   preferences.courseStep = step.id;
   // The course replaces the invitation to the first drill.
   preferences.welcomed = true;

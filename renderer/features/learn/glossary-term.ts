@@ -2,7 +2,7 @@
 
 import type { Query, ScreenName } from '../../state/route.ts';
 
-export type TermPlace =
+export type GlossaryLinkTarget =
   | { readonly screen: ScreenName; readonly path?: readonly string[]; readonly query?: Query; readonly label?: string }
   /** A tab of a partition's page. The link uses the cluster's busiest topic. */
   | { readonly partitionTab: 'segments' | 'replicas' | 'producers' };
@@ -13,22 +13,26 @@ export type GlossaryTerm = {
   readonly aliases: readonly string[];
   /** One sentence that is true of Apache Kafka 4.3.1. */
   readonly explanation: string;
-  readonly place: TermPlace;
+  readonly place: GlossaryLinkTarget;
   /** Whether the word is so frequent that it is explained only in labels and headings. */
   readonly isEveryday: boolean;
 };
 
 /** `spellings` is the name, followed by any aliases, separated by `|`. */
-export function term(spellings: string, place: TermPlace, explanation: string): GlossaryTerm {
+export function term(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
   const [name = '', ...aliases] = spellings.split('|');
   return { name, aliases, explanation, place, isEveryday: false };
 }
 
-export function everydayTerm(spellings: string, place: TermPlace, explanation: string): GlossaryTerm {
+export function everydayTerm(spellings: string, place: GlossaryLinkTarget, explanation: string): GlossaryTerm {
   return { ...term(spellings, place, explanation), isEveryday: true };
 }
 
-export const drill = (name: string): TermPlace => ({ screen: 'drills', path: [name], label: `Drill ${name}` });
+export const drillLink = (name: string): GlossaryLinkTarget => ({
+  screen: 'drills',
+  path: [name],
+  label: `Drill ${name}`,
+});
 
 export const places = {
   cluster: { screen: 'cluster' },
@@ -55,4 +59,4 @@ export const places = {
   segments: { partitionTab: 'segments' },
   replicas: { partitionTab: 'replicas' },
   producerState: { partitionTab: 'producers' },
-} as const satisfies Readonly<Record<string, TermPlace>>;
+} as const satisfies Readonly<Record<string, GlossaryLinkTarget>>;

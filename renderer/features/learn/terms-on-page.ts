@@ -1,7 +1,7 @@
 // Finds glossary terms in the rendered page, so that no screen has to mark them up and accessible names stay as they
 // are. `data-term` makes an element count as a label, and `data-no-terms` excludes it.
 
-import type { Explainer, Explanation } from '../../ui/explainer.ts';
+import type { TooltipTermExplainer, Explanation } from '../../ui/explainer.ts';
 import { distinctTermsIn, findTerms } from './find-terms.ts';
 import type { GlossaryTerm } from './glossary-term.ts';
 
@@ -22,7 +22,7 @@ function isSearched(node: Text): boolean {
   return excludedBy === null || (excludedBy.matches('.mono') && isConfigName(node.data));
 }
 
-export const termExplainer: Explainer = {
+export const termExplainer: TooltipTermExplainer = {
   atPoint(element, x, y) {
     const isLabel = element.closest(labels) !== null;
     const range = document.createRange();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getModel, getPage } from '../../state/context.ts';
-  import { requestedView, viewForSize } from './cluster-view-choice.ts';
+  import { requestedView, defaultViewForClusterSize } from './cluster-view-choice.ts';
   import ClusterStage from './ClusterStage.svelte';
   import Matrix from './Matrix.svelte';
   import MatrixToolbar from './MatrixToolbar.svelte';
@@ -11,7 +11,7 @@
   const model = getModel();
 
   // Decided once, so that creating a topic does not switch the view.
-  const bySize = untrack(() => viewForSize(model.current));
+  const bySize = untrack(() => defaultViewForClusterSize(model.current));
   // An address that requests no view keeps the current one, for example when the table's filter is cleared.
   let requested: ReturnType<typeof requestedView> = null;
   const view = $derived.by(() => {

@@ -38,9 +38,9 @@
     if (!frozen) return replica.state;
     return replica.state === 'leader' ? 'frozen-leader' : 'frozen';
   });
-  const look = $derived(lookOf(kind));
+  const statusStyle = $derived(statusStyleOf(kind));
 
-  function lookOf(what: typeof kind): StatusStyle {
+  function statusStyleOf(what: typeof kind): StatusStyle {
     if (what === 'dead-leader') return deadLeaderStyle;
     if (what === 'copying') return copyingReplicaStyle;
     if (what === 'frozen-leader') return frozenLeaderStyle;
@@ -54,8 +54,8 @@
   const isAhead = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
   const tip = $derived(
     [
-      `${partition.topic}-${partition.partition} on broker ${replica.brokerId}: ${look.word}${preferred ? ', preferred leader' : ''}`,
-      look.meaning,
+      `${partition.topic}-${partition.partition} on broker ${replica.brokerId}: ${statusStyle.word}${preferred ? ', preferred leader' : ''}`,
+      statusStyle.meaning,
       isElsewhere && replica.state !== 'leader'
         ? 'Kafka does not report followers’ log ends to clients'
         : `Log end ${formatCount(replica.logEndOffset)} · high watermark ${formatCount(replica.highWatermark)}`,
@@ -80,17 +80,17 @@
   {id}
   role="gridcell"
   aria-colindex={columnIndex}
-  aria-label="Broker {replica.brokerId}: {look.word}, log end {formatCount(replica.logEndOffset)}{behind
+  aria-label="Broker {replica.brokerId}: {statusStyle.word}, log end {formatCount(replica.logEndOffset)}{behind
     ? `, ${formatCount(behind)} behind`
     : ''}"
   class="cell {kind}"
   class:active
   data-tip={tip}
   onclick={(event) => onopen(event.currentTarget)}
-  {@attach createFlashOnChange(() => look.word, 'var(--accent)')}
+  {@attach createFlashOnChange(() => statusStyle.word, 'var(--accent)')}
 >
-  <StateGlyph shape={look.shape} tone={look.tone} />
-  <span class="word"><span>{look.word}</span></span>
+  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} />
+  <span class="word"><span>{statusStyle.word}</span></span>
   <span class="end">{replica.logEndOffset === null ? unknown : formatCount(replica.logEndOffset)}</span>
   <span class="behind">{trailing}</span>
 </div>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { testTopic } from '../../state/fixtures.test-data.ts';
-import { requestedView, viewForSize } from './cluster-view-choice.ts';
+import { requestedView, defaultViewForClusterSize } from './cluster-view-choice.ts';
 
 test('an address with a table parameter shows the table, unless it names the stage', () => {
   expect(requestedView({})).toBeNull();
@@ -11,8 +11,8 @@ test('an address with a table parameter shows the table, unless it names the sta
 });
 
 test('a small cluster opens on the stage, however many internal partitions it has', () => {
-  expect(viewForSize({ brokers: [], topics: [testTopic('orders', 6), testTopic('__offsets', 500, true)] })).toBe(
-    'stage',
-  );
-  expect(viewForSize({ brokers: [], topics: [testTopic('orders', 500)] })).toBe('table');
+  expect(
+    defaultViewForClusterSize({ brokers: [], topics: [testTopic('orders', 6), testTopic('__offsets', 500, true)] }),
+  ).toBe('stage');
+  expect(defaultViewForClusterSize({ brokers: [], topics: [testTopic('orders', 500)] })).toBe('table');
 });

@@ -18,7 +18,10 @@ export function requestedView(query: Query): ClusterViewName | null {
   return tableParameters.some((name) => (query[name] ?? '') !== '') ? 'table' : null;
 }
 
-export function viewForSize({ brokers, topics }: Pick<ClusterModel, 'brokers' | 'topics'>): ClusterViewName {
+export function defaultViewForClusterSize({
+  brokers,
+  topics,
+}: Pick<ClusterModel, 'brokers' | 'topics'>): ClusterViewName {
   const partitions = topics.reduce((sum, { internal, partitionCount }) => sum + (internal ? 0 : partitionCount), 0);
   return brokers.length <= stageBrokersMax && partitions <= stagePartitionsMax ? 'stage' : 'table';
 }

@@ -5,7 +5,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { displayHeaderName } from '../../../main/core/header-name.ts';
   import { prettyPrintIfJson } from '../../../main/serde/decoders/decoders.ts';
-  import { type Part, readHeader, shownText, timestampText } from './message-parts.ts';
+  import { type KeyOrValue, readHeader, decodedDisplayText, timestampText } from './message-parts.ts';
   import { diffLines, comparedLinesMax } from './line-diff.ts';
 
   type Props = {
@@ -14,9 +14,9 @@
   };
   let { open = $bindable(), messages }: Props = $props();
 
-  const textOf = (message: MessageView, part: Part): string => {
+  const textOf = (message: MessageView, part: KeyOrValue): string => {
     const read = message.decoded[part];
-    return read === null ? 'null' : shownText(read);
+    return read === null ? 'null' : decodedDisplayText(read);
   };
   const factsOf = (message: MessageView): readonly (readonly [string, string])[] => [
     ['Partition', `${message.partition}`],

@@ -1,10 +1,10 @@
 <!-- Selects the decoder for keys or values. -->
 <script lang="ts">
   import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
-  import type { Part } from './message-parts.ts';
+  import type { KeyOrValue } from './message-parts.ts';
 
   type Props = {
-    part: Part;
+    part: KeyOrValue;
     decoder: Decoder;
     choices: readonly Decoder[];
     onchoose: (id: string) => void;

@@ -11,7 +11,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
-  import { needsDecodedColumns, exportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
+  import { needsDecodedColumns, createExportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
   import { exportBytesMax, exportList, type ExportProgress, type ExportRange, exportRange } from './export-run.ts';
   import { filterFailureText, undecodedText } from './undecoded-text.ts';
 
@@ -25,17 +25,17 @@
   const { cluster } = getPage();
   const model = getModel();
 
-  type What = 'chosen' | 'shown' | 'all' | 'range';
-  let picked = $state<What | null>(null);
-  const what = $derived<What>(picked ?? (chosen.length > 0 ? 'chosen' : 'shown'));
+  type ExportScope = 'chosen' | 'shown' | 'all' | 'range';
+  let picked = $state<ExportScope | null>(null);
+  const what = $derived<ExportScope>(picked ?? (chosen.length > 0 ? 'chosen' : 'shown'));
   let format = $state<ExportFormat>('ndjson');
   let from = $state(0);
   let to = $state(1000);
   let running = $state.raw<AbortController | null>(null);
   let progress = $state.raw<ExportProgress | null>(null);
-  let said = $state<string | null>(null);
+  let resultText = $state<string | null>(null);
   $effect(() => {
-    if (open) [picked, progress, said] = [null, null, null];
+    if (open) [picked, progress, resultText] = [null, null, null];
   });
 
   const obstacles = $derived(progress === null ? '' : formatReadWarnings(progress.obstacles));
@@ -65,18 +65,21 @@
 
   async function save(): Promise<void> {
     if (question === null) return;
-    said = null;
+    resultText = null;
     const controller = new AbortController();
     running = controller;
-    const form = exportEncoder(format, needsDecodedColumns(question, Boolean(model.current.facts.schemaRegistryUrl)));
-    const how = { form, signal: controller.signal, told: (now: ExportProgress) => (progress = now) };
+    const form = createExportEncoder(
+      format,
+      needsDecodedColumns(question, Boolean(model.current.facts.schemaRegistryUrl)),
+    );
+    const exportOptions = { form, signal: controller.signal, told: (now: ExportProgress) => (progress = now) };
     try {
       const isList = what === 'chosen' || what === 'shown';
       const result = isList
-        ? await exportList(cluster.bridge, question, what === 'chosen' ? chosen : shown, how)
-        : await exportRange(cluster.bridge, { ...question, ...rangeOf(what) }, how);
+        ? await exportList(cluster.bridge, question, what === 'chosen' ? chosen : shown, exportOptions)
+        : await exportRange(cluster.bridge, { ...question, ...rangeOf(what) }, exportOptions);
       saveBlob(name(), result.blob);
-      said =
+      resultText =
         `${plural(result.messages, 'message')}${isList ? '' : ` of ${formatCount(result.scanned)} read`} saved` +
         {
           whole: '.',
@@ -160,7 +163,7 @@
           text="{formatCount(progress.messages)} of {formatCount(progress.scanned)}, {formatBytes(progress.bytes)}"
           oncancel={() => running?.abort()}
         />
-      {:else}<span class="done" role="status">{said ?? ''}</span>{/if}
+      {:else}<span class="done" role="status">{resultText ?? ''}</span>{/if}
     {/snippet}
   </DialogForm>
 </Dialog>

@@ -43,9 +43,9 @@
       ...(found?.view.packaging.isAvro === true ? ['Avro container: its records are written as JSON'] : []),
     ].join(', '),
   );
-  const asks = $derived(found !== null && found.view.questions.length > 0);
+  const hasOpenQuestions = $derived(found !== null && found.view.questions.length > 0);
   const canImport = $derived(
-    found !== null && !job.isReading && !asks && found.records > 0 && job.state.kind !== 'done',
+    found !== null && !job.isReading && !hasOpenQuestions && found.records > 0 && job.state.kind !== 'done',
   );
   /** The preview rows. This stays the same array while only the counts change, so the rows are not rebuilt. */
   const shown = $derived(found?.shown ?? []);
@@ -84,7 +84,7 @@
 
   function stateOf({ index, problem }: PreviewRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
     // An error is provisional until the open questions are answered.
-    if (problem !== null && asks) return { word: problem, tone: 'quiet' };
+    if (problem !== null && hasOpenQuestions) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `left out: ${problem}`, tone: 'lost' };
     const outcome = job.outcomes.get(index);
     if (outcome === undefined) return { word: '', tone: 'quiet' };

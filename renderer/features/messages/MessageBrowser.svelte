@@ -15,18 +15,18 @@
   import PageHead from '../../ui/PageHead.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import type { TablePlace } from '../../ui/window-of-rows.ts';
+  import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
   import CompareDialog from './CompareDialog.svelte';
   import DecoderChoice from './DecoderChoice.svelte';
   import ExportDialog from './ExportDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
   import MessageDetails from './MessageDetails.svelte';
   import MessageFoot from './MessageFoot.svelte';
-  import { type Part, messageToRecord } from './message-parts.ts';
+  import { type KeyOrValue, messageToRecord } from './message-parts.ts';
   import MessageTable, { keyOf } from './MessageTable.svelte';
   import NoMessages from './NoMessages.svelte';
   import ProduceDialog from './ProduceDialog.svelte';
-  import QueryBar, { type Begin } from './QueryBar.svelte';
+  import QueryBar, { type StartPositionKind } from './QueryBar.svelte';
   import { draftFromRecord, emptyDraft, type RecordDraft } from './record-draft.ts';
   import { decodeRecordToDraft } from './produce/read-by-schemas.ts';
   import { allDecoders, toDecoderChoice, findDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
@@ -46,13 +46,13 @@
   const lastCount = 200;
   /** The number of offsets that a search from the end covers at first. Each further search covers ten times as many. */
   const searchedFirst = 100_000;
-  const askAfterMs = 250;
+  const queryDebounceMs = 250;
   const openedMs = Date.now();
 
   const feed = new MessageFeed(cluster.bridge, cluster.responses);
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
 
-  const begin = $derived<Begin>(
+  const begin = $derived<StartPositionKind>(
     (['oldest', 'offset', 'time', 'live', 'latest'] as const).find((known) => known === router.query('from')) ?? 'last',
   );
   const offset = $derived(Number(router.query('offset')) || 0);
@@ -76,10 +76,10 @@
   });
   let schemasFor = $state<'key' | 'value'>('value');
   let schemasOpen = $state(false);
-  function chooseDecoder(part: Part, id: string): void {
+  function chooseDecoder(part: KeyOrValue, id: string): void {
     router.setQuery({ [part]: id === 'auto' ? null : id });
   }
-  function chooseSchema(part: Part): void {
+  function chooseSchema(part: KeyOrValue): void {
     schemasFor = part;
     schemasOpen = true;
   }
@@ -120,7 +120,7 @@
   /** The position at which the user left this list. A live view always returns to the newest messages. */
   const left = untrack(() => (begin !== 'live' && work.scrolled?.query === serializedQuestion ? work.scrolled : null));
   let lastSeen: MessageView | undefined;
-  let place: TablePlace | null = null;
+  let place: TableScrollAnchor | null = null;
   onDestroy(() => {
     const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
     // Use the feed's query, because the URL already belongs to the next screen.
@@ -128,12 +128,12 @@
   });
   $effect(() => {
     void [serializedQuestion, again];
-    const asked = untrack(() => question);
+    const requested = untrack(() => question);
     // Debounce typing, but apply other changes immediately.
-    const typing = untrack(() => feed.question !== null && feed.question.text !== asked.text);
+    const typing = untrack(() => feed.question !== null && feed.question.text !== requested.text);
     const timer = setTimeout(
-      () => void feed.ask(asked, ...(feed.question === null ? [selectedPosition(), left?.lastShown ?? null] : [])),
-      typing ? askAfterMs : 0,
+      () => void feed.ask(requested, ...(feed.question === null ? [selectedPosition(), left?.lastShown ?? null] : [])),
+      typing ? queryDebounceMs : 0,
     );
     return () => clearTimeout(timer);
   });
@@ -163,7 +163,7 @@
     const starts = new Map(feed.bounds.map((one) => [one.partition, one.logStartOffset]));
     return feed.started.reduce((sum, one) => sum + one.offset - (starts.get(one.partition) ?? one.offset), 0);
   });
-  const lookFurther = (): void => router.setQuery({ back: `${back * 10}` });
+  const searchFurtherBack = (): void => router.setQuery({ back: `${back * 10}` });
   const showOlder = (): void => router.setQuery({ count: `${count + lastCount}` });
   let table = $state<{ follow(): void }>();
   let firstSeen = $state.raw<MessageView | undefined>();
@@ -213,7 +213,7 @@
     const [read] = await whole([message]);
     if (read === undefined) return;
     // If its schema cannot be loaded, a key or value is shown and produced again as its original bytes.
-    const find = (part: Part, reference: number | string) =>
+    const find = (part: KeyOrValue, reference: number | string) =>
       cluster.bridge.request('schemas.resolve', { subject: `${topic}-${part}`, reference }).catch(() => null);
     draft = await decodeRecordToDraft(draftFromRecord(messageToRecord(read)), find, {
       key: decoders.key.schema,
@@ -316,7 +316,7 @@
           {searching}
           {total}
           leftOut={searching ? leftOut : 0}
-          onfurther={lookFurther}
+          onfurther={searchFurtherBack}
           onclear={() => queryBar?.clear()}
           onproduce={produceNew}
           onoldest={() => router.setQuery({ from: 'oldest' })}
@@ -331,7 +331,7 @@
       onagain={() => (again += 1)}
       older={begin === 'last' ? leftOut + feed.older : null}
       onolder={rows.length < messagesKeptMax && (feed.older > 0 || (leftOut > 0 && !searching)) ? showOlder : undefined}
-      onfurther={searching && leftOut > 0 && rows.length > 0 ? lookFurther : undefined}
+      onfurther={searching && leftOut > 0 && rows.length > 0 ? searchFurtherBack : undefined}
       onnewest={begin === 'live' && firstSeen !== undefined && firstSeen !== rows[0] ? follow : undefined}
     />
   {/snippet}

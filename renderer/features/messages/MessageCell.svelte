@@ -5,9 +5,9 @@
   import { getPage } from '../../state/context.ts';
   import Badge from '../../ui/Badge.svelte';
   import ColoredText from '../../ui/ColoredText.svelte';
-  import { cellText, type Part } from './message-parts.ts';
+  import { cellText, type KeyOrValue } from './message-parts.ts';
 
-  type Props = { message: MessageView; part: Part };
+  type Props = { message: MessageView; part: KeyOrValue };
   const { message, part }: Props = $props();
   const { router } = getPage();
   const search = $derived(router.query('text'));

@@ -19,7 +19,7 @@
   import { saveBlob } from '../../ui/save-file.ts';
   import Tabs from '../../ui/Tabs.svelte';
   import { indentJson, unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
-  import { readHeader, shownText, timestampText, utcText } from './message-parts.ts';
+  import { readHeader, decodedDisplayText, timestampText, utcText } from './message-parts.ts';
   import { loadFullMessage } from './full-messages.ts';
 
   type Props = {
@@ -58,7 +58,7 @@
   const rawText = $derived(decoded?.text ?? encodeHex(bytes));
   /** Formatting is for display only. Copy and filters use the raw text. */
   const isPretty = $derived(look === 'pretty' && decoded?.kind === 'json');
-  const text = $derived(isPretty && decoded ? indentJson(shownText(decoded), textShownMax) : rawText);
+  const text = $derived(isPretty && decoded ? indentJson(decodedDisplayText(decoded), textShownMax) : rawText);
   const isLong = $derived(text.length > textShownMax);
   const shownStart = $derived.by(() => {
     const start = text.slice(0, textShownMax);

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
-  import { searchedRange } from './searched-range.ts';
+  import { computeSearchedRange } from './searched-range.ts';
   import Button from '../../ui/Button.svelte';
 
   type Props = {
@@ -50,7 +50,7 @@
       <span
         class="truncate"
         data-tip="{formatCount(feed.scanned)} records{isPerKey ? '' : `, ${formatBytes(feed.scannedBytes)}`} scanned"
-        >{#if searching || older === null}{`${searching ? 'searched' : 'read'} ${searchedRange(feed.started, feed.positions, bounds)}`}{:else if older > 0}the
+        >{#if searching || older === null}{`${searching ? 'searched' : 'read'} ${computeSearchedRange(feed.started, feed.positions, bounds)}`}{:else if older > 0}the
           newest; {formatCount(older)} older offsets not shown{:else}all of them{/if}</span
       >
     {/if}

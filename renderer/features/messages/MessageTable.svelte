@@ -11,7 +11,7 @@
   import { isToday } from '../../text/date-time.ts';
   import { formatClock, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
-  import type { TablePlace } from '../../ui/window-of-rows.ts';
+  import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
   import { BrowsingPreferences } from './browsing/browser-memory.ts';
   import FieldCell from './browsing/FieldCell.svelte';
   import MessageCell from './MessageCell.svelte';
@@ -24,8 +24,8 @@
     newestFirst: boolean;
     onmark: (message: MessageView) => void;
     onview: (visible: readonly MessageView[]) => void;
-    returnTo: TablePlace | null;
-    onplace: (place: TablePlace | null) => void;
+    returnTo: TableScrollAnchor | null;
+    onplace: (place: TableScrollAnchor | null) => void;
     empty: Snippet;
   };
   const { topic, rows, marked, newestFirst, onmark, onview, returnTo, onplace, empty }: Props = $props();

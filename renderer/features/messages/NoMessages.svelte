@@ -26,7 +26,7 @@
    * oldest records or has its own button to search further back.
    */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
-  const notLookedAt = $derived.by(() => {
+  const unsearchedText = $derived.by(() => {
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;
     return feed.atEnd ? ', up to the end of the log' : '';
   });
@@ -68,7 +68,7 @@
 {:else if !feed.loading}
   <EmptyState title={searching ? noMatch : 'No messages here'}>
     {searching
-      ? `Looked at ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${notLookedAt}.`
+      ? `Looked at ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${unsearchedText}.`
       : total > 0
         ? 'There are no messages after this position.'
         : 'Nothing has been written yet, or retention has deleted it.'}

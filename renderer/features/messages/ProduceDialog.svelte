@@ -32,8 +32,8 @@
   import { type SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
   import { candidateSubjects } from './produce/subjects-for.ts';
   import {
-    bytesOfPart,
-    draftOfBytes,
+    encodePartDraft,
+    createPartDraftFromBytes,
     emptyDraft,
     emptyPart,
     buildRecordHeaders,
@@ -180,7 +180,7 @@
   function problemOf(part: PartDraft): string | null {
     if (part.isNull || isTooLargeToEdit(part) || isUnwritten(part)) return null;
     try {
-      bytesOfPart(part);
+      encodePartDraft(part);
       return null;
     } catch (error) {
       return errorMessage(error);
@@ -214,7 +214,7 @@
     // Block sending until the file is read. Otherwise the previous value would be sent.
     readingFile = true;
     try {
-      form.value = draftOfBytes(new Uint8Array(await file.arrayBuffer()), false);
+      form.value = createPartDraftFromBytes(new Uint8Array(await file.arrayBuffer()), false);
     } finally {
       readingFile = false;
       // Reset the input, so that the same file can be chosen again after an edit.
@@ -237,7 +237,7 @@
     const sent = texts;
     const named = { key: encodePart(form.key), value: encodePart(form.value) };
     const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : encodeBase64(bytes));
-    const answer = await cluster.bridge.request('messages.produce', {
+    const response = await cluster.bridge.request('messages.produce', {
       topic,
       partition: form.partition,
       key: base64(named.key.bytes),
@@ -248,9 +248,9 @@
       count,
     });
     done =
-      answer.baseOffset === null
-        ? `Sent to partition ${answer.partition}. With acks=0 brokers do not confirm it.`
-        : `Partition ${answer.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(answer.baseOffset)}${count > 1 ? ` to ${formatCount(answer.baseOffset + count - 1)}` : ''}, in ${formatDuration(answer.tookMs)}.`;
+      response.baseOffset === null
+        ? `Sent to partition ${response.partition}. With acks=0 brokers do not confirm it.`
+        : `Partition ${response.partition}, ${count > 1 ? 'offsets' : 'offset'} ${formatCount(response.baseOffset)}${count > 1 ? ` to ${formatCount(response.baseOffset + count - 1)}` : ''}, in ${formatDuration(response.tookMs)}.`;
     textsAtRest = sent;
     if (texts === sent) unfinishedWorkOf(screen, topic).draft = null;
     onproduced();

@@ -1,6 +1,6 @@
 <!-- The start position and filters of the message list. Every choice is stored in the URL. -->
 <script lang="ts" module>
-  export type Begin = 'last' | 'oldest' | 'offset' | 'time' | 'live' | 'latest';
+  export type StartPositionKind = 'last' | 'oldest' | 'offset' | 'time' | 'live' | 'latest';
 </script>
 
 <script lang="ts">
@@ -19,7 +19,7 @@
 
   type Props = {
     feed: MessageFeed;
-    begin: Begin;
+    begin: StartPositionKind;
     offset: number;
     timeMs: number;
     lastCount: number;

@@ -5,7 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
-  import { retentionWarning } from './retention-warning.ts';
+  import { retentionWarningText } from './retention-warning.ts';
 
   type Props = {
     topic: string;
@@ -27,7 +27,7 @@
     if (oldestTimestamp === null) return null;
     if (described.refusal)
       return `The topic’s retention is unknown, so old records may be deleted soon: ${described.refusal.message}`;
-    return described.value && retentionWarning(described.value.configs, oldestTimestamp, Date.now());
+    return described.value && retentionWarningText(described.value.configs, oldestTimestamp, Date.now());
   });
 </script>
 

@@ -27,7 +27,7 @@
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Switch from '../../ui/Switch.svelte';
-  import { inLogOrder } from './log-order.ts';
+  import { mergeMessagesInLogOrder } from './log-order.ts';
   import MaskEditor from './masking/MaskEditor.svelte';
   import RetentionWarning from './RetentionWarning.svelte';
   import SchemaConsent from './SchemaConsent.svelte';
@@ -82,7 +82,7 @@
     const reasons = results.flatMap((result) => ('code' in result ? [`${result.code}: ${result.message}`] : []));
     return [...groupBy(reasons, (reason) => reason)].slice(0, reasonsMax);
   });
-  const sendable = $derived(inLogOrder(messages.filter((message) => message.control === null)));
+  const sendable = $derived(mergeMessagesInLogOrder(messages.filter((message) => message.control === null)));
   const oldestTimestamp = $derived.by(() => {
     const timestamps = sendable.map(({ timestamp }) => Number(timestamp)).filter((timestamp) => timestamp >= 0);
     return timestamps.length === 0 ? null : Math.min(...timestamps);

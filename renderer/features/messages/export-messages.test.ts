@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { encodeBase64, encodeUtf8 } from '../../../main/core/bytes.ts';
-import { type ExportFormat, exportEncoder } from './export-messages.ts';
+import { type ExportFormat, createExportEncoder } from './export-messages.ts';
 
 const encoded = (text: string): string => encodeBase64(encodeUtf8(text));
 const message: MessageView = {
@@ -48,7 +48,7 @@ const withKey = (own: MessageView, key: Partial<DecodedView>): MessageView => {
   return { ...own, decoded: { ...own.decoded, key: { ...plain, ...key } } };
 };
 const file = async (format: ExportFormat, messages: readonly MessageView[], isDecoded = false): Promise<string> => {
-  const { before, after, part } = exportEncoder(format, isDecoded);
+  const { before, after, part } = createExportEncoder(format, isDecoded);
   return new Blob([before, ...part(messages), after]).text();
 };
 

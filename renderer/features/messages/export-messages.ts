@@ -32,7 +32,7 @@ export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegis
   return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);
 }
 
-export function exportEncoder(format: ExportFormat, isDecoded: boolean): ExportEncoder {
+export function createExportEncoder(format: ExportFormat, isDecoded: boolean): ExportEncoder {
   const json = (message: MessageView): string =>
     formatRecordAsJson(messageToRecord(message), decodedKeyAndValueText(message));
   switch (format) {

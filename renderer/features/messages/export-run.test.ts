@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { formatReadWarnings } from '../../../main/contract/read-obstacles.ts';
-import { exportEncoder } from './export-messages.ts';
+import { createExportEncoder } from './export-messages.ts';
 import { type ExportRange, exportRange } from './export-run.ts';
 
 test('an export continues past deleted offsets, and reports the gap and any quota throttling', async () => {
@@ -23,7 +23,11 @@ test('an export continues past deleted offsets, and reports the gap and any quot
     positions: at(0),
     until: at(600),
   };
-  const how = { form: exportEncoder('ndjson', false), signal: new AbortController().signal, told: () => undefined };
+  const how = {
+    form: createExportEncoder('ndjson', false),
+    signal: new AbortController().signal,
+    told: () => undefined,
+  };
   const { ended, obstacles } = await exportRange(bridge, range, how);
   expect(ended).toBe('whole');
   expect(formatReadWarnings(obstacles)).toMatch(/offsets 0 to 449 of partition 0.*quota.*2 s/);

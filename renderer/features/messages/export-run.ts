@@ -12,7 +12,7 @@ import { addReadWarnings, noReadWarnings, type ReadWarnings } from '../../../mai
 import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main/contract/undecoded.ts';
 import type { FeedQuery } from './message-feed.svelte.ts';
 import type { ExportEncoder } from './export-messages.ts';
-import { inLogOrder } from './log-order.ts';
+import { mergeMessagesInLogOrder } from './log-order.ts';
 import { loadFullMessages, type MessageSource } from './full-messages.ts';
 
 export type ExportRange = Pick<
@@ -42,7 +42,7 @@ type ExportOptions = {
   readonly signal: AbortSignal;
   readonly told: (progress: ExportProgress) => void;
 };
-type Portion = {
+type ExportBatch = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
   readonly undecoded: readonly UndecodedCountByReason[];
@@ -62,21 +62,25 @@ export function exportList(
   bridge: Bridge,
   source: MessageSource,
   messages: readonly MessageView[],
-  how: ExportOptions,
+  options: ExportOptions,
 ): Promise<ExportResult> {
-  return exportAll(portionsOfList(bridge, source, inLogOrder(messages)), messages.length, how);
+  return exportAll(readListInBatches(bridge, source, mergeMessagesInLogOrder(messages)), messages.length, options);
 }
 
-export function exportRange(bridge: Bridge, range: ExportRange, how: ExportOptions): Promise<ExportResult> {
+export function exportRange(bridge: Bridge, range: ExportRange, options: ExportOptions): Promise<ExportResult> {
   const of = range.until.reduce(
     (sum, { partition, offset }) => sum + Math.max(0, offset - startOf(range, partition)),
     0,
   );
-  return exportAll(portionsOfRange(bridge, range), of, how);
+  return exportAll(readRangeInBatches(bridge, range), of, options);
 }
 
-async function exportAll(portions: AsyncIterable<Portion>, of: number, how: ExportOptions): Promise<ExportResult> {
-  const { form, signal, told } = how;
+async function exportAll(
+  batches: AsyncIterable<ExportBatch>,
+  of: number,
+  options: ExportOptions,
+): Promise<ExportResult> {
+  const { form, signal, told } = options;
   const pieces: Blob[] = [];
   let parts: (string | Uint8Array<ArrayBuffer>)[] = [form.before];
   let partBytes = 0;
@@ -91,7 +95,7 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
     obstacles: noReadWarnings,
   };
   let ended: ExportResult['ended'] = 'whole';
-  for await (const { messages, scanned, failed, failedReason, undecoded, gaps, throttledMs } of portions) {
+  for await (const { messages, scanned, failed, failedReason, undecoded, gaps, throttledMs } of batches) {
     if (messages.length > 0) {
       if (progress.messages > 0 && form.between !== '') parts.push(form.between);
       parts.push(...form.part(messages));
@@ -121,23 +125,23 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
   return { ...progress, blob: new Blob([...pieces, ...parts, form.after]), ended };
 }
 
-async function* portionsOfList(
+async function* readListInBatches(
   bridge: Bridge,
   source: MessageSource,
   messages: readonly MessageView[],
-): AsyncGenerator<Portion> {
-  for await (const portion of loadFullMessages(bridge, source, messages)) {
-    const undecoded = portion.flatMap(({ decoded: { failure } }) =>
+): AsyncGenerator<ExportBatch> {
+  for await (const batch of loadFullMessages(bridge, source, messages)) {
+    const undecoded = batch.flatMap(({ decoded: { failure } }) =>
       failure === null ? [] : [{ reason: failure, count: 1 }],
     );
-    yield { messages: portion, scanned: portion.length, failed: 0, undecoded, gaps: [], throttledMs: 0 };
+    yield { messages: batch, scanned: batch.length, failed: 0, undecoded, gaps: [], throttledMs: 0 };
   }
 }
 
-async function* portionsOfRange(bridge: Bridge, range: ExportRange): AsyncGenerator<Portion> {
+async function* readRangeInBatches(bridge: Bridge, range: ExportRange): AsyncGenerator<ExportBatch> {
   let positions = range.positions;
   for (let atEnd = false; !atEnd;) {
-    const answer = await bridge.request('messages.read', {
+    const response = await bridge.request('messages.read', {
       ...range,
       positions: [...positions],
       until: [...range.until],
@@ -147,11 +151,11 @@ async function* portionsOfRange(bridge: Bridge, range: ExportRange): AsyncGenera
       previewBytes: wholeRecordBytes,
       omitVerbatim: true,
     });
-    yield { ...answer, messages: inLogOrder(answer.messages) };
-    const isStuck = answer.scanned === 0 && !moved(positions, answer.positions);
-    if (isStuck && !answer.atEnd) throw new Error(answer.problems[0]?.message ?? 'reading made no progress');
-    positions = answer.positions;
-    atEnd = answer.atEnd;
+    yield { ...response, messages: mergeMessagesInLogOrder(response.messages) };
+    const isStuck = response.scanned === 0 && !moved(positions, response.positions);
+    if (isStuck && !response.atEnd) throw new Error(response.problems[0]?.message ?? 'reading made no progress');
+    positions = response.positions;
+    atEnd = response.atEnd;
   }
 }
 

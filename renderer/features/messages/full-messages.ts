@@ -3,7 +3,7 @@
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { DecoderChoices, MessageView } from '../../../main/contract/endpoints/messages.ts';
 
-const askedAtOnce = 4;
+const concurrentRequestsMax = 4;
 
 export type MessageSource = { readonly topic: string; readonly decoders: DecoderChoices };
 
@@ -24,8 +24,8 @@ export async function* loadFullMessages(
   source: MessageSource,
   messages: readonly MessageView[],
 ): AsyncGenerator<readonly MessageView[]> {
-  for (let from = 0; from < messages.length; from += askedAtOnce) {
-    const portion = messages.slice(from, from + askedAtOnce);
-    yield await Promise.all(portion.map((message) => loadFullMessage(bridge, source, message)));
+  for (let from = 0; from < messages.length; from += concurrentRequestsMax) {
+    const batch = messages.slice(from, from + concurrentRequestsMax);
+    yield await Promise.all(batch.map((message) => loadFullMessage(bridge, source, message)));
   }
 }

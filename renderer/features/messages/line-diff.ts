@@ -2,7 +2,7 @@
 
 export type DiffLine = { readonly side: 'both' | 'left' | 'right'; readonly text: string };
 
-export type Diff = {
+export type LineDiffResult = {
   readonly lines: readonly DiffLine[];
   /** The number of equal lines omitted at the start and at the end. */
   readonly before: number;
@@ -16,7 +16,7 @@ export const comparedLinesMax = 1_000;
 /** The number of context lines around the differences. */
 const aroundMax = 100;
 
-export function diffLines(left: string, right: string): Diff {
+export function diffLines(left: string, right: string): LineDiffResult {
   const [one, other] = [left.split('\n'), right.split('\n')];
   const shorter = Math.min(one.length, other.length);
   let head = 0;

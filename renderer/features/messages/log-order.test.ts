@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { inLogOrder } from './log-order.ts';
+import { mergeMessagesInLogOrder } from './log-order.ts';
 
 test('sorts by timestamp while keeping the offset order within each partition', () => {
   const shown = [
@@ -10,7 +10,7 @@ test('sorts by timestamp while keeping the offset order within each partition', 
     [0, 7, 10],
     [1, 2, 20],
   ].map(([partition, offset, timestamp]) => ({ partition, offset, timestamp }) as MessageView);
-  expect(inLogOrder(shown).map(({ partition, offset }) => `${partition}-${offset}`)).toEqual([
+  expect(mergeMessagesInLogOrder(shown).map(({ partition, offset }) => `${partition}-${offset}`)).toEqual([
     '0-7',
     '1-2',
     '1-3',

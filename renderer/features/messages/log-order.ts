@@ -3,7 +3,7 @@
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 
-export function inLogOrder(messages: readonly MessageView[]): readonly MessageView[] {
+export function mergeMessagesInLogOrder(messages: readonly MessageView[]): readonly MessageView[] {
   const latest = new Map<number, number>();
   return messages
     .toSorted((a, b) => a.offset - b.offset)

@@ -15,7 +15,7 @@ import { mergeUndecodedCounts, type UndecodedCountByReason } from '../../../main
 import { toRefusal } from '../../engine/engine-link.ts';
 import {
   compareByTimestamp,
-  newestMessages,
+  readNewestMessages,
   type NewestMessagesQuery,
   type NewestMessagesState,
 } from './newest-messages.ts';
@@ -89,7 +89,7 @@ export class MessageFeed {
   /** The current query. */
   question = $state.raw<FeedQuery | null>(null);
   readonly #bridge: Bridge;
-  readonly #answers: ResponseCache;
+  readonly #responses: ResponseCache;
   #number = 0;
   #until: readonly PartitionOffset[] = [];
   /** The final state of the last backward read, from which a search can be extended. */
@@ -97,16 +97,16 @@ export class MessageFeed {
   /** Whether `messages` came from the cache. The first response replaces them. */
   #isFromCache = false;
 
-  constructor(bridge: Bridge, answers: ResponseCache) {
+  constructor(bridge: Bridge, responses: ResponseCache) {
     this.#bridge = bridge;
-    this.#answers = answers;
+    this.#responses = responses;
   }
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
   recall(question: FeedQuery): void {
-    const begin = isPage(question) ? this.#answers.last('messages.positions', beginningOf(question)) : null;
+    const begin = isPage(question) ? this.#responses.last('messages.positions', beginningOf(question)) : null;
     const input = begin && readingOf(question, begin.positions, endOf(question, begin.bounds));
-    const known = input && this.#answers.last('messages.read', { ...input, limit: limitOf(question), waitMs: 0 });
+    const known = input && this.#responses.last('messages.read', { ...input, limit: limitOf(question), waitMs: 0 });
     const messages = known?.messages.toSorted(compareByTimestamp) ?? [];
     this.messages = question.from.kind === 'last' ? messages.slice(-question.from.count) : messages;
     this.#isFromCache = this.messages.length > 0;
@@ -145,7 +145,7 @@ export class MessageFeed {
     this.loading = true;
     if (question.from.kind === 'last') return this.#newest(number, question, question.from);
     try {
-      const begin = await this.#answers.request('messages.positions', beginningOf(question));
+      const begin = await this.#responses.request('messages.positions', beginningOf(question));
       if (number !== this.#number) return;
       this.positions = begin.positions;
       this.started = begin.positions;
@@ -212,18 +212,18 @@ export class MessageFeed {
       positions: (count) => {
         const input = { ...beginningOf(question), from: { kind: 'last', count } } as const;
         return isPage(question)
-          ? this.#answers.request('messages.positions', input)
+          ? this.#responses.request('messages.positions', input)
           : this.#bridge.request('messages.positions', input);
       },
       read: (positions, until) => {
         const input = { ...readingOf(question, positions, until), limit: limitOf(question), waitMs: 0 };
         return isPage(question)
-          ? this.#answers.request('messages.read', input)
+          ? this.#responses.request('messages.read', input)
           : this.#bridge.request('messages.read', input);
       },
     } satisfies NewestMessagesQuery;
     try {
-      for await (const state of newestMessages(newest, known)) {
+      for await (const state of readNewestMessages(newest, known)) {
         if (number !== this.#number) return;
         // Keep showing the cached messages until the new result is complete.
         if (this.#isFromCache && isPage(question) && !state.isDone) continue;
@@ -332,27 +332,27 @@ export class MessageFeed {
     try {
       // Cache only the first page of an unfiltered view, since that is the page a user sees on returning to the topic.
       const isFirst = this.positions === this.started && isPage(question);
-      const answer = await (isFirst
-        ? this.#answers.request('messages.read', input)
+      const response = await (isFirst
+        ? this.#responses.request('messages.read', input)
         : this.#bridge.request('messages.read', input));
       // Discard a stale response, or one that arrives while paused. Resuming requests those records again.
       if (number !== this.#number || this.paused) return true;
-      const moved = answer.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
-      this.positions = answer.positions;
-      if (answer.bounds.length > 0) this.bounds = mergeBounds(this.bounds, answer.bounds);
-      this.problems = answer.problems;
-      this.scanned += answer.scanned;
-      this.scannedBytes += answer.scannedBytes;
-      this.failed += answer.failed;
-      this.failedReason ??= answer.failedReason;
-      this.obstacles = addReadWarnings(this.obstacles, answer);
-      if (answer.undecoded.length > 0) this.undecoded = mergeUndecodedCounts(this.undecoded, answer.undecoded);
-      this.atEnd = answer.atEnd;
+      const moved = response.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
+      this.positions = response.positions;
+      if (response.bounds.length > 0) this.bounds = mergeBounds(this.bounds, response.bounds);
+      this.problems = response.problems;
+      this.scanned += response.scanned;
+      this.scannedBytes += response.scannedBytes;
+      this.failed += response.failed;
+      this.failedReason ??= response.failedReason;
+      this.obstacles = addReadWarnings(this.obstacles, response);
+      if (response.undecoded.length > 0) this.undecoded = mergeUndecodedCounts(this.undecoded, response.undecoded);
+      this.atEnd = response.atEnd;
       this.refusal = null;
       if (this.#isFromCache) this.messages = [];
       this.#isFromCache = false;
-      this.#add(answer.messages);
-      return question.live || moved || answer.atEnd;
+      this.#add(response.messages);
+      return question.live || moved || response.atEnd;
     } catch (error) {
       if (number !== this.#number) return false;
       if (this.#isFromCache) this.messages = [];

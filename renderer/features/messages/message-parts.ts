@@ -10,7 +10,7 @@ import type { RecordWithPosition } from '../../../main/serde/records/record-text
 import type { Timestamp } from '../../../main/core/timestamp.ts';
 import { formatDateTime } from '../../text/date-time.ts';
 
-export type Part = 'key' | 'value';
+export type KeyOrValue = 'key' | 'value';
 
 /** Converts a message view to a record. The record is complete only if `message.isWhole`. */
 export function messageToRecord(message: MessageView): RecordWithPosition {
@@ -28,7 +28,7 @@ export function messageToRecord(message: MessageView): RecordWithPosition {
 }
 
 /** Returns the display text, with ambiguous union branches labeled. */
-export function shownText(decoded: DecodedView): string {
+export function decodedDisplayText(decoded: DecodedView): string {
   return decoded.labeledText ?? decoded.text;
 }
 
@@ -36,7 +36,7 @@ const lineLengthMax = 400;
 
 /** Returns the display text, truncated for a list row. */
 export function cellText(decoded: DecodedView): string {
-  const text = shownText(decoded).slice(0, lineLengthMax);
+  const text = decodedDisplayText(decoded).slice(0, lineLengthMax);
   return /^\s*[[{"]/.test(text) ? unescapeUnicode(text) : text;
 }
 

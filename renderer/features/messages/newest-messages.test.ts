@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { newestMessages, type NewestMessagesState } from './newest-messages.ts';
+import { readNewestMessages, type NewestMessagesState } from './newest-messages.ts';
 
 /** Reads a fake partition of `end` offsets, in which only the offsets in `left` survived compaction or filtering. */
 async function newest(
@@ -29,7 +29,7 @@ async function newest(
       return Promise.resolve({ ...figures, messages, positions: place(to), atEnd: true, gaps: [], throttledMs: 0 });
     },
   };
-  for await (const state of newestMessages(question, known)) states.push(state);
+  for await (const state of readNewestMessages(question, known)) states.push(state);
   const last = states.at(-1);
   return {
     last,

@@ -47,13 +47,13 @@ export type NewestMessagesState = {
 const growth = 8;
 
 /** Yields the state after each response. Pass `known` to continue an earlier search and add to its results. */
-export async function* newestMessages(
-  question: NewestMessagesQuery,
+export async function* readNewestMessages(
+  query: NewestMessagesQuery,
   known: NewestMessagesState | null = null,
 ): AsyncGenerator<NewestMessagesState> {
-  const { count, backMax } = question;
+  const { count, backMax } = query;
   let back = Math.min(known === null ? count : known.back * growth, backMax);
-  let begin = await question.positions(back);
+  let begin = await query.positions(back);
   const { bounds, unanswered } = begin;
   const ends = bounds
     .map(({ partition, endOffset }) => ({ partition, offset: endOffset }))
@@ -79,24 +79,24 @@ export async function* newestMessages(
     const from = earlier(begin.positions, until);
     let positions = from;
     for (let atEnd = false; !atEnd;) {
-      const answer = await question.read(positions, until);
-      const all = [...state.messages, ...answer.messages].toSorted(compareByTimestamp);
+      const response = await query.read(positions, until);
+      const all = [...state.messages, ...response.messages].toSorted(compareByTimestamp);
       const over = Math.max(0, all.length - count);
       state = {
         ...state,
         messages: all.slice(over),
         older: state.older + over,
-        problems: answer.problems,
-        scanned: state.scanned + answer.scanned,
-        scannedBytes: state.scannedBytes + answer.scannedBytes,
-        failed: state.failed + answer.failed,
-        failedReason: state.failedReason ?? answer.failedReason,
-        undecoded: mergeUndecodedCounts(state.undecoded, answer.undecoded),
-        obstacles: addReadWarnings(state.obstacles, answer),
+        problems: response.problems,
+        scanned: state.scanned + response.scanned,
+        scannedBytes: state.scannedBytes + response.scannedBytes,
+        failed: state.failed + response.failed,
+        failedReason: state.failedReason ?? response.failedReason,
+        undecoded: mergeUndecodedCounts(state.undecoded, response.undecoded),
+        obstacles: addReadWarnings(state.obstacles, response),
       };
-      const isStuck = !answer.positions.some((one, index) => one.offset !== positions[index]?.offset);
-      positions = answer.positions;
-      ({ atEnd } = answer);
+      const isStuck = !response.positions.some((one, index) => one.offset !== positions[index]?.offset);
+      positions = response.positions;
+      ({ atEnd } = response);
       if (atEnd) break;
       yield isStuck ? { ...state, isDone: true } : state;
       if (isStuck) return;
@@ -107,7 +107,7 @@ export async function* newestMessages(
     yield { ...state, isDone };
     if (isDone) return;
     back = Math.min(back * growth, backMax);
-    begin = await question.positions(back);
+    begin = await query.positions(back);
   }
 }
 

@@ -56,15 +56,15 @@ export function emptyDraft(partition: number | null): RecordDraft {
 /** Creates a draft for producing a record again. The partition is chosen by key, not copied. */
 export function draftFromRecord({ key, value, headers }: MessageRecord): RecordDraft {
   return {
-    key: draftOfBytes(key, true),
-    value: draftOfBytes(value, false),
-    headers: headers.map((header) => ({ key: header.key, value: draftOfBytes(header.value, true) })),
+    key: createPartDraftFromBytes(key, true),
+    value: createPartDraftFromBytes(value, false),
+    headers: headers.map((header) => ({ key: header.key, value: createPartDraftFromBytes(header.value, true) })),
     partition: null,
   };
 }
 
 /** `oneLine` is for input fields that cannot show line breaks. */
-export function draftOfBytes(bytes: Uint8Array | null, oneLine: boolean): PartDraft {
+export function createPartDraftFromBytes(bytes: Uint8Array | null, oneLine: boolean): PartDraft {
   if (bytes === null) return emptyPart(true);
   const shown = shownAs(bytes, oneLine);
   const given = { bytes, header: null, payload: bytes };
@@ -104,7 +104,7 @@ export function isTooLargeToEdit(part: PartDraft): boolean {
 }
 
 /** Throws if the text is not valid for its encoder or schema. */
-export function bytesOfPart(part: PartDraft): Uint8Array | null {
+export function encodePartDraft(part: PartDraft): Uint8Array | null {
   return encodePart(part).bytes;
 }
 
@@ -148,7 +148,7 @@ export function buildRecordHeaders(
   return [
     ...headers
       .filter(isFilled)
-      .flatMap(({ key, value, names }) => (names ? naming(names) : [{ key, value: bytesOfPart(value) }])),
+      .flatMap(({ key, value, names }) => (names ? naming(names) : [{ key, value: encodePartDraft(value) }])),
     ...(['key', 'value'] as const).filter((part) => !placed.has(part)).flatMap(naming),
   ];
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { retentionWarning } from './retention-warning.ts';
+import { retentionWarningText } from './retention-warning.ts';
 
 const hourMs = 3_600_000;
 const nowMs = 1000 * hourMs;
 
 function warningFor(timestamp: number, overrides: Readonly<Record<string, string>> = {}): string | null {
   const configs = { 'cleanup.policy': 'delete', 'retention.ms': `${hourMs}`, ...overrides };
-  return retentionWarning(
+  return retentionWarningText(
     Object.entries(configs).map(([name, value]) => ({ name, value })),
     timestamp,
     nowMs,

@@ -6,7 +6,11 @@ import { exceededRetentionMs } from '../../../main/contract/retention-configs.ts
 type Config = { readonly name: string; readonly value: string | null };
 
 /** The warning to show, or null if time-based retention would keep a record with this timestamp. */
-export function retentionWarning(configs: readonly Config[], oldestTimestamp: number, nowMs: number): string | null {
+export function retentionWarningText(
+  configs: readonly Config[],
+  oldestTimestamp: number,
+  nowMs: number,
+): string | null {
   const retentionMs = exceededRetentionMs(configs, oldestTimestamp, nowMs);
   if (retentionMs === null) return null;
   return (

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { searchedRange } from './searched-range.ts';
+import { computeSearchedRange } from './searched-range.ts';
 
 const bound = (partition: number, logStartOffset: number, endOffset: number) => ({
   partition,
@@ -8,7 +8,11 @@ const bound = (partition: number, logStartOffset: number, endOffset: number) => 
 });
 
 test('describes a single partition by its offset range', () => {
-  const text = searchedRange([{ partition: 2, offset: 10 }], [{ partition: 2, offset: 1500 }], [bound(2, 5, 4000)]);
+  const text = computeSearchedRange(
+    [{ partition: 2, offset: 10 }],
+    [{ partition: 2, offset: 1500 }],
+    [bound(2, 5, 4000)],
+  );
   expect(text).toBe('offsets 10 to 1,500 of 5 to 4,000');
 });
 
@@ -22,9 +26,9 @@ test('describes several partitions by the number of searched and skipped offsets
     { partition: 0, offset: 100 },
     { partition: 1, offset: 150 },
   ];
-  expect(searchedRange(started, now, bounds)).toBe('180 of 300 offsets, leaving out 20 older and 100 newer');
+  expect(computeSearchedRange(started, now, bounds)).toBe('180 of 300 offsets, leaving out 20 older and 100 newer');
   expect(
-    searchedRange(
+    computeSearchedRange(
       [],
       [
         { partition: 0, offset: 100 },

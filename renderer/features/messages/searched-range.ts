@@ -4,7 +4,7 @@
 import type { PartitionBounds, PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import { formatCount } from '../../text/format.ts';
 
-export function searchedRange(
+export function computeSearchedRange(
   started: readonly PartitionOffset[],
   positions: readonly PartitionOffset[],
   bounds: readonly PartitionBounds[],

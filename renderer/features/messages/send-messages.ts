@@ -28,23 +28,23 @@ export type SendOptions = {
   readonly registersSchemas: boolean;
 };
 
-type SizedPlace = PartitionOffset & Pick<MessageView, 'keyBytes' | 'valueBytes'>;
+type SizedMessagePosition = PartitionOffset & Pick<MessageView, 'keyBytes' | 'valueBytes'>;
 
-const portionBytesMax = 4 * 1024 * 1024;
+const batchBytesMax = 4 * 1024 * 1024;
 
 /** Yields one result for each message, in portions that are small enough for progress and timely cancellation. */
 export async function* sendMessages(
-  messages: readonly SizedPlace[],
+  messages: readonly SizedMessagePosition[],
   options: SendOptions,
 ): AsyncGenerator<readonly ProducedRecord[]> {
   const { source, topic, otherCluster, target, samePartition, sameTimestamp, origin, masking } = options;
-  const portions = portionsOf(messages);
+  const batches = splitIntoBatches(messages);
   if (otherCluster === null && masking === null) {
-    const how = { topic, target, samePartition, sameTimestamp, origin };
-    for (const places of portions) yield (await source('messages.copy', { ...how, places })).results;
+    const sendOptions = { topic, target, samePartition, sameTimestamp, origin };
+    for (const places of batches) yield (await source('messages.copy', { ...sendOptions, places })).results;
     return;
   }
-  await requireMatchingPaths(portions, options);
+  await requireMatchingPaths(batches, options);
   const translator =
     otherCluster &&
     new SchemaTranslator({
@@ -52,33 +52,33 @@ export async function* sendMessages(
       target: { request: otherCluster, topic: target },
       registers: options.registersSchemas,
     });
-  for (const places of portions) {
-    yield await writePortion(await source('copy.readSelected', { topic, places, masking }), translator, options);
+  for (const places of batches) {
+    yield await writeBatch(await source('copy.readSelected', { topic, places, masking }), translator, options);
   }
 }
 
-function portionsOf(messages: readonly SizedPlace[]): PartitionOffset[][] {
-  const portions: PartitionOffset[][] = [];
+function splitIntoBatches(messages: readonly SizedMessagePosition[]): PartitionOffset[][] {
+  const batches: PartitionOffset[][] = [];
   let bytes = Infinity;
   for (const { partition, offset, keyBytes, valueBytes } of messages) {
-    if (bytes >= portionBytesMax || portions.at(-1)?.length === copiedRecordsMax) {
-      portions.push([]);
+    if (bytes >= batchBytesMax || batches.at(-1)?.length === copiedRecordsMax) {
+      batches.push([]);
       bytes = 0;
     }
-    portions.at(-1)?.push({ partition, offset });
+    batches.at(-1)?.push({ partition, offset });
     bytes += keyBytes + valueBytes;
   }
-  return portions;
+  return batches;
 }
 
 /** A misspelled path would let the field through unmasked, so nothing is sent unless every path matches. */
 async function requireMatchingPaths(
-  portions: PartitionOffset[][],
+  batches: PartitionOffset[][],
   { source, topic, masking }: SendOptions,
 ): Promise<void> {
   const unmatched = new Set(masking?.rules.mode === 'only' ? masking.rules.paths : []);
   let decoded = 0;
-  for (const places of portions) {
+  for (const places of batches) {
     if (unmatched.size === 0) return;
     const { matchedPaths, offsets } = await source('copy.readSelected', { topic, places, masking });
     for (const path of matchedPaths) unmatched.delete(path);
@@ -92,7 +92,7 @@ async function requireMatchingPaths(
   });
 }
 
-async function writePortion(
+async function writeBatch(
   { records, offsets, skipped }: CopyReadResponse,
   translator: SchemaTranslator | null,
   options: SendOptions,

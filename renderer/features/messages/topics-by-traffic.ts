@@ -5,7 +5,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 import { summarizePartitions } from '../../state/matrix-rows.ts';
 
 /** The topics that are not internal, the one with the most records per second first. */
-export function topicsByTraffic({ topics, partitions }: ClusterModel): readonly TopicView[] {
+export function sortTopicsByTraffic({ topics, partitions }: ClusterModel): readonly TopicView[] {
   return topics
     .filter(({ internal }) => !internal)
     .map((view) => ({

@@ -3,14 +3,18 @@
 
 import type { PartitionOffset } from '../../../main/contract/endpoints/messages.ts';
 import type { ClusterUiState } from '../../state/screen.svelte.ts';
-import type { TablePlace } from '../../ui/window-of-rows.ts';
+import type { TableScrollAnchor } from '../../ui/window-of-rows.ts';
 import type { RecordDraft } from './record-draft.ts';
 
 type UnfinishedWork = {
   /** The record that was edited in the produce form but not sent. */
   draft: RecordDraft | null;
   /** The scroll position, the query that it applies to, and the last message that must be read to restore it. */
-  scrolled: { readonly query: string; readonly place: TablePlace; readonly lastShown: PartitionOffset | null } | null;
+  scrolled: {
+    readonly query: string;
+    readonly place: TableScrollAnchor;
+    readonly lastShown: PartitionOffset | null;
+  } | null;
 };
 
 const byPage = new WeakMap<ClusterUiState, Map<string, UnfinishedWork>>();

@@ -3,7 +3,7 @@
 import Search from '@lucide/svelte/icons/search';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { Page } from '../../state/context.ts';
-import { topicsByTraffic } from '../messages/topics-by-traffic.ts';
+import { sortTopicsByTraffic } from '../messages/topics-by-traffic.ts';
 import type { PaletteCommand } from './command.ts';
 
 const searchedTopicsMax = 8;
@@ -18,7 +18,7 @@ export function buildMessageSearchCommands({ router }: Page, model: ClusterModel
   const { screen, path } = router.route;
   const open =
     screen === 'messages' || screen === 'topics' ? model.topics.filter(({ topic }) => topic === path[0]) : [];
-  const topics = new Set([...open, ...topicsByTraffic(model)]);
+  const topics = new Set([...open, ...sortTopicsByTraffic(model)]);
   return [...topics].slice(0, searchedTopicsMax).map(({ topic }) => ({
     id: `search-${topic}`,
     group: 'Search',

@@ -48,7 +48,7 @@ export function buildWorkspaceCommands({ router, workspaces, workspaceActions }:
     { kind: 'connect', label: 'Connect to a cluster…', icon: Cable },
     { kind: 'import', label: 'Import a cluster…', icon: Upload },
   ] as const;
-  const makers = dialogs.map(({ kind, label, icon }): PaletteCommand => ({
+  const creationCommands = dialogs.map(({ kind, label, icon }): PaletteCommand => ({
     id: `workspace-${kind}-dialog`,
     group,
     label,
@@ -58,7 +58,7 @@ export function buildWorkspaceCommands({ router, workspaces, workspaceActions }:
       workspaceActions.open({ kind });
     },
   }));
-  if (current?.state !== 'running') return [...each, ...makers];
+  if (current?.state !== 'running') return [...each, ...creationCommands];
   const readers = [
     { kind: 'clone', label: 'Clone to a local cluster…', icon: CopyPlus },
     { kind: 'compare', label: 'Compare with another cluster…', icon: GitCompare },
@@ -71,5 +71,5 @@ export function buildWorkspaceCommands({ router, workspaces, workspaceActions }:
     icon,
     run: () => workspaceActions.open({ kind, workspace: current }),
   }));
-  return [...each, ...makers, ...ofCurrent];
+  return [...each, ...creationCommands, ...ofCurrent];
 }

@@ -16,17 +16,17 @@
   import Segmented from '../../ui/Segmented.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
 
-  type Place = { topic: string; partition: number; brokerId: number; baseOffset: number; position: number };
-  const { place }: { place: Place } = $props();
+  type BatchLocation = { topic: string; partition: number; brokerId: number; baseOffset: number; position: number };
+  const { place }: { place: BatchLocation } = $props();
   const { cluster, router } = getPage();
 
-  const answer = new RequestState<SegmentOutputs['segment.batch']>();
-  const recordAnswer = new RequestState<SegmentOutputs['segment.record']>();
-  $effect(() => void answer.load(cluster.bridge.request('segment.batch', place)));
+  const batchResponse = new RequestState<SegmentOutputs['segment.batch']>();
+  const recordResponse = new RequestState<SegmentOutputs['segment.record']>();
+  $effect(() => void batchResponse.load(cluster.bridge.request('segment.batch', place)));
   const recordIndex = $derived(router.query('record') === '' ? null : Number(router.query('record')));
   $effect(() => {
     if (recordIndex !== null)
-      void recordAnswer.load(cluster.bridge.request('segment.record', { ...place, index: recordIndex }), {
+      void recordResponse.load(cluster.bridge.request('segment.record', { ...place, index: recordIndex }), {
         forget: true,
       });
   });
@@ -37,14 +37,14 @@
     if (recordIndex !== null) shown = 'records';
   });
 
-  const value = $derived(answer.value);
+  const value = $derived(batchResponse.value);
   const batchBytes = $derived(value ? decodeBase64(value.bytes) : new Uint8Array());
   const recordBytes = $derived(value?.records ? decodeBase64(value.records) : batchBytes);
   const inRecords = $derived(shown === 'records');
   const bytes = $derived(inRecords ? recordBytes : batchBytes);
   const record = $derived(value?.list.find((one) => one.index === recordIndex) ?? null);
   const fields = $derived<readonly BinaryFieldView[]>(
-    inRecords ? (recordAnswer.value?.fields ?? []) : (value?.fields ?? []),
+    inRecords ? (recordResponse.value?.fields ?? []) : (value?.fields ?? []),
   );
 
   let hovered = $state.raw<ByteRange | null>(null);
@@ -90,8 +90,8 @@
   ];
 </script>
 
-{#if answer.refusal}
-  <div class="refused"><RefusalBox refusal={answer.refusal} /></div>
+{#if batchResponse.refusal}
+  <div class="refused"><RefusalBox refusal={batchResponse.refusal} /></div>
 {:else if value}
   <PanelHead
     title="Batch {value.batch.baseOffset}{value.batch.lastOffset === value.batch.baseOffset

@@ -27,11 +27,11 @@
   const model = getModel();
 
   const view = $derived(model.current.partitions.get(topic)?.find((one) => one.partition === partition) ?? null);
-  const answer = new RequestState<SegmentOutputs['partition.replicas']>();
+  const response = new RequestState<SegmentOutputs['partition.replicas']>();
   const external = $derived(model.current.facts.external !== null);
   const firstTab = $derived(external ? 'producers' : 'segments');
   const tab = $derived(router.query('tab') || firstTab);
-  const load = (): Promise<void> => answer.load(cluster.bridge.request('partition.replicas', { topic, partition }));
+  const load = (): Promise<void> => response.load(cluster.bridge.request('partition.replicas', { topic, partition }));
   // Reload the replica data when the leader, epoch or ISR changes, but not when only the offsets advance.
   const shape = $derived(view === null ? '' : `${view.leader} ${view.leaderEpoch} ${view.inSyncReplicas.join()}`);
   $effect(() => {
@@ -106,7 +106,7 @@
     tabs={[
       { id: 'segments', label: 'Segments' },
       { id: 'replicas', label: 'Replicas', count: view.replicas.length },
-      { id: 'producers', label: 'Producers', count: answer.value?.producers.length },
+      { id: 'producers', label: 'Producers', count: response.value?.producers.length },
       { id: 'forecast', label: 'Retention and compaction' },
     ]}
     onchange={(id) => router.setQuery({ tab: id === firstTab ? null : id })}
@@ -117,11 +117,11 @@
       </NeedsLocal>
     {:else if tab === 'replicas'}<ReplicasTab
         {view}
-        answer={answer.value}
-        refusal={answer.refusal}
+        answer={response.value}
+        refusal={response.refusal}
         onreload={() => void load()}
       />
-    {:else if tab === 'producers'}<ProducersTab {view} answer={answer.value} onreload={() => void load()} />
+    {:else if tab === 'producers'}<ProducersTab {view} answer={response.value} onreload={() => void load()} />
     {:else if tab === 'forecast'}<ForecastTab {view} />
     {:else}<SegmentsTab {view} />{/if}
   </Tabs>

@@ -51,11 +51,11 @@
   <section class="lines" aria-label="Logs of the replicas">
     {#each view.replicas as replica (replica.brokerId)}
       {@const log = logOf(replica.brokerId)}
-      {@const look = replicaStatusStyles[replica.state]}
+      {@const statusStyle = replicaStatusStyles[replica.state]}
       {@const behind = replicaLag(view, replica)}
       <div class="who">
-        <StateGlyph shape={look.shape} tone={look.tone} /><strong>Broker {replica.brokerId}</strong><span
-          >{look.word}</span
+        <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><strong>Broker {replica.brokerId}</strong><span
+          >{statusStyle.word}</span
         >
       </div>
       <div class="bar">

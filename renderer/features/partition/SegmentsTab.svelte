@@ -76,14 +76,14 @@
     void indexes.load(cluster.bridge.request('segment.indexes', at));
   });
 
-  async function loadBatches(from: number, afresh: boolean): Promise<void> {
+  async function loadBatches(from: number, fromStart: boolean): Promise<void> {
     if (baseOffset === null) return;
     loadingMore = true;
     const base = baseOffset;
     try {
       const page = await cluster.responses.request('segment.batches', pageAt(base, from));
       if (base !== baseOffset) return;
-      batches = afresh ? page.batches : [...batches, ...page.batches];
+      batches = fromStart ? page.batches : [...batches, ...page.batches];
       nextPosition = page.nextPosition;
       problem = page.problem;
     } catch (error) {
@@ -105,11 +105,11 @@
   async function find(offset: number): Promise<void> {
     refused = null;
     try {
-      const answer = await cluster.bridge.request('segment.find', { ...place, offset });
-      found = answer;
-      if (answer.position === null) return;
-      router.setQuery({ segment: `${answer.baseOffset}`, batch: `${answer.position}`, record: null });
-      await show(answer.position);
+      const response = await cluster.bridge.request('segment.find', { ...place, offset });
+      found = response;
+      if (response.position === null) return;
+      router.setQuery({ segment: `${response.baseOffset}`, batch: `${response.position}`, record: null });
+      await show(response.position);
     } catch (error) {
       refused = toRefusal(error).message;
     }

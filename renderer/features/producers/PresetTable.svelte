@@ -46,14 +46,14 @@
 
   /** Returns a setting's explanations, merging identical ones in adjacent columns. */
   function sentencesOf(name: string): readonly { readonly sentence: string; readonly columns: number }[] {
-    const said: { sentence: string; columns: number }[] = [];
+    const cells: { sentence: string; columns: number }[] = [];
     for (const preset of presets) {
       const sentence = findPresetSetting(preset, name)?.sentence ?? '';
-      const last = said.at(-1);
+      const last = cells.at(-1);
       if (last?.sentence === sentence) last.columns += 1;
-      else said.push({ sentence, columns: 1 });
+      else cells.push({ sentence, columns: 1 });
     }
-    return said;
+    return cells;
   }
 </script>
 

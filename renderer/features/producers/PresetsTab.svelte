@@ -39,10 +39,10 @@
 
   const busy = $derived(measurement?.isRunning === true ? null : noisyMachineWarning(measurement?.results ?? []));
 
-  async function ask(question: Promise<null>): Promise<void> {
+  async function awaitRequest(request: Promise<null>): Promise<void> {
     refusal = null;
     try {
-      await question;
+      await request;
     } catch (error) {
       refusal = toRefusal(error);
     }
@@ -55,8 +55,9 @@
     {measurement}
     presets={presets.value ?? []}
     chosen={chosenNames}
-    onmeasure={(how) => void ask(cluster.bridge.request('producers.measure', { presets: [...chosenNames], ...how }))}
-    oncancel={() => void ask(cluster.bridge.request('producers.cancel', {}))}
+    onmeasure={(how) =>
+      void awaitRequest(cluster.bridge.request('producers.measure', { presets: [...chosenNames], ...how }))}
+    oncancel={() => void awaitRequest(cluster.bridge.request('producers.cancel', {}))}
   />{/if}
 {#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
 {#if refusal}<RefusalBox {refusal} />{/if}

@@ -51,10 +51,10 @@
         {#if step.shape.type === 'message'}
           {@const from = xOf(step.shape.from)}
           {@const to = xOf(step.shape.to)}
-          {@const way = Math.sign(to - from)}
+          {@const direction = Math.sign(to - from)}
           <line
-            x1={from + way * 4}
-            x2={to - way * 9}
+            x1={from + direction * 4}
+            x2={to - direction * 9}
             y1={y}
             y2={y}
             style:stroke={colours[step.shape.look]}
@@ -62,9 +62,9 @@
             stroke-dasharray={step.shape.preVote ? '4 3' : undefined}
           />
           {#if step.shape.look === 'refuse'}
-            <path d="M{to - way * 10 - 4} {y - 4}l8 8m0 -8l-8 8" style:stroke={colours.refuse} stroke-width="2" />
+            <path d="M{to - direction * 10 - 4} {y - 4}l8 8m0 -8l-8 8" style:stroke={colours.refuse} stroke-width="2" />
           {:else}
-            <path d="M{to - way * 4} {y}l{-way * 7} -4v8z" style:fill={colours[step.shape.look]} />
+            <path d="M{to - direction * 4} {y}l{-direction * 7} -4v8z" style:fill={colours[step.shape.look]} />
           {/if}
         {/if}
       {/each}

@@ -18,7 +18,7 @@
     model.current.brokers.some((broker) => broker.id === node.id && broker.process !== 'running'),
   );
   const external = $derived(model.current.facts.external !== null);
-  const look = $derived(quorumRoleStyle(silent ? 'unreachable' : node.role));
+  const roleStyle = $derived(quorumRoleStyle(silent ? 'unreachable' : node.role));
   const deadlineMs = $derived(
     silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
   );
@@ -32,8 +32,8 @@
   const roomy = $derived(width > 172);
   const tip = $derived(
     [
-      `Node ${node.id}: ${look.word} in quorum epoch ${node.epoch}`,
-      look.meaning,
+      `Node ${node.id}: ${roleStyle.word} in quorum epoch ${node.epoch}`,
+      roleStyle.meaning,
       // External clusters do not report votes to clients.
       external ? '' : node.votedFor === null ? 'No vote in this epoch' : `Voted for node ${node.votedFor}`,
       `Metadata log end ${formatCount(node.logEndOffset)}`,
@@ -50,8 +50,8 @@
   data-tip={tip}
   {@attach createFlashOnChange(() => `${node.role}${node.epoch}`, 'var(--accent)')}
 >
-  <StateGlyph shape={look.shape} tone={look.tone} size={10} />
-  <span class="role truncate">{look.word}</span>
+  <StateGlyph shape={roleStyle.shape} tone={roleStyle.tone} size={10} />
+  <span class="role truncate">{roleStyle.word}</span>
   <EpochMark epoch={node.epoch} />
   <span class="space"></span>
   {#if deadlineMs !== null && pressing}

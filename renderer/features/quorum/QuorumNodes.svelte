@@ -17,12 +17,12 @@
   // Do not start from the cached response, because its fetch times would be stale.
   const described = new RequestState<QuorumDescription>();
   $effect(() => {
-    const ask = (): void => {
+    const reload = (): void => {
       // Do not refresh while the view is paused or the page is hidden.
       if (!cluster.paused && !document.hidden) void described.load(cluster.responses.request('quorum.describe', {}));
     };
-    ask();
-    const timer = setInterval(ask, refreshMs);
+    reload();
+    const timer = setInterval(reload, refreshMs);
     return () => clearInterval(timer);
   });
 

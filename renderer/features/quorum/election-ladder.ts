@@ -62,8 +62,8 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     if (step === null) continue;
     const atMs = eventTimeMs(event);
     let current = elections.at(-1);
-    const stands = step.shape.type === 'state' && step.shape.look === 'stands';
-    const isOver = current !== undefined && current.winner !== null && (stands || !belongs(event, current.epoch));
+    const isCandidacy = step.shape.type === 'state' && step.shape.look === 'stands';
+    const isOver = current !== undefined && current.winner !== null && (isCandidacy || !belongs(event, current.epoch));
     if (current === undefined || isOver || atMs - current.lastMs > quietMs) {
       current = { steps: [], epoch: 0, beganEpoch: null, winner: null, followed: null, wonMs: null, lastMs: atMs };
       elections.push(current);
@@ -78,7 +78,7 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     // election is missing from the journal.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
-    else if (stands) current.followed = null;
+    else if (isCandidacy) current.followed = null;
     if (entry.kind === 'quorum.leaderElected') {
       current.winner = entry.leader;
       won.add(entry.epoch);

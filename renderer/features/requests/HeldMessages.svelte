@@ -58,8 +58,8 @@
   });
   $effect(() => {
     if (brokerId === null) return;
-    const asked = cluster.bridge.request('broker.configs', { brokerId });
-    void limits.load(asked.then(({ configs }) => new Map(configs.map(({ name, value }) => [name, Number(value)]))));
+    const requested = cluster.bridge.request('broker.configs', { brokerId });
+    void limits.load(requested.then(({ configs }) => new Map(configs.map(({ name, value }) => [name, Number(value)]))));
   });
   /** Omit the request header, which the summary line already describes. */
   const headerFields = ['requestApiKey', 'requestApiVersion', 'correlationId', 'clientId'];
@@ -90,7 +90,7 @@
           .slice(-sentencesMax),
   );
   /** The requests that the same client sent after the held message. */
-  const asked = $derived.by(() => {
+  const requested = $derived.by(() => {
     if (shown === null || shown.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shown.held;
     return summarizeRequests(
@@ -147,11 +147,11 @@
       <div class="body">
         <div class="story">
           {#if !isOver}{@render meanwhile(shown)}{/if}
-          {#if followed.length > 0 || asked.length > 0}
+          {#if followed.length > 0 || requested.length > 0}
             <h2>Since then</h2>
             <ul class="followed">
               {#each followed as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
-              {#each asked as { api, brokerId, outcome, isFailed, count } (`${api} ${brokerId} ${outcome}`)}
+              {#each requested as { api, brokerId, outcome, isFailed, count } (`${api} ${brokerId} ${outcome}`)}
                 <li>
                   {shown.held.clientId ?? 'The client'} asked broker {brokerId} for {api}{count > 1
                     ? ` ×${formatCount(count)}`

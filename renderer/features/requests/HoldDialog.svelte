@@ -39,7 +39,7 @@
 
   const isBroker = $derived(/^\d+$/.test(from));
   const apis = $derived(isBroker ? holdableBrokerApis : holdableClientApis);
-  const asked = $derived(ids.filter((id) => `${id}` !== from));
+  const targetBrokerIds = $derived(ids.filter((id) => `${id}` !== from));
   // If the sender does not use the selected API, fall back to Fetch, which both brokers and clients send.
   const chosenApi = $derived(apis.includes(api) ? api : 'Fetch');
   $effect(() => {
@@ -51,7 +51,7 @@
     });
     if (last !== undefined) to = last.brokerId;
   });
-  const chosenTo = $derived(asked.includes(to) ? to : (asked[0] ?? to));
+  const chosenTo = $derived(targetBrokerIds.includes(to) ? to : (targetBrokerIds[0] ?? to));
 
   async function hold(): Promise<void> {
     const fault: MessageHold = {
@@ -86,7 +86,7 @@
     <Field label="To">
       {#snippet control(props)}
         <select {...props} value={chosenTo} onchange={(event) => (to = Number(event.currentTarget.value))}>
-          {#each asked as id (id)}<option value={id}>broker {id}</option>{/each}
+          {#each targetBrokerIds as id (id)}<option value={id}>broker {id}</option>{/each}
         </select>
       {/snippet}
     </Field>

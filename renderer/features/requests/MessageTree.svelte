@@ -15,20 +15,20 @@
 
   const rowHeight = 22;
   const uid = $props.id();
-  let turned = $state.raw<ReadonlySet<string>>(new Set());
+  let toggledPaths = $state.raw<ReadonlySet<string>>(new Set());
   let active = $state(0);
   let focused = $state(false);
   let scroller = $state<HTMLElement>();
   let scrollTop = $state(0);
   let viewHeight = $state(300);
-  const rows = $derived(buildFieldRows(fields, turned));
+  const rows = $derived(buildFieldRows(fields, toggledPaths));
   const visible = $derived(visibleRowWindow(scrollTop, viewHeight, rowHeight, rows.length));
 
-  function turn({ path, isOpen }: FieldRow): void {
+  function toggleRow({ path, isOpen }: FieldRow): void {
     if (isOpen === null) return;
-    const next = new Set(turned);
+    const next = new Set(toggledPaths);
     if (!next.delete(path)) next.add(path);
-    turned = next;
+    toggledPaths = next;
   }
 
   function goTo(index: number): void {
@@ -46,10 +46,12 @@
       ArrowUp: () => goTo(active - 1),
       Home: () => goTo(0),
       End: () => goTo(rows.length - 1),
-      ArrowRight: () => (row.isOpen === false ? turn(row) : goTo(active + 1)),
+      ArrowRight: () => (row.isOpen === false ? toggleRow(row) : goTo(active + 1)),
       ArrowLeft: () =>
-        row.isOpen === true ? turn(row) : goTo(rows.findLastIndex((each, at) => at < active && each.depth < row.depth)),
-      Enter: () => turn(row),
+        row.isOpen === true
+          ? toggleRow(row)
+          : goTo(rows.findLastIndex((each, at) => at < active && each.depth < row.depth)),
+      Enter: () => toggleRow(row),
     };
     const chosen = act[event.key];
     if (chosen === undefined) return;
@@ -92,7 +94,7 @@
         onpointerenter={() => onpoint(row.field)}
         onclick={() => {
           active = index;
-          turn(row);
+          toggleRow(row);
         }}
       >
         <span class="turn" class:open={row.isOpen}

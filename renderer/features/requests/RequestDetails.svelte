@@ -31,20 +31,20 @@
   const { actions, cluster } = getPage();
 
   const hexBytesMax = 64 * 1024;
-  const answer = new RequestState<RequestDetails>();
+  const detailsResponse = new RequestState<RequestDetails>();
   const id = $derived(request.id);
   const isOver = $derived(request.state !== 'under way');
   $effect(() => {
     // Reload when the request completes, to get the response.
     void isOver;
-    void answer.load(cluster.bridge.request('requests.details', { id }));
+    void detailsResponse.load(cluster.bridge.request('requests.details', { id }));
   });
 
   let side = $state<'request' | 'answer'>('request');
   let withBytes = $state(false);
   let pointed = $state.raw<MessageField | null>(null);
   let hexHeight = $state(Math.round(innerHeight * 0.16));
-  const message = $derived(side === 'request' ? answer.value?.request : answer.value?.answer);
+  const message = $derived(side === 'request' ? detailsResponse.value?.request : detailsResponse.value?.answer);
   const frame = $derived(message && withBytes ? rebuildFrameBytes(message.frame, hexBytesMax) : null);
   const holdMs = 30_000;
   function holdNext(): void {
@@ -145,12 +145,12 @@
     />
     <Switch label="Bytes" checked={withBytes} onchange={(on) => (withBytes = on)} />
     <Button size="small" tip="Holds the next request like this" onclick={holdNext}>Hold the next</Button>
-    {#if answer.value}<span class="caption truncate" data-tip="Matches the response to its request"
-        >correlation id {answer.value.correlationId}</span
+    {#if detailsResponse.value}<span class="caption truncate" data-tip="Matches the response to its request"
+        >correlation id {detailsResponse.value.correlationId}</span
       >{/if}
   </div>
-  {#if answer.refusal}
-    <div class="refused"><RefusalBox refusal={answer.refusal} /></div>
+  {#if detailsResponse.refusal}
+    <div class="refused"><RefusalBox refusal={detailsResponse.refusal} /></div>
   {:else if message}
     <SplitPane
       direction="below"
@@ -167,7 +167,7 @@
         {#if message.endsEarly}<p class="note caption">The rest was not kept: it is too long.</p>{/if}
       {/snippet}
     </SplitPane>
-  {:else if answer.value}
+  {:else if detailsResponse.value}
     <p class="note caption">{missing}</p>
   {/if}
 </aside>

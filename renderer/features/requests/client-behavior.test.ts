@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RequestView } from '../../../main/contract/request-views.ts';
 import { analyzeClient, type TimeRange, summarizeRequests, findOutage } from './client-behavior.ts';
-import { notLeaderError, request as answered } from './request.test-kit.ts';
+import { notLeaderError, testRequest as answered } from './request.test-kit.ts';
 
 const request = (id: number, wallMs: number, change: Partial<RequestView> = {}): RequestView =>
   answered(id, { wallMs, handledMs: 10, ...change });

@@ -111,8 +111,11 @@ export function findOutage(requests: readonly RequestView[], fromMs: number, now
   const begins = [...silences.map((silence) => silence.fromMs), ...failures.map(({ wallMs }) => wallMs)];
   if (begins.length === 0) return null;
   const lastMs = failures.at(-1)?.wallMs ?? fromMs;
-  const wellMs = Math.max(times.find((time) => time > lastMs) ?? nowMs, ...silences.map((silence) => silence.toMs));
-  return { fromMs: Math.min(...begins), toMs: wellMs >= nowMs ? null : wellMs };
+  const recoveredMs = Math.max(
+    times.find((time) => time > lastMs) ?? nowMs,
+    ...silences.map((silence) => silence.toMs),
+  );
+  return { fromMs: Math.min(...begins), toMs: recoveredMs >= nowMs ? null : recoveredMs };
 }
 
 function mainApiOf(requests: readonly RequestView[]): string | null {

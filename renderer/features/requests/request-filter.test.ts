@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { anyErrorFilter, findRetryChain, filterRequests } from './request-filter.ts';
-import { notLeaderError, request } from './request.test-kit.ts';
+import { notLeaderError, testRequest } from './request.test-kit.ts';
 
 const all = { client: '', api: '', broker: '', outcome: '', text: '', withBrokers: false, withHighwater: false };
 const requests = [
-  request(1, { errors: [notLeaderError] }),
-  request(2, { api: 'Metadata', subject: 'orders' }),
-  request(3, { retryOf: 1, state: 'lost' }),
-  request(4, { retryOf: 3, brokerId: 2 }),
-  request(5, { kind: 'broker', client: 'broker-2' }),
-  request(6, { kind: 'highwater', client: 'highwater-ui' }),
+  testRequest(1, { errors: [notLeaderError] }),
+  testRequest(2, { api: 'Metadata', subject: 'orders' }),
+  testRequest(3, { retryOf: 1, state: 'lost' }),
+  testRequest(4, { retryOf: 3, brokerId: 2 }),
+  testRequest(5, { kind: 'broker', client: 'broker-2' }),
+  testRequest(6, { kind: 'highwater', client: 'highwater-ui' }),
 ];
 const found = (filter: Partial<typeof all>) => filterRequests(requests, { ...all, ...filter }).map(({ id }) => id);
 

@@ -2,7 +2,7 @@
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
 
-export const request = (id: number, change: Partial<RequestView> = {}): RequestView => ({
+export const testRequest = (id: number, change: Partial<RequestView> = {}): RequestView => ({
   id,
   wallMs: id,
   brokerId: 1,

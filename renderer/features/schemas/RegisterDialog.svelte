@@ -84,14 +84,14 @@
 
   const checkAfterMs = 250;
   $effect(() => {
-    const asked = input;
+    const requested = input;
     void checkedAgain;
     check = null;
     unchecked = null;
-    if (asked === null) return;
+    if (requested === null) return;
     let ended = false;
     const timer = setTimeout(() => {
-      cluster.bridge.request('schemas.check', asked).then(
+      cluster.bridge.request('schemas.check', requested).then(
         (answer) => ended || (check = answer),
         (error: unknown) => ended || (unchecked = toRefusal(error)),
       );

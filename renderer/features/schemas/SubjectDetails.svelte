@@ -31,11 +31,11 @@
   /** The selected version, while it is not loaded. An external registry returns older versions only on request. */
   const missing = $derived(chosen === undefined ? selected : undefined);
 
-  const ask = async (): Promise<void> => {
+  const reload = async (): Promise<void> => {
     void row.load(cluster.bridge.request('schemas.rows', { subjects: [subject] }));
     await loaded.load(cluster.responses.request('schemas.subject', { subject }));
   };
-  $effect(() => void ask());
+  $effect(() => void reload());
   $effect(() => {
     const version = missing;
     if (version === undefined) return;
@@ -62,7 +62,7 @@
 </PageHead>
 {#if loaded.value}
   <Toolbar label="Settings of this subject">
-    <LevelSelect {subject} level={loaded.value.level} own={row.value?.[0]} onchanged={() => void ask()} />
+    <LevelSelect {subject} level={loaded.value.level} own={row.value?.[0]} onchanged={() => void reload()} />
   </Toolbar>
 {/if}
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
@@ -122,7 +122,7 @@
     onclose={() => (isRegistering = false)}
     onregistered={() => {
       router.setQuery({ version: null });
-      void ask();
+      void reload();
     }}
   />
 {/if}

@@ -22,11 +22,11 @@
   const model = getModel();
   const url = $derived(model.current.facts.schemaRegistryUrl ?? '');
   const list = new RequestState(cluster.responses.last('schemas.list', {}));
-  const ask = (): Promise<void> => {
+  const reload = (): Promise<void> => {
     details.forget();
     return list.load(cluster.responses.request('schemas.list', {}));
   };
-  $effect(() => void ask());
+  $effect(() => void reload());
 
   const text = $derived(router.query('q').toLowerCase());
   const details = new SubjectRows((subjects) => cluster.bridge.request('schemas.rows', { subjects }));
@@ -51,7 +51,7 @@
 </PageHead>
 <Toolbar label="Schemas">
   <SearchBox value={router.query('q')} label="Filter subjects" oninput={(value) => router.setQuery({ q: value })} />
-  {#if list.value}<LevelSelect subject={null} level={list.value.level} onchanged={ask} />{/if}
+  {#if list.value}<LevelSelect subject={null} level={list.value.level} onchanged={reload} />{/if}
   <span class="space"></span>
   <Button size="small" onclick={() => (isRegistering = true)}>Register a schema…</Button>
 </Toolbar>

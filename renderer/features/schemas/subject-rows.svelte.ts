@@ -9,14 +9,14 @@ const debounceMs = 120;
 const rowsMax = 100;
 
 export class SubjectRows {
-  readonly #ask: (subjects: string[]) => Promise<readonly SubjectView[]>;
+  readonly #request: (subjects: string[]) => Promise<readonly SubjectView[]>;
   #found = $state.raw<ReadonlyMap<string, SubjectView>>(new Map());
-  readonly #asked = new Set<string>();
+  readonly #requested = new Set<string>();
   #shown: readonly SubjectView[] = [];
   #timer: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(ask: (subjects: string[]) => Promise<readonly SubjectView[]>) {
-    this.#ask = ask;
+  constructor(request: (subjects: string[]) => Promise<readonly SubjectView[]>) {
+    this.#request = request;
   }
 
   whole(row: SubjectView): SubjectView {
@@ -26,7 +26,7 @@ export class SubjectRows {
 
   setVisible(shown: readonly SubjectView[]): void {
     this.#shown = shown;
-    if (this.#missing().length > 0) this.#timer ??= setTimeout(() => void this.#learn(), debounceMs);
+    if (this.#missing().length > 0) this.#timer ??= setTimeout(() => void this.#loadMissing(), debounceMs);
   }
 
   /**
@@ -34,7 +34,7 @@ export class SubjectRows {
    * until the response arrives.
    */
   forget(): void {
-    this.#asked.clear();
+    this.#requested.clear();
     this.setVisible(this.#shown);
   }
 
@@ -46,17 +46,17 @@ export class SubjectRows {
     return this.#shown
       .filter(({ subject, latest, level }) => {
         const isOpen = latest === null || level === undefined || this.#found.has(subject);
-        return isOpen && !this.#asked.has(subject);
+        return isOpen && !this.#requested.has(subject);
       })
       .map(({ subject }) => subject)
       .slice(0, rowsMax);
   }
 
-  async #learn(): Promise<void> {
+  async #loadMissing(): Promise<void> {
     const subjects = [...this.#missing()];
-    for (const each of subjects) this.#asked.add(each);
+    for (const each of subjects) this.#requested.add(each);
     try {
-      const rows = await this.#ask(subjects);
+      const rows = await this.#request(subjects);
       this.#found = new Map([...this.#found, ...rows.map((row) => [row.subject, row] as const)]);
     } catch {
       // The details stay unknown. The subject list reports registry errors itself.

@@ -11,7 +11,7 @@
   const { screen, cluster } = getPage();
   const model = getModel();
   const facts = $derived(model.current.facts);
-  const look = $derived(clusterStatusStyles[clusterStatus(model.current)]);
+  const statusStyle = $derived(clusterStatusStyles[clusterStatus(model.current)]);
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
   );
@@ -25,8 +25,8 @@
       ? '\nNothing is kept when it stops'
       : ''}"
   />
-  <span class="state {look.tone}" data-tip={facts.problem ?? look.meaning}
-    ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{look.word}</span
+  <span class="state {statusStyle.tone}" data-tip={facts.problem ?? statusStyle.meaning}
+    ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{statusStyle.word}</span
   >
   {#if facts.readyMs !== null}<span
       class="caption spare"

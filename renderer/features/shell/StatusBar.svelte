@@ -38,9 +38,9 @@
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
   <span class="item" class:alarm={up < brokers.length}>
     {#each brokers as broker (broker.id)}
-      {@const look = brokerStatusStyles[brokerStatus(broker)]}
-      <span data-tip="Broker {broker.id}: {look.word}"
-        ><StateGlyph shape={look.shape} tone={look.tone} size={10} /></span
+      {@const statusStyle = brokerStatusStyles[brokerStatus(broker)]}
+      <span data-tip="Broker {broker.id}: {statusStyle.word}"
+        ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /></span
       >
     {/each}
     {up} of {brokers.length} brokers up

@@ -6,10 +6,10 @@ import { screenDefinitions } from '../../state/screen-list.ts';
 /** `cluster` is the workspace's name, or null for the cluster that the app was started with. */
 export function pageTitle(route: Route, cluster: string | null): string {
   const label = route.screen === 'cluster' ? null : screenDefinitions.find(({ name }) => name === route.screen)?.label;
-  return [thingOf(route), label, cluster, 'Highwater'].filter(Boolean).join(' · ');
+  return [routeSubject(route), label, cluster, 'Highwater'].filter(Boolean).join(' · ');
 }
 
-function thingOf({ screen, path }: Route): string | null {
+function routeSubject({ screen, path }: Route): string | null {
   const [name, part] = path;
   if (name === undefined) return null;
   switch (screen) {

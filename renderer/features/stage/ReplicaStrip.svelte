@@ -4,7 +4,7 @@
   import type { Box, StripSize } from './stage-layout.ts';
   import type { StagePartition, StageReplica } from './stage-state.ts';
   import { describeReplica, replicaNote, roleLabels } from './stage-text.ts';
-  import { type CellRange, stripCells } from './strip-cells.ts';
+  import { type CellRange, computeStripCells } from './strip-cells.ts';
 
   type Props = {
     topic: string;
@@ -19,7 +19,7 @@
   const pitch = $derived({ large: 11, medium: 7, small: 5 }[size]);
   const height = $derived(size === 'large' || box.height >= 46 ? 16 : Math.min(12, box.height - 20));
   const count = $derived(Math.max(1, Math.floor((box.width - (size === 'small' ? 6 : 12)) / pitch)));
-  const cells = $derived(stripCells(partition, replica, count));
+  const cells = $derived(computeStripCells(partition, replica, count));
   /** Whether the heading has room for words instead of abbreviations. */
   const isWide = $derived(box.width >= 230);
   const note = $derived(replicaNote(partition, replica));

@@ -1,7 +1,7 @@
 // The stage's model: events and samples in, the state of the picture out. Pure.
 
-import { writeCaption } from './captions.ts';
-import { readJournal } from './journal-facts.ts';
+import { buildStageCaption } from './captions.ts';
+import { extractJournalFacts } from './journal-facts.ts';
 import { activeController, buildStageBrokers } from './stage-brokers.ts';
 import { buildStageLinks } from './stage-links.ts';
 import { buildStagePartition } from './stage-partitions.ts';
@@ -16,7 +16,7 @@ import {
 
 export function buildStage(input: StageInput): StageState {
   const { cluster, topic, nowMs, first, producers, groups } = input;
-  const facts = readJournal(input);
+  const facts = extractJournalFacts(input);
   const partitions = (cluster.partitions.get(topic) ?? []).map((view) => buildStagePartition(view, facts, nowMs));
   const scene = {
     topic,
@@ -41,6 +41,6 @@ export function buildStage(input: StageInput): StageState {
     groups: groups.map((group) => withRate(group, 'fetch')),
     partitions: partitions.slice(first, first + stripsMax),
     links,
-    caption: writeCaption(input, scene),
+    caption: buildStageCaption(input, scene),
   };
 }

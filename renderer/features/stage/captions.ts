@@ -4,10 +4,17 @@ import type { ActiveFault, JournalEntry, JournalEvent } from '../../../main/cont
 import { describeFault } from '../../../main/core/fault-text.ts';
 import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../text/format.ts';
-import { readJournal, sourceBrokerOf } from './journal-facts.ts';
-import { findMoments, type Moment } from './moments.ts';
+import { extractJournalFacts, sourceBrokerOf } from './journal-facts.ts';
+import { findReplayMoments, type ReplayMoment } from './moments.ts';
 import { activeController } from './stage-brokers.ts';
-import { isDown, isServing, type StageCaption, type StageInput, type StageState, type Tone } from './stage-state.ts';
+import {
+  isDown,
+  isServing,
+  type StageCaption,
+  type StageInput,
+  type StageState,
+  type StageTone,
+} from './stage-state.ts';
 
 /** After this long without a moment, the caption describes the current state instead. */
 const momentShownMs = 12_000;
@@ -17,19 +24,21 @@ const blockedFromMs = 1000;
 /** The stage without its caption, and with all partitions of the topic. */
 type Scene = Omit<StageState, 'caption' | 'links'>;
 
-export function writeCaption(input: StageInput, scene: Scene): StageCaption {
+export function buildStageCaption(input: StageInput, scene: Scene): StageCaption {
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
   // The workload's last recovery is outdated while it is blocked again, and would hide the cause.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
-  const moment = findMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(-1);
+  const moment = findReplayMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(
+    -1,
+  );
   const latest = (moment && describeMoment(moment, input, scene)) ?? describeState(scene);
   // Good news must not hide an outage that continues.
   return latest.tone === 'ok' && blocked !== '' ? caption('degraded', latest.text, blocked) : latest;
 }
 
-const caption = (tone: Tone, ...sentences: readonly string[]): StageCaption => ({
+const caption = (tone: StageTone, ...sentences: readonly string[]): StageCaption => ({
   tone,
   text: sentences.filter((sentence) => sentence !== '').join(' '),
 });
@@ -52,7 +61,7 @@ function entriesOf<Kind extends JournalEntry['kind']>(events: readonly JournalEv
     .filter((entry): entry is JournalEntry & { kind: Kind } => entry.kind === kind);
 }
 
-function describeMoment(moment: Moment, input: StageInput, scene: Scene): StageCaption | null {
+function describeMoment(moment: ReplayMoment, input: StageInput, scene: Scene): StageCaption | null {
   if (moment.kind === 'mark') {
     const { client, kind, partition } = moment.mark;
     const leader = scene.partitions.find((each) => `${scene.topic}-${each.partition}` === partition)?.leader ?? -1;
@@ -135,7 +144,7 @@ function controllerBefore({ monotonicMs }: JournalEvent, input: StageInput): num
   const nowMs = monotonicMs - 1;
   const ageMs = input.cluster.facts.monotonicMs - nowMs;
   const cluster = (ageMs > 0 ? input.earlier(ageMs) : null) ?? input.cluster;
-  return activeController(readJournal({ ...input, cluster, nowMs }));
+  return activeController(extractJournalFacts({ ...input, cluster, nowMs }));
 }
 
 function describeProcess(entry: JournalEntry, formerControllerId: number | null, scene: Scene): StageCaption | null {

@@ -50,7 +50,7 @@ export type JournalFacts = {
   election: ControllerElection | null;
 };
 
-export function readJournal({ cluster, events, nowMs, topic }: StageInput): JournalFacts {
+export function extractJournalFacts({ cluster, events, nowMs, topic }: StageInput): JournalFacts {
   const { brokers, facts: sample } = cluster;
   const facts: JournalFacts = {
     processes: new Map(brokers.map(({ id, process }) => [id, process])),

@@ -4,7 +4,7 @@ import type { DrillProgress } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { buildStage } from './build-stage.ts';
-import { commitWindowMs, findClusterClients, findDrillClients, toClientMarks } from './stage-clients.ts';
+import { commitWindowMs, findClusterClients, findDrillClients, toStageClientEvents } from './stage-clients.ts';
 import type { StageInput, StageState } from './stage-state.ts';
 
 /** The minimum time between two samples that are kept for rates. */
@@ -36,7 +36,7 @@ export class LiveStage {
     const clients = drill
       ? findDrillClients({ cluster, topic, samples: drill.samples, marks: drill.marks, atMs: nowMs - drill.originMs })
       : findClusterClients(cluster, earlier(commitWindowMs), topic);
-    const marks = drill ? toClientMarks(drill.marks, drill.originMs) : [];
+    const marks = drill ? toStageClientEvents(drill.marks, drill.originMs) : [];
     return buildStage({ ...clients, cluster, earlier, events, nowMs, topic, first, marks, isOver: false });
   }
 

@@ -2,7 +2,7 @@
 // fencing with the elections that it causes, form one moment.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
-import type { ClientMark, StageInput } from './stage-state.ts';
+import type { StageClientEvent, StageInput } from './stage-state.ts';
 
 /** Events of one kind of moment that are at most this far apart are merged. */
 const mergeMs = 80;
@@ -11,9 +11,9 @@ const effectMs = 400;
 
 type EventMomentKind = 'process' | 'fault' | 'failover' | 'vote' | 'controller' | 'truncation' | 'rejoin' | 'client';
 
-export type Moment =
+export type ReplayMoment =
   | { readonly kind: EventMomentKind | 'step'; atMs: number; readonly events: JournalEvent[] }
-  | { readonly kind: 'mark'; readonly atMs: number; readonly mark: ClientMark };
+  | { readonly kind: 'mark'; readonly atMs: number; readonly mark: StageClientEvent };
 
 const momentKinds: Partial<Record<JournalKind, EventMomentKind | 'step'>> = {
   'process.killed': 'process',
@@ -47,9 +47,9 @@ type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
 };
 
 /** Returns the moments from `fromMs` to `toMs` in time order. A moment has the time of its last event. */
-export function findMoments(input: MomentsInput, fromMs: number, toMs: number): Moment[] {
+export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: number): ReplayMoment[] {
   const { events, marks, topic, groupIds, hasWorkload = false } = input;
-  const moments: Moment[] = [];
+  const moments: ReplayMoment[] = [];
   /** Brokers that were fenced after they had been running. Every broker is also unfenced once when the cluster starts. */
   const fenced = new Set<number>();
   for (const event of events) {

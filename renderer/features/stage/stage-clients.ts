@@ -4,7 +4,7 @@ import type { ClientTimelineEvent, DrillSample, ProducerVerdict } from '../../..
 import type { GroupView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { plural } from '../../text/format.ts';
-import type { ClientMark, StageGroup, StageInput, StageProducer } from './stage-state.ts';
+import type { StageClientEvent, StageGroup, StageInput, StageProducer } from './stage-state.ts';
 
 type Clients = Pick<StageInput, 'producers' | 'groups'>;
 
@@ -17,7 +17,10 @@ export const commitWindowMs = 10_000;
 /** The client id of the built-in workload. */
 const workloadClientId = 'highwater-demo';
 
-export function toClientMarks(marks: readonly ClientTimelineEvent[], originMs: number): readonly ClientMark[] {
+export function toStageClientEvents(
+  marks: readonly ClientTimelineEvent[],
+  originMs: number,
+): readonly StageClientEvent[] {
   return marks.map((mark) => ({ ...mark, monotonicMs: originMs + mark.atMs }));
 }
 

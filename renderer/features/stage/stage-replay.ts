@@ -4,9 +4,9 @@ import type { ReplayRecord } from '../../../main/contract/drill-views.ts';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { applyDelta, buildClusterModel, type ClusterModel } from '../../state/cluster-model.ts';
 import { buildStage } from './build-stage.ts';
-import { findMoments } from './moments.ts';
-import { findDrillClients, toClientMarks } from './stage-clients.ts';
-import type { ClientMark, StageState } from './stage-state.ts';
+import { findReplayMoments } from './moments.ts';
+import { findDrillClients, toStageClientEvents } from './stage-clients.ts';
+import type { StageClientEvent, StageState } from './stage-state.ts';
 
 export class StageReplay {
   readonly #run: ReplayRecord;
@@ -14,7 +14,7 @@ export class StageReplay {
   readonly #samples: { readonly atMs: number; readonly cluster: ClusterModel }[] = [];
   readonly #first: ClusterModel;
   readonly #events: readonly JournalEvent[];
-  readonly #marks: readonly ClientMark[];
+  readonly #marks: readonly StageClientEvent[];
   /** When each producer that lost records lost them. */
   readonly #lostAtMs = new Map<string, number>();
 
@@ -24,7 +24,7 @@ export class StageReplay {
     this.#events = run.events
       .toSorted((one, other) => one.monotonicMs - other.monotonicMs)
       .map((event) => ({ ...event, monotonicMs: event.atMs }));
-    this.#marks = toClientMarks(run.marks, 0);
+    this.#marks = toStageClientEvents(run.marks, 0);
     let cluster = buildClusterModel({ ...run.snapshot, events: [] });
     const initial = cluster;
     let latestMs = 0;
@@ -69,7 +69,11 @@ export class StageReplay {
   /** Returns the times that event stepping visits, in order. */
   stops(topic: string): readonly number[] {
     const groupIds = this.#clusterAt(Infinity).groups.map(({ groupId }) => groupId);
-    const moments = findMoments({ events: this.#events, marks: this.#marks, topic, groupIds }, 0, this.#run.elapsedMs);
+    const moments = findReplayMoments(
+      { events: this.#events, marks: this.#marks, topic, groupIds },
+      0,
+      this.#run.elapsedMs,
+    );
     return [...new Set(moments.map(({ atMs }) => atMs))];
   }
 

@@ -6,10 +6,12 @@ import type { BrokerView, JournalEvent } from '../../../main/contract/views.ts';
 import type { LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
-export type Tone = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
+export type StageTone = 'plain' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'accent';
 
 /** A client event on the machine's monotonic clock. */
-export type ClientMark = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & { readonly monotonicMs: number };
+export type StageClientEvent = Pick<ClientTimelineEvent, 'client' | 'kind' | 'partition'> & {
+  readonly monotonicMs: number;
+};
 
 export type StageInput = {
   /** The latest sample of the cluster that is not newer than `nowMs`. */
@@ -25,7 +27,7 @@ export type StageInput = {
   readonly first: number;
   readonly producers: readonly StageProducer[];
   readonly groups: readonly StageGroup[];
-  readonly marks: readonly ClientMark[];
+  readonly marks: readonly StageClientEvent[];
   /** True at the end of a replay. */
   readonly isOver: boolean;
 };
@@ -114,7 +116,7 @@ export type StageLink = {
   readonly label: string | null;
 };
 
-export type StageCaption = { readonly text: string; readonly tone: Tone };
+export type StageCaption = { readonly text: string; readonly tone: StageTone };
 
 export type StageState = {
   readonly topic: string;

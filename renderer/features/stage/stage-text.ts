@@ -1,9 +1,9 @@
 // The stage's labels, and its text equivalent for screen readers.
 
 import { formatCount, formatDuration, formatList, formatRate, plural } from '../../text/format.ts';
-import type { StageBroker, StageLink, StagePartition, StageReplica, StageState, Tone } from './stage-state.ts';
+import type { StageBroker, StageLink, StagePartition, StageReplica, StageState, StageTone } from './stage-state.ts';
 
-export type Label = { readonly text: string; readonly tone: Tone };
+export type Label = { readonly text: string; readonly tone: StageTone };
 
 const processLabels: Readonly<Record<StageBroker['process'], Label | null>> = {
   running: null,

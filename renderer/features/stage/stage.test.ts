@@ -7,7 +7,7 @@ import { type Box, layOutStage } from './stage-layout.ts';
 import { StageReplay } from './stage-replay.ts';
 import { type StageState, stripsMax } from './stage-state.ts';
 import { describeStage } from './stage-text.ts';
-import { stripCells } from './strip-cells.ts';
+import { computeStripCells } from './strip-cells.ts';
 
 const brokers = (count: number, racks = 0): BrokerView[] =>
   Array.from({ length: count }, (_, index) => ({
@@ -75,7 +75,7 @@ test('one uncommitted record is visible next to a million committed ones', () =>
     logEndOffset: each.brokerId === 1 ? 1_000_001 : 1_000_000,
   }));
   const [partition] = stageOf({ partitions: [{ ...base, replicas }] }).partitions;
-  const cells = partition?.replicas.map((replica) => stripCells(partition, replica, 20));
+  const cells = partition?.replicas.map((replica) => computeStripCells(partition, replica, 20));
   expect(cells?.map(({ committed, uncommitted }) => [committed.to, uncommitted.to - uncommitted.from])).toEqual([
     [12, 1],
     [12, 0],

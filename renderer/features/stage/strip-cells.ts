@@ -55,7 +55,7 @@ function createCellScale(partition: StagePartition, cells: number): (offset: num
   return (offset) => boundaries.get(offset) ?? 0;
 }
 
-export function stripCells(partition: StagePartition, replica: StageReplica, cells: number): StripCells {
+export function computeStripCells(partition: StagePartition, replica: StageReplica, cells: number): StripCells {
   const cellOf = createCellScale(partition, cells);
   const end = replica.logEndOffset ?? 0;
   const valid = replica.divergesAt ?? end;

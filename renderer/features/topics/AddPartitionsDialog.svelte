@@ -26,11 +26,11 @@
     refusal = null;
   });
   $effect(() => {
-    const asked = wanted;
-    if (!open || !Number.isInteger(asked)) return;
+    const requestedCount = wanted;
+    if (!open || !Number.isInteger(requestedCount)) return;
     let ended = false;
     const timer = setTimeout(() => {
-      cluster.bridge.request('topic.addPartitions', { topic, count: asked, validateOnly: true }).then(
+      cluster.bridge.request('topic.addPartitions', { topic, count: requestedCount, validateOnly: true }).then(
         () => ended || (refusal = null),
         (error: unknown) => ended || (refusal = toRefusal(error)),
       );

@@ -13,7 +13,7 @@
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
-  import { inheritedConfig, configSourceLabels } from '../../text/config-source.ts';
+  import { findInheritedConfig, configSourceLabels } from '../../text/config-source.ts';
 
   type Props = { topic: string; config: ConfigView; onsaved: () => Promise<void>; onclose: () => void };
   const { topic, config, onsaved, onclose }: Props = $props();
@@ -22,17 +22,17 @@
   const checkAfterMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
   /**
-   * `judged` is the error from validating while the user types. `refused` is the error from the last attempt to save.
+   * `validationError` is the error from validating while the user types. `refused` is the error from the last attempt to save.
    */
-  let judged = $state.raw<ErrorResponse | null>(null);
+  let validationError = $state.raw<ErrorResponse | null>(null);
   let refused = $state.raw<ErrorResponse | null>(null);
-  const refusal = $derived(judged ?? refused);
+  const refusal = $derived(validationError ?? refused);
   let checking = $state(false);
   let saving = $state(false);
 
   const note = $derived(topicConfigHints[config.name]);
   const options = $derived(note?.options ?? (config.kind === 'boolean' ? ['true', 'false'] : null));
-  const inherited = $derived(inheritedConfig(config));
+  const inherited = $derived(findInheritedConfig(config));
   const changed = $derived(text !== (config.value ?? ''));
   const readable = $derived(readableConfigValue(config.name, text));
   const request = (validateOnly: boolean, set: Record<string, string>, unset: string[]): Promise<null> =>
@@ -42,7 +42,7 @@
     const value = text;
     refused = null;
     if (!changed) {
-      judged = null;
+      validationError = null;
       checking = false;
       return;
     }
@@ -52,12 +52,12 @@
       request(true, { [config.name]: value }, []).then(
         () => {
           if (ended) return;
-          judged = null;
+          validationError = null;
           checking = false;
         },
         (error: unknown) => {
           if (ended) return;
-          judged = toRefusal(error);
+          validationError = toRefusal(error);
           checking = false;
         },
       );
@@ -138,7 +138,7 @@
         tip={config.source === 'topic' ? undefined : 'Not overridden for this topic'}
         onclick={() => void reset()}>Back to {inherited?.value ?? 'default'}</Button
       >
-      <Button look="primary" type="submit" disabled={!changed || checking || saving || judged !== null}
+      <Button look="primary" type="submit" disabled={!changed || checking || saving || validationError !== null}
         >{saving ? 'Saving…' : 'Save'}</Button
       >
     </div>

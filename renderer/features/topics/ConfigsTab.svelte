@@ -14,19 +14,19 @@
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import ConfigEditor from './ConfigEditor.svelte';
-  import { inheritedConfig, configSourceLabels } from '../../text/config-source.ts';
+  import { findInheritedConfig, configSourceLabels } from '../../text/config-source.ts';
 
   const { topic }: { topic: string } = $props();
   const { cluster, router } = getPage();
-  const answer = new RequestState(untrack(() => cluster.responses.last('topic.configs', { topic })));
-  const load = (): Promise<void> => answer.load(cluster.responses.request('topic.configs', { topic }));
+  const response = new RequestState(untrack(() => cluster.responses.last('topic.configs', { topic })));
+  const load = (): Promise<void> => response.load(cluster.responses.request('topic.configs', { topic }));
   $effect(() => void load());
 
   let filter = $state('');
   let size = $state(380);
   let sort = $state<TableSortOrder | null>({ column: 'name', descending: false });
   const only = $derived(router.query('configs') === 'overridden' ? 'overridden' : 'all');
-  const all = $derived(answer.value?.configs ?? []);
+  const all = $derived(response.value?.configs ?? []);
   const overridden = $derived(all.filter((config) => config.source === 'topic'));
   const shown = $derived(
     (only === 'overridden' ? overridden : all).filter((config) => config.name.includes(filter.trim().toLowerCase())),
@@ -59,7 +59,7 @@
       spare: true,
       quiet: true,
       mono: true,
-      text: (row) => inheritedConfig(row)?.value ?? '—',
+      text: (row) => findInheritedConfig(row)?.value ?? '—',
       tip: 'The value without the topic’s override',
     },
   ];
@@ -100,8 +100,8 @@
     onchange={(value) => router.setQuery({ configs: value === 'all' ? null : value })}
   />
 </Toolbar>
-{#if answer.refusal && !answer.value}
-  <div class="refused"><RefusalBox refusal={answer.refusal} /></div>
+{#if response.refusal && !response.value}
+  <div class="refused"><RefusalBox refusal={response.refusal} /></div>
 {:else}
   <SplitPane
     label="Size of the config's panel"
@@ -121,7 +121,7 @@
         onselect={(row) => router.setQuery({ config: row.name })}
       >
         {#snippet empty()}
-          {#if answer.value}
+          {#if response.value}
             <EmptyState title={filter ? `No config matches “${filter}”` : 'No overrides'}>
               {filter ? 'Names are searched.' : 'Every value comes from the brokers or is Kafka’s default.'}
             </EmptyState>

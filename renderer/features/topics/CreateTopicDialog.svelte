@@ -80,13 +80,13 @@
   // Validate with the broker after a short pause in typing, so that errors appear before submitting.
   const checkAfterMs = 300;
   $effect(() => {
-    const asked = { topic, partitions, replicationFactor, configs: configs.values };
+    const requested = { topic, partitions, replicationFactor, configs: configs.values };
     if (!screen.createTopicOpen || topic.trim() === '' || configs.problem !== null) return;
     // Skip validation while a number field is empty.
     if (!Number.isInteger(partitions) || !Number.isInteger(replicationFactor)) return;
     let ended = false;
     const timer = setTimeout(() => {
-      cluster.bridge.request('topic.validate', asked).then(
+      cluster.bridge.request('topic.validate', requested).then(
         () => ended || (refusal = null),
         (error: unknown) => ended || (refusal = toRefusal(error)),
       );

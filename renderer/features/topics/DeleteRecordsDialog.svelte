@@ -44,10 +44,10 @@
   const wallMs = $derived(mode === 'time' ? parseDateTimeInput(time) : NaN);
   $effect(() => {
     if (!open || Number.isNaN(wallMs)) return;
-    const asked = untrack(() => partitions);
+    const requested = untrack(() => partitions);
     const offsets = cluster.bridge.request('topic.offsetsAt', { topic, wallMs });
     void found.load(
-      offsets.then((answer) => deletionOffsetsAtTime(asked, answer.offsets)),
+      offsets.then((answer) => deletionOffsetsAtTime(requested, answer.offsets)),
       { forget: true },
     );
   });

@@ -13,9 +13,9 @@
   const partitions = $derived(topics.flatMap((topic) => model.current.partitions.get(topic) ?? []));
   const replicas = $derived(partitions.flatMap((partition) => partition.replicas));
   const groups = $derived.by(() => {
-    const going = new Set(topics);
+    const topicsToDelete = new Set(topics);
     return model.current.groups
-      .filter((group) => group.partitions.some((partition) => going.has(partition.topic)))
+      .filter((group) => group.partitions.some((partition) => topicsToDelete.has(partition.topic)))
       .map((group) => group.groupId);
   });
   const few = (names: readonly string[]): string =>

@@ -32,19 +32,19 @@
   const model = getModel();
   const megabyte = 1_000_000;
 
-  const asked = $derived(screen.move);
+  const moveTarget = $derived(screen.move);
   const rows = $derived.by((): readonly PartitionView[] => {
     const { partitions } = model.current;
-    if (asked === null) return [];
-    if ('topics' in asked) return asked.topics.flatMap((topic) => partitions.get(topic) ?? []);
-    return [...partitions.values()].flat().filter((each) => replicaBrokerIds(each).includes(asked.offBroker));
+    if (moveTarget === null) return [];
+    if ('topics' in moveTarget) return moveTarget.topics.flatMap((topic) => partitions.get(topic) ?? []);
+    return [...partitions.values()].flat().filter((each) => replicaBrokerIds(each).includes(moveTarget.offBroker));
   });
   const title = $derived.by(() => {
-    if (asked === null) return '';
-    if ('offBroker' in asked) return `Move all replicas off broker ${asked.offBroker}`;
-    return `Replicas of ${asked.topics.length === 1 ? asked.topics[0] : plural(asked.topics.length, 'topic')}`;
+    if (moveTarget === null) return '';
+    if ('offBroker' in moveTarget) return `Move all replicas off broker ${moveTarget.offBroker}`;
+    return `Replicas of ${moveTarget.topics.length === 1 ? moveTarget.topics[0] : plural(moveTarget.topics.length, 'topic')}`;
   });
-  const isOneTopic = $derived(asked !== null && 'topics' in asked && asked.topics.length === 1);
+  const isOneTopic = $derived(moveTarget !== null && 'topics' in moveTarget && moveTarget.topics.length === 1);
   const brokers = $derived(model.current.brokers.map((broker) => broker.id));
 
   let plan = $state.raw<ReassignmentPlan>(new Map());
@@ -68,7 +68,7 @@
   const tooFew = $derived([...plan.values()].some((wanted) => wanted.length < 2) && brokers.length > 1);
 
   $effect(() => {
-    const request = asked;
+    const request = moveTarget;
     // Reset the form only when the dialog opens, not on every model update.
     untrack(() => {
       [plan, stuck, sent, refusal, note] = [new Map(), [], new Map(), null, ''];
@@ -171,7 +171,7 @@
 
 <Dialog
   bind:open={
-    () => asked !== null,
+    () => moveTarget !== null,
     (open) => {
       if (!open) screen.move = null;
     }
@@ -188,7 +188,7 @@
     disabled={plan.size === 0}
     bind:refusal
   >
-    {#if asked !== null && 'topics' in asked}
+    {#if moveTarget !== null && 'topics' in moveTarget}
       <div class="all" role="group" aria-label="Plan for all of them">
         <span>For all:</span>
         <Button

@@ -129,9 +129,9 @@
 {#snippet replicasCell(row: PartitionView)}
   {#each row.replicas as replica (replica.brokerId)}
     {@const isCopied = replica.state === 'lagging' && row.move?.adding.includes(replica.brokerId)}
-    {@const look = isCopied ? copyingReplicaStyle : replicaStatusStyles[replica.state]}
-    <span class="replica" data-tip="Broker {replica.brokerId}: {look.word}. {look.meaning}"
-      ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{replica.brokerId}</span
+    {@const statusStyle = isCopied ? copyingReplicaStyle : replicaStatusStyles[replica.state]}
+    <span class="replica" data-tip="Broker {replica.brokerId}: {statusStyle.word}. {statusStyle.meaning}"
+      ><StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} />{replica.brokerId}</span
     >
   {/each}
   {#if row.move !== undefined}

@@ -3,7 +3,7 @@
   import type { UncleanElectionPrediction } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { recordsAtRisk, formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
+  import { countRecordsAtRisk, formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -18,14 +18,16 @@
   };
   let { open = $bindable(), topic, only = null }: Props = $props();
   const { cluster, actions } = getPage();
-  const answer = new RequestState<{ readonly losses: readonly UncleanElectionPrediction[] }>();
+  const response = new RequestState<{ readonly losses: readonly UncleanElectionPrediction[] }>();
   let left = $state.raw<ReadonlySet<number>>(new Set());
   $effect(() => {
     if (!open) return;
     left = new Set();
-    void answer.load(cluster.bridge.request('topic.electionLosses', { topic }), { forget: true });
+    void response.load(cluster.bridge.request('topic.electionLosses', { topic }), { forget: true });
   });
-  const losses = $derived((answer.value?.losses ?? []).filter(({ partition }) => only === null || partition === only));
+  const losses = $derived(
+    (response.value?.losses ?? []).filter(({ partition }) => only === null || partition === only),
+  );
   const chosen = $derived(losses.filter(({ partition, brokerId }) => brokerId !== null && !left.has(partition)));
 
   function toggle(partition: number): void {
@@ -79,7 +81,7 @@
   >
 {/snippet}
 {#snippet lossCell(row: UncleanElectionPrediction)}
-  <span class={recordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{formatElectionLoss(row)}</span>
+  <span class={countRecordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{formatElectionLoss(row)}</span>
 {/snippet}
 
 <Dialog
@@ -97,19 +99,19 @@
     danger
     disabled={chosen.length === 0}
   >
-    {#if answer.refusal}<RefusalBox refusal={answer.refusal} />{/if}
+    {#if response.refusal}<RefusalBox refusal={response.refusal} />{/if}
     <div class="table" style:height="min(40vh, {30 + 28 * Math.max(1, losses.length)}px)">
       <DataTable rows={losses} {columns} keyOf={(row) => row.partition} label="What may be lost">
         {#snippet empty()}
-          {#if answer.loading}<p class="none">Comparing the replicas’ logs…</p>
-          {:else if answer.value}<p class="none">Every partition has a leader again.</p>{/if}
+          {#if response.loading}<p class="none">Comparing the replicas’ logs…</p>
+          {:else if response.value}<p class="none">Every partition has a leader again.</p>{/if}
         {/snippet}
       </DataTable>
     </div>
     <ul class="consequences">
       <li role="status">
         {#if chosen.length > 0}{describeTotalElectionLoss(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
-            (each) => recordsAtRisk(each) !== 0,
+            (each) => countRecordsAtRisk(each) !== 0,
           )
             ? ', also records that were acknowledged with acks=all'
             : ''}.{/if}

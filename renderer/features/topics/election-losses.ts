@@ -4,20 +4,20 @@ import type { UncleanElectionPrediction } from '../../../main/contract/endpoints
 import { plural } from '../../text/format.ts';
 
 /** Returns the number of records that may be lost, or null if either offset is unknown. */
-export function recordsAtRisk({ logEndOffset, lastEndOffset }: UncleanElectionPrediction): number | null {
+export function countRecordsAtRisk({ logEndOffset, lastEndOffset }: UncleanElectionPrediction): number | null {
   return logEndOffset === null || lastEndOffset === null ? null : Math.max(0, lastEndOffset - logEndOffset);
 }
 
 export function formatElectionLoss(loss: UncleanElectionPrediction): string {
   if (loss.brokerId === null) return '';
-  const lost = recordsAtRisk(loss);
+  const lost = countRecordsAtRisk(loss);
   return lost === null ? 'not known' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
 /** Summarizes the losses, for example “Up to 26,000 records may be lost”. */
 export function describeTotalElectionLoss(losses: readonly UncleanElectionPrediction[]): string {
-  const known = losses.reduce((sum, loss) => sum + (recordsAtRisk(loss) ?? 0), 0);
-  const isWhole = losses.every((loss) => recordsAtRisk(loss) !== null);
+  const known = losses.reduce((sum, loss) => sum + (countRecordsAtRisk(loss) ?? 0), 0);
+  const isWhole = losses.every((loss) => countRecordsAtRisk(loss) !== null);
   if (isWhole) return known === 0 ? 'No loss is expected' : `Up to ${plural(known, 'record')} may be lost`;
   return known === 0 ? 'An unknown number of records may be lost' : `At least ${plural(known, 'record')} may be lost`;
 }

@@ -26,10 +26,10 @@
    */
   let minutes = $state(15);
   const found = new RequestState<HangingTransactionSearchResult>();
-  const ask = (): Promise<void> =>
+  const reload = (): Promise<void> =>
     found.load(cluster.bridge.request('transactions.hanging', { openForMs: Math.round(minutes * minuteMs) }));
   $effect(() => {
-    if (open && minutes >= 0) void ask();
+    if (open && minutes >= 0) void reload();
   });
 
   const unseen = $derived(found.value?.unseen ?? []);
@@ -43,7 +43,7 @@
       const place = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
       await cluster.bridge.request('transactions.abortHanging', place);
       notices.done(`The transaction of producer ${producerId} on ${topic}-${partition} was aborted.`);
-      await ask();
+      await reload();
     } catch (error) {
       if (open) found.refusal = toRefusal(error);
       else notices.refused(`The transaction on ${topic}-${partition} was not aborted`, toRefusal(error));

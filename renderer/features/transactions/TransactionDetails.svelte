@@ -33,7 +33,7 @@
   const eventsShown = 12;
 
   const transactionalId = $derived(transaction.transactionalId);
-  const look = $derived(transactionStatusStyle(transaction.state));
+  const statusStyle = $derived(transactionStatusStyle(transaction.state));
   const partitions = new RequestState<readonly TransactionPartition[]>();
   $effect(() => {
     // `transaction` is replaced on every refresh of the transaction list, so each refresh also reloads the partitions.
@@ -58,11 +58,11 @@
       .toReversed(),
   );
 
-  let asking = $state(false);
+  let isConfirmingFence = $state(false);
   async function fence(): Promise<void> {
     await cluster.bridge.request('transactions.fence', { transactionalId });
     notices.done(`The producer of ${transactionalId} is fenced; its open transaction was aborted.`);
-    asking = false;
+    isConfirmingFence = false;
     await onchanged();
   }
 </script>
@@ -70,12 +70,12 @@
 <section aria-label="Transaction {transactionalId}">
   <PanelHead title={transactionalId}>
     {#snippet actions()}
-      <Button size="small" onclick={() => (asking = true)}>Fence…</Button>
+      <Button size="small" onclick={() => (isConfirmingFence = true)}>Fence…</Button>
       <CloseButton label="Close" onclick={onclose} />
     {/snippet}
   </PanelHead>
   <div class="facts">
-    <p>{look.meaning}</p>
+    <p>{statusStyle.meaning}</p>
     <KeyValueList
       entries={[
         { key: 'State', value: transaction.state, mono: true },
@@ -156,10 +156,10 @@
   </ol>
 </section>
 
-<Dialog bind:open={asking} title="Fence the producer of {transactionalId}?" width={440}>
+<Dialog bind:open={isConfirmingFence} title="Fence the producer of {transactionalId}?" width={440}>
   <DialogForm
     onsubmit={fence}
-    onclose={() => (asking = false)}
+    onclose={() => (isConfirmingFence = false)}
     submit="Fence it"
     submitting="Fencing…"
     close="Leave it"

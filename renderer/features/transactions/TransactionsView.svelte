@@ -31,11 +31,11 @@
   const lanesMax = 6;
 
   const list = new RequestState(cluster.responses.last('transactions.list', {}));
-  const ask = (): Promise<void> => list.load(cluster.responses.request('transactions.list', {}));
+  const reload = (): Promise<void> => list.load(cluster.responses.request('transactions.list', {}));
   $effect(() => {
-    void ask();
+    void reload();
     const timer = setInterval(() => {
-      if (!cluster.paused && !document.hidden) void ask();
+      if (!cluster.paused && !document.hidden) void reload();
     }, refreshMs);
     return () => clearInterval(timer);
   });
@@ -78,15 +78,15 @@
 </script>
 
 {#snippet stateCell(row: TransactionView)}
-  {@const look = transactionStatusStyle(row.state)}
-  <StateGlyph shape={look.shape} tone={look.tone} size={10} /><span data-tip="{row.state}. {look.meaning}"
-    >{look.word}</span
+  {@const statusStyle = transactionStatusStyle(row.state)}
+  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} size={10} /><span
+    data-tip="{row.state}. {statusStyle.meaning}">{statusStyle.word}</span
   >
 {/snippet}
 {#snippet details()}
   {#if selected}
     {#key selected.transactionalId}
-      <TransactionDetails transaction={selected} onclose={() => router.setQuery({ id: null })} onchanged={ask} />
+      <TransactionDetails transaction={selected} onclose={() => router.setQuery({ id: null })} onchanged={reload} />
     {/key}
   {/if}
 {/snippet}

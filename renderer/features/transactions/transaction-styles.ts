@@ -2,7 +2,7 @@
 
 import type { StatusStyle } from '../../state/status-styles.ts';
 
-const looks: Readonly<Record<string, StatusStyle>> = {
+const stylesByState: Readonly<Record<string, StatusStyle>> = {
   Ongoing: {
     word: 'Open',
     shape: 'half',
@@ -49,5 +49,5 @@ const looks: Readonly<Record<string, StatusStyle>> = {
 };
 
 export function transactionStatusStyle(state: string): StatusStyle {
-  return looks[state] ?? { word: state, shape: 'ring', tone: 'muted', meaning: '' };
+  return stylesByState[state] ?? { word: state, shape: 'ring', tone: 'muted', meaning: '' };
 }

@@ -44,8 +44,8 @@
   const verdict = $derived.by(() => {
     if (report === null) return running ? 'Testing…' : '';
     if (report.ok) {
-      const but = isRegistryLost ? ', but not the schema registry' : '';
-      return `Clients with these settings can use cluster ${report.clusterId ?? 'without an id'}${but}.`;
+      const registryCaveat = isRegistryLost ? ', but not the schema registry' : '';
+      return `Clients with these settings can use cluster ${report.clusterId ?? 'without an id'}${registryCaveat}.`;
     }
     if (report.brokers.length === 0) return explainNoBrokersFound(report.steps);
     return `Clients connect and then hang. Not reachable from here: broker ${lost.join(', ')}.`;

@@ -28,7 +28,7 @@
 
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { router, workspaceActions } = getPage();
-  const look = $derived(workspaceStatusStyle(workspace));
+  const statusStyle = $derived(workspaceStatusStyle(workspace));
   const environment = $derived(environmentBadge(workspace));
   const figures = $derived(workspace.figures);
   const bootstrap = $derived(figures?.bootstrap ?? '');
@@ -81,7 +81,7 @@
       { key: 'Cluster id', value: figures.clusterId, mono: true },
     ];
   });
-  const made = $derived.by<KeyValue[]>(() => {
+  const settingRows = $derived.by<KeyValue[]>(() => {
     const { settings, dataDir, brokerIds } = workspace;
     if (settings.kind === 'external') return connectionFacts(settings);
     const racks = settings.racks.some((rack) => rack !== null)
@@ -128,7 +128,10 @@
   </PanelHead>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="body" tabindex="0" role="group" aria-label="Details">
-    <p class="state"><StateGlyph shape={look.shape} tone={look.tone} /><b>{look.word}</b> {look.meaning}</p>
+    <p class="state">
+      <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><b>{statusStyle.word}</b>
+      {statusStyle.meaning}
+    </p>
     {#if workspace.problem !== null && workspace.state !== 'failed'}<p class="problem">{workspace.problem}</p>{/if}
     <div class="buttons">
       {#if workspace.clone !== undefined}
@@ -171,7 +174,7 @@
     {/if}
     <div>
       <h3>Settings</h3>
-      <KeyValueList entries={[...made, ...connect]} keyWidth={110} />
+      <KeyValueList entries={[...settingRows, ...connect]} keyWidth={110} />
     </div>
     {#if configs.length > 0}
       <div>

@@ -93,11 +93,11 @@
 
   const checkAfterMs = 250;
   $effect(() => {
-    const asked = configs.values;
+    const requested = configs.values;
     if (configs.problem !== null) return;
     let ended = false;
     const timer = setTimeout(() => {
-      workspaceActions.request('workspaces.checkConfigs', { configs: asked }).then(
+      workspaceActions.request('workspaces.checkConfigs', { configs: requested }).then(
         (answer) => ended || (problems = answer.problems),
         () => undefined,
       );

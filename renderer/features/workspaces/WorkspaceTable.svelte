@@ -102,8 +102,10 @@
 {/snippet}
 
 {#snippet stateCell(row: WorkspaceView)}
-  {@const look = workspaceStatusStyle(row)}
-  <StateGlyph shape={look.shape} tone={look.tone} /><span data-tip={look.meaning}>{look.word}</span>
+  {@const statusStyle = workspaceStatusStyle(row)}
+  <StateGlyph shape={statusStyle.shape} tone={statusStyle.tone} /><span data-tip={statusStyle.meaning}
+    >{statusStyle.word}</span
+  >
 {/snippet}
 
 <DataTable

@@ -140,8 +140,8 @@ export class ConnectionDraft {
   );
 
   /** Pass a null `workspace` to create a new connection. */
-  constructor(workspace: WorkspaceView | null, ask: WorkspaceActions['request']) {
-    this.#request = ask;
+  constructor(workspace: WorkspaceView | null, request: WorkspaceActions['request']) {
+    this.#request = request;
     this.#isNew = workspace === null;
     this.before = workspace?.settings.kind === 'external' ? workspace.settings : null;
     this.saved = workspace?.secrets ?? [];

@@ -13,8 +13,8 @@ export class ConnectionTestRunner {
   /** Number of the current test. Polling stops when it changes, because a newer test started or the dialog closed. */
   #current = 0;
 
-  constructor(ask: Bridge['request']) {
-    this.#request = ask;
+  constructor(request: Bridge['request']) {
+    this.#request = request;
   }
 
   get hasBegun(): boolean {

@@ -12,7 +12,7 @@ import {
   type PreviewRecord,
 } from '../../../../main/serde/import/import-job.ts';
 import { createBatchSchemaCheck } from './batch-schema-check.ts';
-import type { FromWorker, ToWorker } from './import-worker.ts';
+import type { ImportWorkerResponse, ImportWorkerRequest } from './import-worker.ts';
 import type { FileImportChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
 import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-batch.ts';
 
@@ -106,9 +106,9 @@ export class FileImport {
     const checkSchemas = this.schemaProblem === null ? createBatchSchemaCheck(bridge, topic) : null;
     let sent = 0;
     try {
-      let coming = this.#next({ kind: 'write', job, source, view: found.view, plan });
+      let nextBatch = this.#next({ kind: 'write', job, source, view: found.view, plan });
       for (;;) {
-        const portion = await coming;
+        const portion = await nextBatch;
         if (portion === null || controller.signal.aborted) break;
         const schemaProblem = (await checkSchemas?.(portion)) ?? null;
         if (schemaProblem !== null) {
@@ -117,7 +117,7 @@ export class FileImport {
           return;
         }
         // Let the worker prepare the next batch while this one is written.
-        coming = this.#next({ kind: 'next', job });
+        nextBatch = this.#next({ kind: 'next', job });
         const outcome = await writeBatch(bridge, topic, portion, this.#shownOf(portion));
         const { refusal } = outcome;
         if (refusal !== null) {
@@ -184,23 +184,25 @@ export class FileImport {
     this.#begin = (indexes.at(-1) ?? -1) + 1;
   }
 
-  #next(message: ToWorker): Promise<ImportBatch | null> {
+  #next(message: ImportWorkerRequest): Promise<ImportBatch | null> {
     return new Promise((resolve, reject) => {
       this.#portion = { resolve, reject };
       this.#postToWorker(message);
     });
   }
 
-  #postToWorker(message: ToWorker): void {
+  #postToWorker(message: ImportWorkerRequest): void {
     if (this.#worker === null) {
       if (message.kind === 'end') return;
       this.#worker = new Worker(new URL('./import-worker.ts', import.meta.url), { type: 'module' });
-      this.#worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.#onWorkerMessage(data));
+      this.#worker.addEventListener('message', ({ data }: MessageEvent<ImportWorkerResponse>) =>
+        this.#onWorkerMessage(data),
+      );
     }
     this.#worker.postMessage(message);
   }
 
-  #onWorkerMessage(message: FromWorker): void {
+  #onWorkerMessage(message: ImportWorkerResponse): void {
     // Ignore messages from a superseded job.
     if (message.job !== this.#job) return;
     switch (message.kind) {

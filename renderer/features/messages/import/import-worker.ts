@@ -12,7 +12,7 @@ import {
 } from '../../../../main/serde/import/import-job.ts';
 import type { FileImportChoices, InspectedFile, ImportSource } from '../../../../main/serde/import/read-file.ts';
 
-export type ToWorker =
+export type ImportWorkerRequest =
   | {
       readonly kind: 'examine';
       readonly job: number;
@@ -29,7 +29,7 @@ export type ToWorker =
   | { readonly kind: 'next'; readonly job: number }
   | { readonly kind: 'end' };
 
-export type FromWorker =
+export type ImportWorkerResponse =
   | { readonly kind: 'found'; readonly job: number; readonly found: ScanResult }
   /** Updates only the counts of the last `found` message. */
   | { readonly kind: 'counted'; readonly job: number; readonly counts: ScanCounts }
@@ -40,16 +40,16 @@ export type FromWorker =
 /** Throttles progress messages. A gigabyte is a thousand chunks, and a message for each would keep the page busy. */
 const countedEveryMs = 150;
 
-const post = (message: FromWorker): void => postMessage(message);
+const post = (message: ImportWorkerResponse): void => postMessage(message);
 
 let current = 0;
-let portions: AsyncGenerator<ImportBatch> | null = null;
+let batches: AsyncGenerator<ImportBatch> | null = null;
 
-addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
+addEventListener('message', ({ data }: MessageEvent<ImportWorkerRequest>) => {
   void take(data);
 });
 
-async function take(message: ToWorker): Promise<void> {
+async function take(message: ImportWorkerRequest): Promise<void> {
   if (message.kind === 'end') {
     current = 0;
     return;
@@ -62,7 +62,7 @@ async function take(message: ToWorker): Promise<void> {
         return await examineFor(message);
       case 'write':
         current = job;
-        portions = readBatches(message.source, message.view, message.plan);
+        batches = readBatches(message.source, message.view, message.plan);
         return await next(job);
       case 'next':
         return await next(job);
@@ -72,23 +72,23 @@ async function take(message: ToWorker): Promise<void> {
   }
 }
 
-async function examineFor({ job, source, choices }: Extract<ToWorker, { kind: 'examine' }>): Promise<void> {
+async function examineFor({ job, source, choices }: Extract<ImportWorkerRequest, { kind: 'examine' }>): Promise<void> {
   let last: ScanResult | null = null;
-  let toldMs = -Infinity;
+  let lastReportedMs = -Infinity;
   for await (const found of scanFile(source, choices)) {
     if (current !== job) return;
     if (found.view !== last?.view || found.shown !== last.shown) post({ kind: 'found', job, found });
-    else if (found.isComplete || performance.now() - toldMs >= countedEveryMs) {
+    else if (found.isComplete || performance.now() - lastReportedMs >= countedEveryMs) {
       const { view: _view, shown: _shown, ...counts } = found;
       post({ kind: 'counted', job, counts });
     } else continue;
     last = found;
-    toldMs = performance.now();
+    lastReportedMs = performance.now();
   }
 }
 
 async function next(job: number): Promise<void> {
-  const result = await portions?.next();
+  const result = await batches?.next();
   if (current === job) post({ kind: 'portion', job, portion: result?.done === false ? result.value : null });
 }
 

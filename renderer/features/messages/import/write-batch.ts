@@ -7,7 +7,7 @@ import { formatCount } from '../../../text/format.ts';
 import type { ImportBatch, BatchLimits } from '../../../../main/serde/import/import-job.ts';
 
 const recordsMax = 5000;
-const portionsPerSecond = 5;
+const batchesPerSecond = 5;
 /** Keeps a batch small enough for the page to forward in a few milliseconds. */
 const bytesMax = 500_000;
 
@@ -26,7 +26,7 @@ export function describeStopReason({ code, message }: NonNullable<BatchOutcome['
 
 /** Sizes batches so that `rate` (records per second, 0 for no limit) is spread evenly over each second. */
 export function batchLimitsForRate(rate: number): BatchLimits {
-  const records = rate === 0 ? recordsMax : Math.max(1, Math.min(recordsMax, Math.round(rate / portionsPerSecond)));
+  const records = rate === 0 ? recordsMax : Math.max(1, Math.min(recordsMax, Math.round(rate / batchesPerSecond)));
   return { records, bytes: bytesMax };
 }
 

@@ -10,7 +10,7 @@
   import Segmented from '../../../ui/Segmented.svelte';
   import type { PartDraft } from '../record-draft.ts';
   import ValueForm from './form/ValueForm.svelte';
-  import type { SchemaWriter, TextProblem } from './schema-writer.ts';
+  import type { SchemaWriter, EditorTextProblem } from './schema-writer.ts';
 
   type Props = { part: PartDraft; schema: SchemaWriter; label: string; height: number };
   let { part = $bindable(), schema, label, height }: Props = $props();
@@ -19,7 +19,7 @@
   const form = $derived(preferences.valueEditor === 'form' ? schema.form(part.message) : null);
   let failure = $state<string | null>(null);
 
-  function check(text: string): readonly TextProblem[] {
+  function check(text: string): readonly EditorTextProblem[] {
     const problem = text.trim() === '' ? null : schema.problemIn(text, part.message);
     return problem === null ? [] : [problem];
   }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
-  bytesOfPart,
+  encodePartDraft,
   draftFromRecord,
-  draftOfBytes,
+  createPartDraftFromBytes,
   emptyPart,
   buildRecordHeaders,
   encodePart,
@@ -34,34 +34,34 @@ const hexOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toS
 test('edits schema-encoded bytes as JSON and keeps them unchanged until edited', async () => {
   const schema = await SchemaWriter.load(avro);
   const bytes = Uint8Array.from(Buffer.from('00000001020a020278', 'hex'));
-  const part = decodePartWithSchema(draftOfBytes(bytes, false), schema);
+  const part = decodePartWithSchema(createPartDraftFromBytes(bytes, false), schema);
   expect(JSON.parse(part.text)).toEqual({ a: 5, b: 'x' });
-  expect(bytesOfPart(part)).toBe(bytes);
+  expect(encodePartDraft(part)).toBe(bytes);
   part.text = '{"a": 6}';
-  expect(hexOf(bytesOfPart(part))).toBe('00000001020c00');
+  expect(hexOf(encodePartDraft(part))).toBe('00000001020c00');
 });
 
 test('keeps the union branch of an edited record when another branch has the same fields', async () => {
   const record = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: ['null', 'long'] }] });
   const text = JSON.stringify([record('Placed'), record('Cancelled')]);
   const schema = await SchemaWriter.load({ ...place, kind: 'AVRO', text });
-  const edited = (hex: string) => decodePartWithSchema(draftOfBytes(bytesOf(hex), false), schema);
+  const edited = (hex: string) => decodePartWithSchema(createPartDraftFromBytes(bytesOf(hex), false), schema);
   expect(JSON.parse(edited('000000010200020a').text)).toEqual({ Placed: { id: { long: 5 } } });
   const cancelled = edited('000000010202020a');
   expect(JSON.parse(cancelled.text)).toEqual({ Cancelled: { id: { long: 5 } } });
   cancelled.text = cancelled.text.replace('5', '6');
-  expect(hexOf(bytesOfPart(cancelled))).toBe('000000010202020c');
+  expect(hexOf(encodePartDraft(cancelled))).toBe('000000010202020c');
 });
 
 test('decodes a record with its schemas for producing it again', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
-  const draft = { key: emptyPart(true), value: draftOfBytes(value, false), headers: [], partition: null };
+  const draft = { key: emptyPart(true), value: createPartDraftFromBytes(value, false), headers: [], partition: null };
   const shown = await decodeRecordToDraft(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
   expect(shown.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });
   expect(shown.key.schema).toBeNull();
-  expect(bytesOfPart(shown.value)).toBe(value);
+  expect(encodePartDraft(shown.value)).toBe(value);
   shown.value.text = '{"s":"y"}';
-  expect(hexOf(bytesOfPart(shown.value))).toBe('000000010202020a0179');
+  expect(hexOf(encodePartDraft(shown.value))).toBe('000000010202020a0179');
 });
 
 const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
@@ -109,15 +109,15 @@ test('sends a value with an unknown schema and its header unchanged', async () =
 
 test('treats a kafkajs message without message indexes as the first Protobuf type', async () => {
   const bytes = bytesOf('00000001020805');
-  const part = decodePartWithSchema(draftOfBytes(bytes, false), await SchemaWriter.load(proto));
+  const part = decodePartWithSchema(createPartDraftFromBytes(bytes, false), await SchemaWriter.load(proto));
   expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: 's.A' });
-  expect(bytesOfPart(part)).toBe(bytes);
+  expect(encodePartDraft(part)).toBe(bytes);
 });
 
 test('a saved schema encodes new messages without a schema id, and decodes existing messages for editing', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
   const typed = { ...emptyPart(false), text: '{"s":"x"}', schema: await SchemaWriter.loadOwn(saved), message: 's.B' };
-  expect(hexOf(bytesOfPart(typed))).toBe('0a0178');
+  expect(hexOf(encodePartDraft(typed))).toBe('0a0178');
 
   const again = async (value: string): Promise<RecordDraft> => {
     const draft = draftFromRecord({ key: null, value: bytesOf(value), headers: [] });

@@ -30,7 +30,7 @@ export type SchemaField = SchemaForWriting['fields'][number];
 export type SchemaIdLocation = 'bytes' | 'header';
 export type EncodedPart = { readonly bytes: Uint8Array | null; readonly header: Uint8Array | null };
 type ReadValue = { readonly text: string; readonly message: string | null; readonly payload: Uint8Array };
-export type TextProblem = {
+export type EditorTextProblem = {
   readonly from: number;
   readonly to: number;
   readonly message: string;
@@ -112,7 +112,7 @@ export class SchemaWriter {
   }
 
   /** Returns the validation error and its range in the text, or null if the JSON can be encoded. */
-  problemIn(json: string, message: string | null): TextProblem | null {
+  problemIn(json: string, message: string | null): EditorTextProblem | null {
     try {
       this.payloadOf(json, message);
       return null;

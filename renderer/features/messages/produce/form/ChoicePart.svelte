@@ -3,7 +3,7 @@
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
   import { initialFormValue, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
-  import type { InnerPart } from './part-props.ts';
+  import type { NestedFieldSnippet } from './part-props.ts';
   import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
@@ -13,7 +13,7 @@
     absent: string | null;
     problem: ValuePath | null;
     onchange: (next: Json | undefined) => void;
-    inner: InnerPart;
+    inner: NestedFieldSnippet;
   };
   const { type, value, label, absent, problem, onchange, inner }: Props = $props();
   const options = $derived(type.options());

@@ -6,10 +6,18 @@
   import ChoicePart from './ChoicePart.svelte';
   import ListPart from './ListPart.svelte';
   import MapPart from './MapPart.svelte';
-  import type { InnerPart, PartProps } from './part-props.ts';
+  import type { NestedFieldSnippet, FormFieldProps } from './part-props.ts';
   import RecordPart from './RecordPart.svelte';
 
-  const { type, value, label, absent, problem, onchange, inner }: PartProps & { readonly inner: InnerPart } = $props();
+  const {
+    type,
+    value,
+    label,
+    absent,
+    problem,
+    onchange,
+    inner,
+  }: FormFieldProps & { readonly inner: NestedFieldSnippet } = $props();
   const isWrong = $derived(problem?.length === 0);
 
   /** The value as editable text, or null if it has another type or a text field would alter it. */

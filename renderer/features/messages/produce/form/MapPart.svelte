@@ -7,7 +7,7 @@
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
-  import type { InnerPart } from './part-props.ts';
+  import type { NestedFieldSnippet } from './part-props.ts';
   import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
@@ -16,7 +16,7 @@
     label: string;
     problem: ValuePath | null;
     onchange: (next: Json) => void;
-    inner: InnerPart;
+    inner: NestedFieldSnippet;
   };
   const { items, value, label, problem, onchange, inner }: Props = $props();
   const type = $derived(items());

@@ -12,7 +12,7 @@
   } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import IconButton from '../../../../ui/IconButton.svelte';
-  import type { InnerPart } from './part-props.ts';
+  import type { NestedFieldSnippet } from './part-props.ts';
   import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
@@ -21,7 +21,7 @@
     label: string;
     problem: ValuePath | null;
     onchange: (next: Json) => void;
-    inner: InnerPart;
+    inner: NestedFieldSnippet;
   };
   const { type, value, label, problem, onchange, inner }: Props = $props();
   const fields = $derived(type.fields());

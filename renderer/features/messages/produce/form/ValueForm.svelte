@@ -10,7 +10,7 @@
   import { initialFormValue, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import FormPart from './FormPart.svelte';
-  import type { PartProps } from './part-props.ts';
+  import type { FormFieldProps } from './part-props.ts';
 
   type Props = {
     text: string;
@@ -58,7 +58,7 @@
   });
 </script>
 
-{#snippet inner(props: PartProps)}<FormPart {...props} {inner} />{/snippet}
+{#snippet inner(props: FormFieldProps)}<FormPart {...props} {inner} />{/snippet}
 
 {#if 'why' in shown}
   <p class="why">The form needs JSON. {shown.why}</p>

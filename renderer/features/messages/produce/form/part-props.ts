@@ -6,7 +6,7 @@ import type { Json } from '../../../../../main/serde/json/json-tree.ts';
 import type { FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
 import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
-export type PartProps = {
+export type FormFieldProps = {
   readonly type: FormType;
   /** Undefined if the field is omitted. */
   readonly value: Json | undefined;
@@ -20,4 +20,4 @@ export type PartProps = {
 };
 
 /** Renders a nested part. */
-export type InnerPart = Snippet<[PartProps]>;
+export type NestedFieldSnippet = Snippet<[FormFieldProps]>;
