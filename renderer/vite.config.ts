@@ -37,7 +37,7 @@ function drawnIcons(): Plugin {
       filter: { id: /@lucide\/svelte\/dist\/icons\/[\w-]+\.svelte$/ },
       handler(code) {
         const data = /const iconData = (\{.*\});/.exec(code)?.[1];
-        if (data === undefined) this.error('the icon is not written as it was: see renderer/vite.config.ts');
+        if (data === undefined) this.error('the icon’s source has an unexpected format: see renderer/vite.config.ts');
         const { node } = JSON.parse(data) as { node: readonly [string, Readonly<Record<string, string>>][] };
         const shapes = node.map(([tag, of]) => `<${tag}${attributes(of)} />`).join('');
         return `<script>const { size = 24, color = 'currentColor' } = $props();</script>

@@ -12,7 +12,11 @@ export type ProductionConfirmation = {
   readonly answer: (isConfirmed: boolean) => void;
 };
 
-const notConfirmed = { code: 'NOT_CONFIRMED', message: 'Nothing was changed: its name was not typed.', advice: null };
+const notConfirmed = {
+  code: 'NOT_CONFIRMED',
+  message: 'Nothing was changed: the cluster’s name was not typed.',
+  advice: null,
+};
 
 export class ProductionGuard {
   question = $state.raw<ProductionConfirmation | null>(null);

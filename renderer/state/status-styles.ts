@@ -104,7 +104,7 @@ export const frozenReplicaStyle: StatusStyle = {
   word: 'frozen',
   shape: 'snow',
   tone: 'frozen',
-  meaning: 'Its process is frozen; in the metadata it keeps its place until its session ends.',
+  meaning: 'Its process is frozen. The metadata does not reflect that until its session ends.',
 };
 
 export const clusterStatusStyles: Readonly<Record<ClusterStatus, StatusStyle>> = {

@@ -15,7 +15,7 @@ test('describes a subject as using the default compatibility level only if it ha
   expect(compatibilityOverrideRemovedText('orders', { level: null })).toBe('orders follows the default now.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
   expect(compatibilityOverrideRemovedText('orders', other)).toBe(
-    'orders has no level of its own now. Since it has other settings, BACKWARD holds, whatever the default is.',
+    'orders has no level of its own now. Because it has other settings, BACKWARD applies regardless of the default.',
   );
   expect(compatibilityOverrideRemovedText('orders', {})).toBe('orders has no level of its own now.');
   expect(

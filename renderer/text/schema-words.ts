@@ -39,7 +39,8 @@ export function compatibilityLevelText({ level, builtInLevel }: Levels, forAll: 
 export function compatibilityOverrideRemovedText(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;
   const inForce = now?.level ?? now?.builtInLevel;
-  const why = inForce === undefined ? '' : ` Since it has other settings, ${inForce} holds, whatever the default is.`;
+  const why =
+    inForce === undefined ? '' : ` Because it has other settings, ${inForce} applies regardless of the default.`;
   return `${subject} has no level of its own now.${why}`;
 }
 

@@ -160,7 +160,7 @@
       label: 'Waterfall',
       width: selected === null ? 200 : 120,
       cell: barCell,
-      tip: 'Full: at work. Outlined: waiting for replicas, records or members. Grey: behind earlier requests.',
+      tip: 'Filled: being processed. Outlined: waiting for replicas, records or members. Grey: behind earlier requests.',
     },
   ]);
   /** Selects a request, clearing the filters if they hide it. */
@@ -216,13 +216,13 @@
     <Switch
       label="Between brokers"
       checked={withBrokers}
-      tip="What brokers ask each other: replication, votes, heartbeats"
+      tip="Requests between brokers: replication, votes, heartbeats"
       onchange={(on) => router.setQuery({ brokers: on ? 'shown' : null })}
     />
     <Switch
       label="This app"
       checked={withHighwater}
-      tip="What Highwater’s own screens ask"
+      tip="Requests sent by Highwater’s own screens"
       onchange={(on) => router.setQuery({ app: on ? 'shown' : null })}
     />
     {#if isNarrowed}<Button size="small" look="quiet" onclick={() => router.setQuery(clearFilters)}

@@ -103,7 +103,7 @@
           />
           <span class="caption"
             >{motionBySystem
-              ? 'Your system asks for it, so it is always on.'
+              ? 'Your system settings request reduced motion, so it is always on.'
               : 'Changes are marked without animation.'}</span
           >
         </div>

@@ -122,7 +122,7 @@ test('the compaction lab keeps the latest update of each key @extended', async (
     await write.click();
     await expect(write).toBeEnabled();
   }
-  await expect(page.getByRole('status')).toContainText('A cleaning ran since', { timeout: 60_000 });
+  await expect(page.getByRole('status')).toContainText('The cleaner has run since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
   const read = () => readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
   // Closed segments keep only the latest record per key. The active segment, which holds half of the last 1,000

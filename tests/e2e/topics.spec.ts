@@ -403,5 +403,5 @@ test('a search without matches shows how many older records it skipped, and can 
   await expect(page.getByText(/the newest\. [\d,]+ older records were not searched/)).toBeVisible();
   await page.getByRole('button', { name: 'Search further back' }).click();
   await expect(page).toHaveURL(/back=1000/);
-  await expect(page.getByText(/Looked at [1-9][\d,]{2,} records/)).toBeVisible();
+  await expect(page.getByText(/Searched [1-9][\d,]{2,} records/)).toBeVisible();
 });

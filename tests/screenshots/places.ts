@@ -242,7 +242,7 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
       await navigateToHash(page, '#/labs/log');
       const write = page.getByRole('button', { name: 'Write 1,000 updates' });
       for (let count = 0; count < 3; count++) await write.click();
-      await page.getByRole('status').filter({ hasText: 'A cleaning ran since' }).waitFor({ timeout: 60_000 });
+      await page.getByRole('status').filter({ hasText: 'The cleaner has run since' }).waitFor({ timeout: 60_000 });
     },
   },
   at('brokers', '#/brokers', (page) => row(page, /127\.0\.0\.1/)),

@@ -105,7 +105,7 @@
     submitting="Saving…"
     disabled={!isComplete}
   >
-    <Field label="To do what" wide>
+    <Field label="Purpose" wide>
       {#snippet control(props)}
         <select {...props} bind:value={purpose}>
           {#each purposes as each (each.id)}<option value={each.id}>{each.label}</option>{/each}
@@ -117,7 +117,7 @@
         {#snippet control(props)}
           <select {...props} bind:value={permission}>
             <option value="allow">Allow</option>
-            <option value="deny">Deny, whatever else allows it</option>
+            <option value="deny">Deny, overriding any allow</option>
           </select>
         {/snippet}
       </Field>

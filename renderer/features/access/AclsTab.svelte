@@ -54,7 +54,7 @@
     try {
       await cluster.bridge.request('access.createAcls', { acls: [acl] });
     } catch (error) {
-      notices.refused('The entry could not be put back', toRefusal(error));
+      notices.refused('The entry could not be restored', toRefusal(error));
     }
     await reload();
   }
@@ -84,7 +84,7 @@
 
 {#if list.value?.isOff}
   <EmptyState title="Everyone has full access">
-    This cluster has no authorizer. With one, only what an entry allows is permitted{external
+    This cluster has no authorizer. With an authorizer, only operations that an entry allows are permitted{external
       ? '. Set authorizer.class.name on the brokers to add one.'
       : ':'}
     {#if !external}
@@ -168,7 +168,7 @@
     {#snippet empty()}
       {#if (list.value?.acls.length ?? 0) > 0}
         <EmptyState
-          title={text === '' ? `No entry is about ${kind} ${name}` : `No entry matches “${router.query('q')}”`}
+          title={text === '' ? `No entry applies to ${kind} ${name}` : `No entry matches “${router.query('q')}”`}
         >
           {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, name: null, may: null, on: null })}
               >Show all entries</Button

@@ -166,7 +166,7 @@
       size="small"
       disabled={misplaced.size === 0}
       tip={misplaced.size === 0
-        ? 'Wherever the preferred replica is in sync, it leads'
+        ? 'Every in-sync preferred replica is already the leader'
         : 'Moves leadership to the preferred replicas, so that every broker leads its share'}
       onclick={() => void verbs.electAllPreferred(misplaced)}>Elect preferred leaders</Button
     >

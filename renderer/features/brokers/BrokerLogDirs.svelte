@@ -79,8 +79,8 @@
     ] satisfies Column<Row>[]}
   >
     {#snippet empty()}
-      {#if directory.error}<EmptyState title="The broker has given up this directory"
-          >Its replicas are offline, and what they hold is not reported. Free space on the disk or repair it, then
+      {#if directory.error}<EmptyState title="The broker has taken this directory offline"
+          >Its replicas are offline, and their contents are not reported. Free space on the disk or repair it, then
           restart the broker.</EmptyState
         >
       {:else}<EmptyState title="No replica here yet">A broker gets replicas when topics are created.</EmptyState>{/if}

@@ -18,7 +18,7 @@ const nothing: BrokerLossImpact = {
 test('lists only the effects of a broker loss that apply, most severe first', () => {
   expect(describeBrokerLossImpact(nothing)).toEqual(['No effect on other brokers or clients.']);
   expect(describeBrokerLossImpact({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
-    'The active controller: another one is elected.',
+    'This is the active controller, so another one is elected.',
     '1 partition without a leader: no other replica is in sync.',
     '1,200 partitions get another leader.',
   ]);
@@ -27,7 +27,7 @@ test('lists only the effects of a broker loss that apply, most severe first', ()
 test('uses the singular for counts of one', () => {
   expect(describeBrokerLossImpact({ ...nothing, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
     '1 partition gets another leader.',
-    '1 record not replicated yet: those of acks=1 would be lost.',
+    '1 record not replicated yet: those written with acks=1 would be lost.',
     '1 group needs a new coordinator.',
   ]);
 });

@@ -9,7 +9,7 @@ export function describeBrokerLossImpact(radius: BrokerLossImpact): readonly str
   const lines = [
     losesMajority
       ? 'The quorum would lose its majority: no controller, no elections.'
-      : isController && 'The active controller: another one is elected.',
+      : isController && 'This is the active controller, so another one is elected.',
     leaderless > 0 &&
       `${plural(leaderless, 'partition')} without a leader${losesMajority ? '' : ': no other replica is in sync'}.`,
     mayBeLeaderless > 0 &&
@@ -18,7 +18,7 @@ export function describeBrokerLossImpact(radius: BrokerLossImpact): readonly str
     groupsStopped > 0 && `${plural(groupsStopped, 'group stops', 'groups stop')}.`,
     moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
     shrunk > 0 && `${plural(shrunk, 'partition loses', 'partitions lose')} an in-sync replica.`,
-    uncommitted > 0 && `${plural(uncommitted, 'record')} not replicated yet: those of acks=1 would be lost.`,
+    uncommitted > 0 && `${plural(uncommitted, 'record')} not replicated yet: those written with acks=1 would be lost.`,
     groups > 0 && `${plural(groups, 'group needs', 'groups need')} a new coordinator.`,
   ];
   const sentences = lines.filter((line) => line !== false);

@@ -14,18 +14,18 @@
   /** Numeric column headers and their tooltips. */
   const producerHeads = {
     Acknowledged: 'Records that were acknowledged to the producer',
-    Failed: 'Records that the producer gave up',
+    Failed: 'Records that the producer reported as failed',
     Lost: 'Acknowledged, and missing when the logs were read back',
     Duplicated: 'Further copies of a record in the log',
-    Reordered: 'Records in the log behind one that was sent later',
-    'Longest wait': 'Longest time in which records of a partition waited for an answer or failed, after the fault',
+    Reordered: 'Records stored after a record that was sent later',
+    'Longest wait': 'Longest time in which records of a partition waited for a response or failed, after the fault',
     p99: 'From send to acknowledgement, 99th percentile',
   };
   const groupHeads = {
-    Read: 'Records that the members got, each time counted',
-    'Read again': 'Records that the group had got before',
+    Read: 'Records delivered to the members, including repeated deliveries',
+    'Read again': 'Records that the group had already received',
     'Highest lag': 'Records that the group had not read yet, after the fault',
-    'Drained in': 'From the highest lag until hardly any was left',
+    'Drained in': 'Time from the peak lag until almost no lag was left',
     'Backlog unread for': 'Longest time in which a partition had new records and the group read none of it',
     Rebalances: 'After the first disturbance',
     Moved: 'Partitions that went to another member',
@@ -35,7 +35,7 @@
     Copies: 'Records in its output, read with read_committed',
     'Not copied': 'Records of its input without a copy',
     'Extra copies': 'Further copies of the same record',
-    'Processed again': 'Records for which it did its work outside Kafka more than once',
+    'Processed again': 'Records whose side effect outside Kafka happened more than once',
     Fenced: 'Processes that were refused because another one had taken over',
   };
   const electionHeads = {
@@ -43,7 +43,7 @@
     Noticed: 'From the fault until the broker was fenced, or a voter missed the active controller',
     Vote: 'Until a new active controller was elected',
     Metadata: 'Until the new leader acted on the decision',
-    Clients: 'Until a producer got its first answer from the new leader',
+    Clients: 'Until a producer got its first response from the new leader',
     Refused: 'The new leader refused writes: too few replicas were in sync',
     Total: 'From the fault to the first acknowledgement',
   };

@@ -90,7 +90,7 @@
 <CloseIncidentDialog bind:open={isConfirmingClose} {onCall} />
 <Narrator>
   {#if onCall.isClosed || run.state === 'settling'}Closed. Checking whether the clients recover. The report follows.
-  {:else if run.state === 'preparing'}The topics are made and the clients begin.
+  {:else if run.state === 'preparing'}Creating the topics and starting the clients.
   {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
     not yet.
   {:else if diagnosis === undefined}You noticed something. Look around on all screens: what is the cause?

@@ -57,7 +57,9 @@
                 ></td
               >
               <td class="end">{outage.errors}</td>
-              <td class="end" data-tip="Metadata answers on the way; {outage.leaderText}">{outage.refreshes}</td>
+              <td class="end" data-tip="Metadata responses received meanwhile; {outage.leaderText}"
+                >{outage.refreshes}</td
+              >
               <td class="wide">
                 <span class="bars" role="img" aria-label={accessibleLabel(phases)}>
                   {#each phases as phase (phase.name)}

@@ -78,7 +78,7 @@
           width: 72,
           align: 'end',
           spare: true,
-          tip: 'Once it was done',
+          tip: 'Members after the rebalance',
           text: (row) => formatCount(row.members),
         },
         {

@@ -40,7 +40,7 @@
     {:else}
       <span
         class="mono"
-        data-tip="Of the key’s UTF-8 bytes, without the sign bit. Its remainder by the number of partitions is the partition.&#10;As the clients for Java, Node (kafkajs) and Go (franz-go) hash it. Those on librdkafka (Python, .NET, kcat) do so only with partitioner=murmur2_random."
+        data-tip="The hash of the key’s UTF-8 bytes, without the sign bit. The partition is this hash modulo the partition count.&#10;The Java, Node (kafkajs) and Go (franz-go) clients hash keys this way. Clients based on librdkafka (Python, .NET, kcat) do so only with partitioner=murmur2_random."
         >murmur2 {hashKey(key) & 0x7fffffff}, Java client</span
       >
       <span>mod {setup.layout.partitions} → {placeText(setup.layout)}</span>

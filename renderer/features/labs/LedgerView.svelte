@@ -67,7 +67,7 @@
           },
           {
             id: 'told',
-            label: 'Answer to the producer',
+            label: 'Response to the producer',
             width: 230,
             grow: true,
             text: ({ sending }) =>

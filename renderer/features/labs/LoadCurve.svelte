@@ -53,7 +53,7 @@
 <details>
   <summary>As a table</summary>
   <table aria-label={label}>
-    <thead><tr><th>Partition</th><th>Share</th><th>With all quieter ones</th><th>Even share</th></tr></thead>
+    <thead><tr><th>Partition</th><th>Share</th><th>Cumulative share</th><th>Even share</th></tr></thead>
     <tbody>
       {#each ranked as { partition, share, cumulative }, rank (partition)}
         <tr>

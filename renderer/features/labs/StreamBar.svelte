@@ -38,7 +38,7 @@
     choices={[
       { value: 'hot', label: 'Hot keys', tip: 'Some hot keys with a share each, the others equal: Black Friday' },
       { value: 'zipf', label: 'Zipf', tip: 'The n-th key is 1/n^s as frequent as the first: words, shops, customers' },
-      { value: 'uniform', label: 'Uniform', tip: 'All keys alike' },
+      { value: 'uniform', label: 'Uniform', tip: 'All keys are equally frequent' },
       { value: 'list', label: 'Own list', tip: 'Paste keys or CSV' },
     ]}
     onchange={(next: KeyDistributionKind) => router.setQuery({ stream: next === 'hot' ? null : next })}

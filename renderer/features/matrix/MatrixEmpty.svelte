@@ -15,7 +15,7 @@
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
   /** Whether internal topics were excluded. A health filter includes them even while they are hidden. */
   const leavesOut = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
-  const searchedText = $derived(
+  const searchedCount = $derived(
     model.current.topics
       .filter(({ internal }) => !internal || !leavesOut)
       .reduce((sum, { topic }) => sum + (model.current.partitions.get(topic)?.length ?? 0), 0),
@@ -27,7 +27,7 @@
   {#if narrowed && !isOnStage && model.current.topics.length > 0}
     <h2>{emptyListTitle('partition', filter, condition)}</h2>
     <p>
-      Looked at {plural(searchedText, 'partition')}{leavesOut ? '; internal topics are hidden' : ''}.
+      Searched {plural(searchedCount, 'partition')}{leavesOut ? '; internal topics are hidden' : ''}.
     </p>
     <div class="buttons">
       <Button onclick={() => router.setQuery({ filter: null, show: null })}>Show all partitions</Button>

@@ -68,7 +68,7 @@
 {:else if !feed.loading}
   <EmptyState title={searching ? noMatch : 'No messages here'}>
     {searching
-      ? `Looked at ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${unsearchedText}.`
+      ? `Searched ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${unsearchedText}.`
       : total > 0
         ? 'There are no messages after this position.'
         : 'Nothing has been written yet, or retention has deleted it.'}

@@ -265,7 +265,7 @@ function breakCommands(router: Page['router']): PaletteCommand[] {
       id: 'hold',
       group: 'Cluster',
       label: 'Hold a message…',
-      hint: 'stops one request or answer on its way',
+      hint: 'holds one request or response in flight',
       icon: Hand,
       run: () => router.go('requests', [], { hold: 'new' }),
     },

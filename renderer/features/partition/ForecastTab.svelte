@@ -138,9 +138,9 @@
     },
     {
       label: 'Active segment is closed',
-      value: !isKnown ? unknown : roll === null ? 'not in sight' : until(roll.atMs),
+      value: !isKnown ? unknown : roll === null ? 'not foreseeable' : until(roll.atMs),
       note: roll === null ? undefined : roll.reason === 'time' ? 'by segment.ms' : '≈, by segment.bytes',
-      tip: 'By segment.ms with the next record after it, or when segment.bytes are full.\nOnly closed segments are compacted. Retention closes the active one before it deletes it',
+      tip: 'The segment rolls with the first record after segment.ms has passed, or when it reaches segment.bytes.\nOnly closed segments are compacted. Retention closes the active one before it deletes it',
     },
     {
       label: 'Dirty ratio',
@@ -161,7 +161,7 @@
       tip: 'cleaner-offset-checkpoint of this broker',
     },
     {
-      label: isCompacted ? 'A cleaning now leaves' : 'Compaction would leave',
+      label: isCompacted ? 'Compacting now would leave' : 'Compaction would leave',
       value: compaction ? plural(compaction.stay, 'record') : unknown,
       note: compaction
         ? `of ${formatCount(compaction.records)}, ${plural(compaction.keys, 'key')}${compaction.scannedAll ? '' : ', of the first part'}`
@@ -240,7 +240,7 @@
 {#if cleaned}
   {@const { before, after } = cleaned}
   <p class="since" role="status">
-    A cleaning ran since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(after.bytes)},
+    The cleaner has run since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(after.bytes)},
     {formatCount(before.records)} → {plural(after.records, 'record')} in closed segments, cleaned up to
     {formatCount(after.cleanedTo)}.
   </p>

@@ -38,7 +38,7 @@
       align: 'end',
       text: (row) => formatCount(row.lastSequence),
       sortBy: (row) => row.lastSequence,
-      tip: 'The next batch must begin with the one after it; anything else is out of order or a duplicate',
+      tip: 'The next batch must begin with the next sequence number; anything else is out of order or a duplicate',
     },
     {
       id: 'time',

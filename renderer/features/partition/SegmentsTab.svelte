@@ -226,7 +226,9 @@
         aria-pressed={one.baseOffset === baseOffset}
         data-tip="{String(one.baseOffset).padStart(20, '0')}.log&#10;{formatBytes(one.logBytes)}, index {formatBytes(
           one.indexBytes,
-        )}, time index {formatBytes(one.timeIndexBytes)}{one.isActive ? '\nActive: the one that is written' : ''}"
+        )}, time index {formatBytes(one.timeIndexBytes)}{one.isActive
+          ? '\nActive segment: new records are appended here'
+          : ''}"
         onclick={() => choose(one)}
       >
         <span class="mono truncate">{one.baseOffset}</span>

@@ -115,7 +115,7 @@ export const leaderKillMetricRows: readonly MetricRow[] = [
   {
     id: 'reordered',
     label: 'Reordered',
-    tip: 'Records behind one that was sent later to the same partition; exact',
+    tip: 'Records stored after a record that was sent later to the same partition; exact',
     value: (result) => result.kill?.reordered ?? null,
     text: formatCount,
     better: 'less',
@@ -124,7 +124,7 @@ export const leaderKillMetricRows: readonly MetricRow[] = [
   {
     id: 'failed',
     label: 'Reported as failed',
-    tip: 'The sender was told that it failed; the application must deal with it. Exact',
+    tip: 'The producer reported the send as failed, so the application must handle it. Exact',
     value: (result) => result.kill?.failed ?? null,
     text: formatCount,
     better: 'less',

@@ -71,7 +71,9 @@
           >End of the log</th
         >
         <th class="end" data-tip="By the leader’s clock, from DescribeQuorum each second">Fetched</th>
-        <th class="end" data-tip="It starts an election or resigns if it hears nothing until then">Deadline</th>
+        <th class="end" data-tip="The node starts an election or resigns unless it is contacted before this deadline"
+          >Deadline</th
+        >
       </tr>
     </thead>
     <tbody>

@@ -103,7 +103,7 @@
     },
     {
       label: 'Errors',
-      tip: 'As the brokers gave them',
+      tip: 'Error codes returned by the brokers',
       text: ({ errors }) =>
         errors.length === 0 ? 'none' : errors.map(([name, count]) => `${name} ×${formatCount(count)}`).join(', '),
     },

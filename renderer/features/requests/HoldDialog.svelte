@@ -101,7 +101,7 @@
       label="Hold"
       choices={[
         { value: 'request', label: 'The request' },
-        { value: 'answer', label: 'Its answer' },
+        { value: 'answer', label: 'Its response' },
       ]}
       value={message}
       onchange={(part) => (message = part)}

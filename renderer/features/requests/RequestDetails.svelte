@@ -54,7 +54,7 @@
   }
   const missing = $derived(
     side === 'answer' && request.state !== 'answered'
-      ? `There is no answer: ${describeRequestOutcome(request)}.`
+      ? `There is no response: ${describeRequestOutcome(request)}.`
       : 'Its bytes were not kept: it can contain secrets, or there were too many requests at once.',
   );
 </script>
@@ -90,8 +90,8 @@
         <strong>Never answered</strong>
         <p>The connection closed or the broker died before it answered.</p>
         <p>
-          The client can’t know whether it was done. It connects elsewhere, asks for metadata and tries again; without
-          idempotence records can be written twice.
+          The client can’t know whether the request took effect. It connects to another broker, refreshes its metadata
+          and retries; without idempotence records can be written twice.
         </p>
       </div>
     {/if}
@@ -106,7 +106,7 @@
       </div>
     {/if}
     {#if request.throttleMs > 0}
-      <p>A quota tells the client to be silent for {formatDuration(request.throttleMs)}.</p>
+      <p>A quota throttles the client for {formatDuration(request.throttleMs)}.</p>
     {/if}
     {#if attempts.length > 1}
       <ol aria-label="Attempts">
@@ -126,7 +126,7 @@
       </ol>
     {/if}
     <p class="times">
-      <strong>{isOver ? formatDuration(requestDurationMs(request)) : 'Under way'}</strong>
+      <strong>{isOver ? formatDuration(requestDurationMs(request)) : 'In flight'}</strong>
       {#each requestPhases(request) as { name, ms } (name)}<span>{formatDuration(ms)} {phaseNames[name]}</span>{/each}
     </p>
   </div>

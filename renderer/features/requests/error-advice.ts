@@ -6,7 +6,7 @@ export type ErrorAdvice = { readonly means: string; readonly clients: string };
 
 const newLeader = 'The client refreshes its metadata and retries with the new leader.';
 const sameAgain = 'The client waits for its back-off (retry.backoff.ms) and tries again.';
-const findsCoordinator = 'The client asks who the coordinator is (FindCoordinator) and tries there.';
+const findsCoordinator = 'The client looks up the coordinator (FindCoordinator) and retries there.';
 const rejoins = 'The member rejoins the group. Until then it reads nothing.';
 const newSession = 'The client starts a new fetch session with all its partitions. Nothing is lost.';
 const toTheApplication = 'The client gives the error to the application: retrying does not help.';
@@ -32,16 +32,16 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
     'The client tries again. Without idempotence records can be written twice.',
   ],
   NOT_ENOUGH_REPLICAS: [
-    'Fewer replicas are in sync than min.insync.replicas asks for: nothing was written.',
+    'Fewer replicas are in sync than min.insync.replicas requires: nothing was written.',
     'The producer tries again until delivery.timeout.ms is over.',
   ],
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: [
-    'The records were written, and then fewer replicas were in sync than min.insync.replicas asks for.',
+    'The records were written, and then fewer replicas were in sync than min.insync.replicas requires.',
     'The producer tries again. Without idempotence records can be written twice.',
   ],
   NOT_COORDINATOR: ['Another broker coordinates this group or transaction now.', findsCoordinator],
   COORDINATOR_NOT_AVAILABLE: ['There is no coordinator for this group or transaction yet.', findsCoordinator],
-  COORDINATOR_LOAD_IN_PROGRESS: ['The new coordinator still reads its log.', sameAgain],
+  COORDINATOR_LOAD_IN_PROGRESS: ['The new coordinator is still loading its state.', sameAgain],
   UNKNOWN_MEMBER_ID: ['The group does not know this member: its session ended, or it left.', rejoins],
   ILLEGAL_GENERATION: ['The group has rebalanced: this member uses an old generation.', rejoins],
   REBALANCE_IN_PROGRESS: [
@@ -63,7 +63,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   ],
   UNRELEASED_INSTANCE_ID: [
     'Another member with this group.instance.id is still in the group.',
-    'The consumer stops for good. Start it again when the other member has left or its session has ended.',
+    'The consumer stops permanently. Start it again when the other member has left or its session has ended.',
   ],
   GROUP_MAX_SIZE_REACHED: ['The group has as many members as group.max.size allows.', toTheApplication],
   GROUP_ID_NOT_FOUND: ['There is no such group.', toTheApplication],
@@ -75,7 +75,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   UNSTABLE_OFFSET_COMMIT: ['Offsets of an open transaction are pending.', sameAgain],
   OFFSET_OUT_OF_RANGE: [
     'The log does not hold this offset: retention deleted it, or it is beyond the end.',
-    'The consumer goes where auto.offset.reset says: earliest, latest, or an error.',
+    'The consumer applies auto.offset.reset: it moves to the earliest or latest offset, or reports an error.',
   ],
   OFFSET_NOT_AVAILABLE: ['A new leader does not know its high watermark yet.', sameAgain],
   FETCH_SESSION_ID_NOT_FOUND: [
@@ -107,7 +107,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   ],
   CORRUPT_MESSAGE: ['The batch’s checksum is wrong.', sameAgain],
   INVALID_RECORD: ['The broker refuses the records; compacted topics need keys.', toTheApplication],
-  INVALID_TIMESTAMP: ['Timestamps are further off than the topic allows.', toTheApplication],
+  INVALID_TIMESTAMP: ['A timestamp differs from the broker’s clock by more than the topic allows.', toTheApplication],
   UNSUPPORTED_VERSION: [
     'The broker does not support this version of the request.',
     'The client chooses one that ApiVersions names, or gives up.',
@@ -120,7 +120,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   INVALID_TOPIC_EXCEPTION: ['No topic can have this name, or it is an internal one.', toTheApplication],
   NOT_CONTROLLER: ['Another node is the active controller.', 'The client asks for the controller and tries there.'],
   KAFKA_STORAGE_ERROR: ['The broker’s log directory has failed.', newLeader],
-  THROTTLING_QUOTA_EXCEEDED: ['The client changes more than its quota allows.', sameAgain],
+  THROTTLING_QUOTA_EXCEEDED: ['The client exceeded its quota for creating and deleting partitions.', sameAgain],
   REBOOTSTRAP_REQUIRED: [
     'The broker can’t help this client: its metadata is too old.',
     'The client starts again with its bootstrap servers.',

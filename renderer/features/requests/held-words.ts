@@ -20,7 +20,7 @@ const voters: EffectsByApi = {
     'This vote is missing. The candidate still wins with a majority of the other votes. Otherwise it starts another election.',
     'controller.quorum.election.timeout.ms',
   ],
-  BeginQuorumEpoch: ['The new leader is not known there until the node finds it by itself.'],
+  BeginQuorumEpoch: ['The receiving node does not know the new quorum leader until it discovers the leader itself.'],
 };
 
 const brokers: EffectsByApi = {
@@ -32,7 +32,7 @@ const brokers: EffectsByApi = {
     'The controller misses its heartbeats. When the session ends, the broker is fenced and other brokers lead its partitions.',
     'broker.session.timeout.ms',
   ],
-  AlterPartition: ['The change of the ISR is not decided: until then the high watermark follows the old members, too.'],
+  AlterPartition: ['The ISR change stays pending, so the high watermark still waits for the old ISR members, too.'],
   WriteTxnMarkers: [
     'The transaction is decided, but these partitions have no marker yet. Consumers with read_committed wait.',
   ],
@@ -43,10 +43,10 @@ const clients: EffectsByApi = {
   Produce: [
     'The producer waits for request.timeout.ms, then reconnects and resends the batch. With idempotence it is in the log once.',
   ],
-  Fetch: ['The consumer gets no records and its lag grows. Its heartbeats go on, so it keeps its partitions.'],
+  Fetch: ['The consumer gets no records and its lag grows. Its heartbeats continue, so it keeps its partitions.'],
   Metadata: ['The client keeps using its old metadata. If its leader is gone, it waits.'],
   FindCoordinator: ['The client does not know its coordinator: it can neither join nor commit.'],
-  JoinGroup: ['The rebalance waits for this member, and all others with it, until their max.poll.interval.ms.'],
+  JoinGroup: ['The rebalance, and with it every other member, waits for this member for up to max.poll.interval.ms.'],
   SyncGroup: ['The member does not get its partitions, or the others wait for the assignment that it brings.'],
   Heartbeat: [
     'The coordinator misses the member’s heartbeats. After session.timeout.ms the member is removed and the group rebalances.',

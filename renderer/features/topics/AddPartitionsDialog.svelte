@@ -58,7 +58,7 @@
     bind:refusal
   >
     <NumberField
-      label="Partitions in all"
+      label="Total partitions"
       hint="{count} now"
       error={refusal?.code === 'INVALID_PARTITIONS' ? `${refusal.code}: ${refusal.message}` : null}
       min={count + 1}

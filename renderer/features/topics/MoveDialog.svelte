@@ -83,7 +83,7 @@
   function generatePlan(what: ReassignmentGoal): void {
     const still = rows.filter(({ move }) => move === undefined);
     ({ plan, stuck } = planReassignments(what, still, model.current.brokers));
-    note = plan.size === 0 && stuck.length === 0 ? 'Nothing has to change for that.' : '';
+    note = plan.size === 0 && stuck.length === 0 ? 'No replica has to move.' : '';
   }
 
   async function send(moves: { topic: string; partition: number; replicas: number[] | null }[]): Promise<boolean> {

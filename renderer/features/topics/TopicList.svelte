@@ -251,7 +251,7 @@
   {#snippet empty()}
     {#if total > 0}
       <EmptyState title={emptyListTitle('topic', filter, condition)}>
-        Looked at {plural(condition === 'all' ? total : rows.length, 'topic')}{condition === 'all' && hiddenInternal > 0
+        Searched {plural(condition === 'all' ? total : rows.length, 'topic')}{condition === 'all' && hiddenInternal > 0
           ? `; ${plural(hiddenInternal, 'internal one')} hidden`
           : ''}.
         {#snippet actions()}

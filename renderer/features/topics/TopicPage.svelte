@@ -72,7 +72,7 @@
               label: 'Moving',
               value: `${row.moves.partitions} of ${row.partitionCount}`,
               note: row.moves.share === null ? undefined : `${formatPercent(row.moves.share)} copied`,
-              tip: 'Partitions with replicas on their way to other brokers (KIP-455)',
+              tip: 'Partitions with a reassignment in progress (KIP-455)',
             },
           ]),
       {

@@ -116,7 +116,7 @@
             ? ', also records that were acknowledged with acks=all'
             : ''}.{/if}
       </li>
-      <li>A broker with an in-sync replica that comes back later cuts its log to that of the new leader.</li>
+      <li>An in-sync replica that returns later truncates its log to match the new leader’s.</li>
       <li>This can’t be undone.</li>
     </ul>
   </DialogForm>

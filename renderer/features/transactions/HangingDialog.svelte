@@ -57,7 +57,7 @@
   <Button
     size="small"
     disabled={aborting !== null || row.doubt !== null}
-    tip={row.doubt === null ? undefined : `It may not hang: ${row.doubt}.`}
+    tip={row.doubt === null ? undefined : `It might not be hanging: ${row.doubt}.`}
     onclick={() => void abort(row)}>{aborting === row ? 'Aborting…' : 'Abort'}</Button
   >
 {/snippet}
@@ -101,7 +101,7 @@
       </DataTable>
     </div>
     {#each new Set(found.value?.found.flatMap(({ doubt }) => doubt ?? [])) as doubt (doubt)}
-      <p class="missing">Some may not hang, and can’t be aborted here: {doubt}.</p>
+      <p class="missing">Some might not be hanging, and can’t be aborted here: {doubt}.</p>
     {/each}
     {#each unseen as { reason, partitions } (reason)}
       <p class="missing">Without {plural(partitions, 'partition')}: {reason}.</p>

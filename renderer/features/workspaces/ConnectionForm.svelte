@@ -196,7 +196,7 @@
       />
       <PemField
         label="Client certificate"
-        hint="when the brokers ask for it"
+        hint="if the brokers require one"
         bind:value={draft.certificate}
         {draft}
         onstore={({ chain, privateKey }) => {

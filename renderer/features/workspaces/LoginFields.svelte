@@ -29,7 +29,7 @@
   />
 </div>
 {#if isToken}
-  <Field label="Token endpoint" hint="empty: the token itself is given" wide>
+  <Field label="Token endpoint" hint="leave empty to enter a token directly" wide>
     {#snippet control(props)}
       <input
         {...props}
@@ -105,7 +105,7 @@
       {/snippet}
     </Field>
   {/if}
-  <Field label="Region" hint="empty: as the address says">
+  <Field label="Region" hint="leave empty to take it from the address">
     {#snippet control(props)}
       <input {...props} type="text" bind:value={draft.awsRegion} placeholder="eu-west-1" spellcheck="false" />
     {/snippet}

@@ -92,7 +92,7 @@
     />
     <PemField
       label="{noun} client certificate"
-      hint="when it asks for it"
+      hint="if the server requires one"
       bind:value={service.certificate}
       {draft}
       onstore={({ chain, privateKey }) => {

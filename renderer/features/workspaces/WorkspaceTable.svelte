@@ -123,7 +123,7 @@
 >
   {#snippet empty()}
     <EmptyState title="No cluster of that name">
-      Looked at {plural(total, 'cluster')}.
+      Searched {plural(total, 'cluster')}.
       {#snippet actions()}
         <Button onclick={() => router.setQuery({ filter: null })}>Show all</Button>
       {/snippet}

@@ -253,7 +253,7 @@ export class ConnectionDraft {
       });
     }
     if (config.placeholders.length > 0)
-      left.push(`Fill in what the configuration leaves open: ${formatList(config.placeholders)}.`);
+      left.push(`Fill in the configuration’s placeholders: ${formatList(config.placeholders)}.`);
     left.push(...config.unsupported.map((each) => `Not supported: ${each}.`));
     const from = profile === null ? 'the configuration' : `profile ${profile}`;
     const defaults = config.defaults.length === 0 ? '' : ` Defaults were used for ${formatList(config.defaults)}.`;
