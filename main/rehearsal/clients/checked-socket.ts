@@ -6,7 +6,7 @@ import { Socket } from 'node:net';
 import { FrameSplitter } from '../../wire/protocol/framing.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 
-/** The response size limit. It is ample for the demo topics, whose records are small. */
+/** The maximum response size. It is ample for the demo topics, whose records are small. */
 const responseBytesMax = 64 * 1024 * 1024;
 const correlationIdBytes = 4;
 

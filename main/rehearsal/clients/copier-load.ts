@@ -1,6 +1,6 @@
-// A drill's read-process-write program ("copier") with all its processes. They normally run one after another, but a
-// zombie can overlap with its successor. After the run, this class counts the copies of each input record that a
-// read_committed consumer sees.
+// Manages all processes of one "copier", a drill's read-process-write program. The processes normally run one after
+// another, but a zombie can overlap with its successor. After the run, this class counts the copies of each input
+// record that a read_committed consumer sees.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';

@@ -374,7 +374,10 @@ export class Copier {
   }
 }
 
-/** The value of a copy, which identifies its source record. No drill producer writes values of this form. */
+/**
+ * Returns the value of an output record, which names the topic, partition and offset of its input record. No drill
+ * producer writes values of this form.
+ */
 function copyName(topic: string, partition: number, offset: number): Buffer {
   return Buffer.from(`copy of ${topic} ${partition} ${offset}`);
 }

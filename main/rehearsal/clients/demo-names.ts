@@ -13,7 +13,7 @@ export type DemoNames = { readonly topic: string; readonly groupId: string };
 export const defaultDemoNames: DemoNames = { topic: 'orders', groupId: 'billing' };
 const fallbackDemoNames: DemoNames = { topic: 'demo-orders', groupId: 'demo-billing' };
 
-/** The fields of an order, in the order of its JSON. */
+/** The field names of a demo order record, in the sequence in which they appear in its JSON value. */
 const members = ['order', 'customer', 'items', 'totalCents', 'placedMs'] as const;
 export type DemoOrder = Readonly<Record<(typeof members)[number], number | string>>;
 

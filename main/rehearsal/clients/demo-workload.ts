@@ -28,7 +28,7 @@ export type DemoWorkloadOptions = {
 const partitions = 6;
 const batchesPerSecond = 20;
 const viewIntervalMs = 250;
-/** After a stall, the next batch includes the records that were due during at most this many milliseconds. */
+/** After the producer has stalled, its next batch makes up for at most this many milliseconds of missed records. */
 const backlogMsMax = 1000;
 const keys = 500;
 const resendPauseMs = 50;

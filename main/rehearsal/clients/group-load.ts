@@ -83,7 +83,10 @@ export class GroupLoad {
   unownedTotalMs = 0;
   /** Partitions that had no owner at some point. */
   readonly #unowned = new Set<number>();
-  /** The number of generations that the group took to form, or null while it is still forming. */
+  /**
+   * The number of generations that the group went through before `countFromNow` was called, or null until that call.
+   * These generations do not count as rebalances.
+   */
   #formed: number | null = null;
 
   get partitionsUnowned(): number {
@@ -160,7 +163,7 @@ export class GroupLoad {
     this.#workPerRecordMs = perRecordMs;
   }
 
-  /** Whether the processing time per record is that of the plan. */
+  /** Whether the processing time per record still has the value that the drill file configured. */
   get hasInitialSettings(): boolean {
     return this.#workPerRecordMs === this.plan.workPerRecordMs;
   }
@@ -200,10 +203,7 @@ export class GroupLoad {
     return this.#poison.partition === partition && offsets.includes(offset) ? offset : null;
   }
 
-  /**
-   * Restarts a crashed consumer, as an orchestrator would. The replacement receives the record that caused the crash
-   * again.
-   */
+  /** Restarts a crashed consumer, as an orchestrator would. The replacement fetches the same poison record again. */
   #replace(member: GroupMember): void {
     this.#crashes += 1;
     const index = this.#members.indexOf(member);

@@ -97,7 +97,7 @@ export class PacedProducer {
     return this.#failed;
   }
 
-  /** Whether the rate and the keys are those of the plan. */
+  /** Whether the send rate and the key distribution still have the values that the drill file configured. */
   get hasInitialSettings(): boolean {
     return this.#rate === this.plan.rate && this.#keys === this.plan.keys;
   }
@@ -150,7 +150,9 @@ export class PacedProducer {
     return oldest === undefined ? 0 : nowMs - oldest.sentMs;
   }
 
-  /** Whether no recent record has failed or has waited longer than `withinMs` for its acknowledgement. */
+  /**
+   * Returns true unless a recently sent record has failed or has waited longer than `withinMs` for its acknowledgement.
+   */
   isAnswered(withinMs: number, nowMs: number): boolean {
     if (this.unansweredMs(nowMs) > withinMs) return false;
     for (let index = this.sentRecords.length - 1; index >= 0; index--) {

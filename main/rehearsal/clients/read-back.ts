@@ -17,12 +17,15 @@ const earliest = -2;
 const latest = -1;
 const partitionMaxBytes = 1 << 20;
 const retryMs = 50;
-/** The text that identifies a record lies within this many leading bytes of its value. */
+/**
+ * A record's value begins with its identifier (producer name and sequence number), which is at most this many bytes
+ * long.
+ */
 export const recordNameBytesMax = 80;
 
 /**
- * Returns the names of the fetched records from `fromOffset` on, skipping control batches, and the next offset to
- * fetch.
+ * Returns the offset and identifier (producer name and number) of each fetched record from `fromOffset` on, and the
+ * next offset to fetch. Control batches are skipped.
  */
 export async function readRecordNames(
   records: Buffer,

@@ -8,7 +8,10 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
 import type { SchemaRegistrationLoad } from './schema-registration-load.ts';
 
-/** Sets `lost` on each schema registration client. Throws ClusterError if the topic cannot be read. */
+/**
+ * Reads the schemas topic and sets each registrar's `lost` to its acknowledged registrations that the topic does not
+ * contain. Throws ClusterError if the topic cannot be read.
+ */
 export async function findLostSchemas(
   client: ClusterClient,
   clock: Clock,

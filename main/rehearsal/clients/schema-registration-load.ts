@@ -49,7 +49,8 @@ export class SchemaRegistrationLoad {
     this.#firstNumber = clock.wallMs();
     const tls = { trusted: null, certificateChain: null, privateKey: null };
     const endpoint = { clock, urls: [new URL(registryUrl)], authorization: null, headers: {}, tls };
-    // The plan sets the request rate.
+    // Disable the registry client's own rate limit, because this class paces the requests at the rate that the drill
+    // configures.
     this.#client = new RegistryClient(endpoint, { perSecond: Infinity, burst: 1 });
   }
 

@@ -187,8 +187,9 @@ class HistoryCheck {
 
   /**
    * Whether a record may legitimately have been written twice. Without idempotence, duplicates are always possible.
-   * With idempotence, the surviving copies must be from leader epochs before that of the acknowledging leader. That
-   * leader did not have those copies, which survive only on a disk whose truncation was undone by a power loss.
+   * With idempotence, every surviving copy must have been written in an earlier leader epoch than the acknowledgement.
+   * In that case the acknowledging leader did not have the earlier copy and could not detect the duplicate. Such a copy
+   * survives only on a replica whose log truncation was undone by a power loss.
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
@@ -319,7 +320,8 @@ class HistoryCheck {
     const reads = this.#history.events.filter((event) => event.type === 'read');
     const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${keyOf(event)}`);
     for (const [key, events] of groupBy(commits, (event) => `${event.group} ${keyOf(event)}`)) {
-      // An offset request is compared only with commits that were acknowledged before the request started.
+      // Each OffsetCommit or OffsetFetch is compared only with commits that were acknowledged before it was sent.
+      // Concurrent requests have no defined order.
       const acknowledged: HistoryEventOfType<'committed'>[] = [];
       for (const event of events) {
         if (event.type === 'committed') this.#counts.commits++;

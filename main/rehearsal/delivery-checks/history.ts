@@ -1,8 +1,9 @@
-// The history of a run: the responses that its clients received, in order, and the final contents of the logs. This is
-// plain data, which check-history.ts checks.
+// The history of a run: the responses that its clients received, in order, and the final contents of the logs. These
+// types are plain data. check-history.ts validates a history against Kafka's guarantees.
 
 /**
- * Identifies a record. The value contains the producer's name and a number that increases with each record it sends.
+ * Identifies a record by the name of its producer and a number that increases with each record that the producer sends.
+ * Both are stored at the start of the record's value.
  */
 export type RecordName = { readonly producer: string; readonly number: number };
 

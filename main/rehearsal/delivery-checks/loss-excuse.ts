@@ -5,7 +5,7 @@ import type { DiskLoss, ClientHistory, IsrSnapshot } from './history.ts';
 
 type GuaranteedWrite = {
   readonly topic: string;
-  /** Null means any partition of the topic. */
+  /** The partition that was written to, or null if it is unknown and may be any partition of the topic. */
   readonly partition: number | null;
   readonly atMs: number;
   /**

@@ -184,8 +184,8 @@ async function actOnCopier(
 }
 
 /**
- * Creates the topics and returns their ids by plan name. `onMade` is called after each topic, because the next creation
- * may fail.
+ * Creates the drill's topics and returns their ids, keyed by their names in the drill file. `onMade` receives each id
+ * immediately, so that the caller knows about a created topic even if creating a later one fails.
  */
 export async function createDrillTopics(
   plan: DrillPlan,

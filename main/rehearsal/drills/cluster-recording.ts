@@ -5,8 +5,8 @@ import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
 /**
- * An event that arrives more than this long after it happened comes from a broker that was unreachable. Its timestamp
- * is not used to estimate when a delta happened.
+ * An event that arrives more than this long after it happened is assumed to come from a broker that was unreachable.
+ * Its timestamp is not used to estimate the time of the cluster view change that delivered it.
  */
 const telemetryMsMax = 400;
 const deltasMax = 6000;

@@ -61,7 +61,10 @@ export function takePreFaultSnapshot(view: ClusterView, atMs: number): PreFaultS
   return { atMs, leaders, quorumEpoch: view.quorum.epoch };
 }
 
-/** The baseline for conditions that are checked continuously, which count from the start of the run. */
+/**
+ * A baseline with all counters at zero. A condition that is checked against it counts records from the start of the
+ * run, rather than from the start of a `wait` step.
+ */
 export const emptyWaitBaseline: WaitBaseline = {
   acknowledged: 0,
   failed: 0,
@@ -256,7 +259,10 @@ function partitionOf({ view, roles }: RunObservations, name: PartitionName): Par
   return view.partitions.find((each) => each.topic === topic && each.partition === name.partition);
 }
 
-/** Returns `40 of 300`, or just `302` once the target is reached. */
+/**
+ * Formats the progress towards a target count: `40 of 300` below the target, and only the count, such as `302`, once it
+ * is reached.
+ */
 function progress(count: number, wanted: number): string {
   return count < wanted ? `${formatCount(count)} of ${formatCount(wanted)}` : formatCount(count);
 }

@@ -1,4 +1,5 @@
-// Performs a drill's `disturb` step: one trial on a user's program, repeated if the fault that it looks for is a race.
+// Performs a drill's `disturb` step, which injects a fault at one request of the user's program. The step can repeat
+// the fault, because a race condition may not show on the first attempt.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
@@ -6,7 +7,7 @@ import { runTrial } from '../program/trial.ts';
 import type { DrillAction } from './drill-plan.ts';
 
 /**
- * Returns a description of the result. Throws ClusterError if the trial gave no evidence, because the drill would
+ * Returns a description of the result. Throws ClusterError if the attempt was inconclusive, because the drill would
  * otherwise pass without having tested anything.
  */
 export async function disturbProgram(

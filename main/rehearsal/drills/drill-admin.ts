@@ -25,15 +25,18 @@ export async function removeTopicIfExists(client: ClusterClient, name: string): 
   requireOk(deleted.responses[0]?.errorCode, deleted.responses[0]?.errorMessage ?? null);
 }
 
-/** Returns a partition's replica list for a topic whose brokers lead its partitions in turn. */
+/**
+ * Returns a partition's replica list: `brokerIds` rotated by the partition index, so that the preferred leaders are
+ * spread round-robin.
+ */
 export function rotateReplicas(brokerIds: readonly number[], partition: number): number[] {
   const first = partition % brokerIds.length;
   return [...brokerIds.slice(first), ...brokerIds.slice(0, first)];
 }
 
 /**
- * Returns the topic id. With null `replicas`, the controller places them. Throws ClusterError, also if the topic
- * exists.
+ * Creates a topic and returns its id. If `replicas` is null, the controller assigns the replicas. Throws ClusterError
+ * on any failure, including when the topic already exists.
  */
 export async function createTopic(
   client: ClusterClient,
@@ -65,7 +68,7 @@ export async function removeTopics(client: ClusterClient, ids: readonly string[]
   await client.sendToAny(deleteTopicsApi, { topics: ids.map((topicId) => ({ topicId })), timeoutMs });
 }
 
-/** Does nothing if the group has members or no longer exists. */
+/** Deletes a consumer group. Does nothing if the group has members or no longer exists. */
 export async function removeGroupIfEmpty(client: ClusterClient, groupId: string): Promise<void> {
   const coordinator = await client.coordinatorOf(groupId);
   await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] });

@@ -46,7 +46,10 @@ const topic = v.strictObject({
   leadBy: v.optional(brokerRoleSchema),
   /** A broker that gets no replica of the topic. */
   without: v.optional(brokerRoleSchema),
-  /** Places all partitions on the same brokers, which lead them in turn, instead of letting the controller choose. */
+  /**
+   * Gives all partitions the same replica set and spreads their leaders round-robin, instead of letting the controller
+   * assign the replicas.
+   */
   rotateLeaders: v.optional(v.boolean(), false),
   configs: v.optional(configsSchema, {}),
 });
@@ -115,7 +118,10 @@ const wait = v.strictObject({
     v.strictObject({ by: nameSchema, error: v.optional(v.string()), more: v.optional(positiveIntegerSchema, 1) }),
   ),
   failed: v.optional(more),
-  /** Met when every record that the producer sent in the last second was acknowledged within this time. */
+  /**
+   * This wait condition is met when every record that the producer sent in the last second was acknowledged within the
+   * duration `within`.
+   */
   answered: v.optional(v.strictObject({ by: nameSchema, within: durationSchema })),
   writesResume: v.optional(nameSchema),
   writesStall: v.optional(v.strictObject({ by: nameSchema, for: durationSchema })),

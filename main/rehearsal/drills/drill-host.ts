@@ -40,8 +40,8 @@ type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${
 
 const seedsMax = 1_000_000;
 /**
- * The number of most recent incidents to avoid repeating. A random choice that hits one of them is drawn again, for at
- * most `choicesMax` draws.
+ * A new incident should differ from this many of the most recent ones. If the random choice is one of them, it is
+ * repeated, up to `choicesMax` times in total.
  */
 const knownIncidents = 4;
 const choicesMax = 20;

@@ -60,7 +60,10 @@ export type DrillAction =
       /** The fault's parameters, in the fault's own names and units. */
       readonly amounts: Readonly<Record<string, unknown>>;
     }
-  /** Runs a measurement that the caller supplies, and records the description that it returns. Files cannot use it. */
+  /**
+   * Runs a measurement that the caller supplies, and stores the description that it returns as the step's result. This
+   * action is not available in drill files.
+   */
   | { readonly kind: 'measure'; readonly text: string; run(): Promise<string> }
   | { readonly kind: 'dropMessages' }
   | { readonly kind: 'heal'; readonly who: BrokerRole | null }
@@ -81,7 +84,7 @@ export type DrillAction =
       readonly moment: ProbeMoment;
       readonly isAtStart: boolean;
       readonly tries: number;
-      /** The measure that ends the tries as soon as it is not zero. */
+      /** The remaining attempts are skipped as soon as this measure is not zero. */
       readonly until: 'recordsLost' | 'recordsTwice' | 'standstills' | null;
     }
   | { readonly kind: 'killProgram' | 'programWorks'; readonly program: string }
@@ -102,7 +105,7 @@ export type TopicPlan = {
   readonly replicationFactor: number;
   /** The preferred leader, or null to let the controller place the replicas. */
   readonly leadBy: BrokerRole | null;
-  /** Whether the brokers of the replica list lead the partitions in turn. */
+  /** Whether the leaders of the partitions are spread round-robin over the replica list. */
   readonly rotateLeaders?: boolean;
   /** A broker that gets no replica. */
   readonly without: BrokerRole | null;

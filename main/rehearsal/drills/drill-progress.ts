@@ -4,7 +4,10 @@ import type { DrillProgress } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { mergeClientMarks } from '../timeline/drill-marks.ts';
 
-/** The number of a dedicated cluster's latest events that each progress update carries. */
+/**
+ * When a drill runs on a temporary cluster, each progress update carries at most this many of that cluster's latest
+ * journal events.
+ */
 const ownEventsMax = 300;
 
 export function filterViewByTopics(view: ClusterView, topics: readonly string[]): ClusterView {

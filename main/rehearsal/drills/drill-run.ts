@@ -43,11 +43,17 @@ export type DrillRunOptions = {
   /** If true, an incident's cause is hidden and the user must fix it. Otherwise the file's `cure` steps fix it. */
   readonly isOnCall?: boolean;
   readonly onProgress?: (progress: DrillProgress) => void;
-  /** Set on a persistent cluster, where the topics and groups of earlier runs are removed first. */
+  /**
+   * Present if the run uses the user's own cluster, from which the topics and groups of earlier runs must be removed
+   * first.
+   */
   readonly earlier?: EarlierRunLookup;
   /** Tracks the run's quota changes on a persistent cluster, so that they can be undone. */
   readonly quotas?: QuotaChangeTracker;
-  /** If true, an aborted run neither restores the cluster nor reads its logs. For a cluster that is about to be removed. */
+  /**
+   * If true, an aborted run neither restores the cluster nor reads its logs. Set it when the cluster is deleted after
+   * the run.
+   */
   readonly skipsSettlingOnAbort?: boolean;
   /** Called with the id of each created topic. */
   readonly onTopicMade?: (topicId: string) => void;
@@ -58,8 +64,8 @@ const placementMs = 30_000;
 /** The range of the seeded random delay before an incident begins. */
 const calmMs = { least: 3000, most: 12_000 };
 /**
- * An incident ends after this time even if the user has not closed it. Producers reach their record limit slightly
- * later.
+ * An incident ends after this time even if the user has not closed it. The limit is slightly shorter than the time that
+ * producers take to reach their maximum record count.
  */
 const onCallMsMax = 1_200_000;
 /**
@@ -92,7 +98,10 @@ export class DrillRun {
   readonly #narrator: RunNarrator;
   readonly #progress = new RunProgress();
   #isAborted = false;
-  /** Set once the run only stops its clients and computes the verdict, which an abort must not interrupt. */
+  /**
+   * True once the run has reached its last phase, in which it stops its clients and computes the verdict. An abort must
+   * not interrupt that phase.
+   */
   #isEnding = false;
   #nextSampleMs = 0;
 
@@ -113,7 +122,7 @@ export class DrillRun {
     this.#incident = plan.incident === null ? null : new IncidentWatch(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
     this.#steps = new StepRunner({
-      // Hide the steps from the person on call.
+      // During an incident, hide the faults that the steps inject from the user who has to diagnose them.
       world: this.onCall === null ? world : { ...world, control: world.incidentFilter.over(world.control) },
       client: this.#client,
       clients: this.#clients,

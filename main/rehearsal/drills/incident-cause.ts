@@ -18,7 +18,10 @@ export type PostIncidentState = {
   fetchQuota(producer: string): Promise<number | null>;
 };
 
-/** Returns false if a step is still in effect, and also if that is unknown for one of the steps. */
+/**
+ * Returns true only if every step of the incident is known to be undone. Returns false if a step is still in effect, or
+ * if its state cannot be determined.
+ */
 export async function isCauseRemoved(
   steps: readonly PlannedStep[],
   cure: readonly PlannedStep[],
@@ -31,7 +34,7 @@ export async function isCauseRemoved(
 
 async function isUndone(action: DrillAction, cure: readonly PlannedStep[], state: PostIncidentState): Promise<boolean> {
   switch (action.kind) {
-    // The caller has checked the brokers and the faults.
+    // `isCauseRemoved` has already checked that all brokers are running and that no fault is active.
     case 'broker':
     case 'rollingRestart':
     case 'fault':

@@ -38,7 +38,10 @@ export class IncidentWatch {
    */
   #severity = 0;
   #facts: RunObservations | null = null;
-  /** The time by which the incident was fixed, if the clients worked afterwards but stayed slow. */
+  /**
+   * The time at which the repairs were complete. Set only if the cause was removed and the clients work again, but
+   * remain too slow to count as healthy.
+   */
   #fixedMs: number | null = null;
 
   constructor(plan: IncidentPlan, originMs: number) {
@@ -85,16 +88,17 @@ export class IncidentWatch {
   }
 
   /**
-   * A fix takes effect with a delay: the repair has to finish, a backlog has to drain, and the clients have to stay
-   * well for a while. So the wait has no fixed length. It ends when the clients have recovered, or are still affected
-   * and have stopped making progress.
+   * Waits until the clients have recovered, or are still affected and have stopped making progress. The wait has no
+   * fixed length, because a fix takes effect with a delay: the repair has to finish, a backlog has to drain, and the
+   * clients have to stay healthy for a while.
    */
   async #untilHealthyOrStalled(clock: RunClock, isRepairing: () => boolean): Promise<void> {
     const sinceMs = this.#brokeMs ?? Infinity;
     let progressMs = clock.nowMs;
     let lowestSeverity = Infinity;
     await clock.until(() => {
-      // A repair such as a restart may make things worse at first, so progress is measured from its end.
+      // A repair such as a restart may make things worse at first, so progress is measured only from the end of the
+      // repair.
       if (isRepairing()) lowestSeverity = Infinity;
       if (this.#severity < lowestSeverity) {
         lowestSeverity = this.#severity;
@@ -107,7 +111,10 @@ export class IncidentWatch {
     }, closingMsMax);
   }
 
-  /** Resolves to true once the producers' new records are acknowledged and the groups read, and false if one fails. */
+  /**
+   * Resolves to true once the producers' new records are acknowledged and the groups are consuming. Resolves to false
+   * if a record fails or the wait times out.
+   */
   async #untilWorking(clock: RunClock): Promise<boolean> {
     const { well } = this.#plan;
     const sinceMs = clock.nowMs;

@@ -62,7 +62,7 @@ export const disturbSchema = v.strictObject({
    * True if the program sends this request only at startup. The drill then restarts the program to trigger the request.
    */
   atStart: v.optional(v.boolean(), false),
-  /** How often the program is disturbed. A race needs more than one try. */
+  /** The maximum number of times that the fault is injected. A race condition may not show on the first attempt. */
   tries: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100)), 1),
   /** The remaining tries are skipped as soon as this measure is not zero. */
   until: v.optional(v.picklist(['recordsLost', 'recordsTwice', 'standstills'])),

@@ -15,7 +15,7 @@ test('calls the poll callback while waiting, and stops waiting when it throws', 
   await expect(world.settle(clock.meanwhile(work))).rejects.toThrow('the run was stopped');
 });
 
-test('until returns true when the condition is met and false on timeout', async () => {
+test('until() returns true when the condition is met and false on timeout', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const clock = new RunClock(world.runtimeFor(1).clock, () => undefined);
   expect(await world.settle(clock.until(() => clock.elapsedMs >= 60, 1000))).toBe(true);

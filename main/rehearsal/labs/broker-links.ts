@@ -22,7 +22,10 @@ export class BrokerBandwidthLimiter {
     }
   }
 
-  /** Returns the limit now in effect, which differs from the lab's if the user has healed it or added another. */
+  /**
+   * Returns the broker's current bandwidth limit. It differs from the limit that the lab set if the user has cleared
+   * that fault or added another bandwidth fault.
+   */
   limitOf(brokerId: number): number | null {
     return computeLinkCondition(this.#control.listFaults(), brokerId, 'clients').bytesPerSecond;
   }

@@ -35,7 +35,10 @@ const readyMs = 20_000;
 const runMsMax = 600_000;
 /** A run of the lab ends this long after the group's lag has drained. */
 const calmMs = 4000;
-/** A member's request timeout is a third of this, and must cover the wait for a saturated link. */
+/**
+ * The consumers' session timeout. Their request timeout is a third of it, and must be long enough for a response to
+ * cross a saturated link.
+ */
 const sessionTimeoutMs = 15_000;
 
 export class KeyLabRun {

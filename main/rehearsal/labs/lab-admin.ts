@@ -13,7 +13,10 @@ import { rotateReplicas } from '../drills/drill-admin.ts';
 const timeoutMs = 10_000;
 const retryMs = 250;
 
-/** With `brokerIds`, these brokers lead the new partitions in turn. With null, the controller places them. */
+/**
+ * Adds partitions to a topic. If `brokerIds` is given, the leaders of the new partitions are spread round-robin over
+ * those brokers. If it is null, the controller assigns the replicas.
+ */
 export async function increasePartitionCount(
   client: ClusterClient,
   name: string,
@@ -35,7 +38,8 @@ export async function removeTopic(client: ClusterClient, name: string): Promise<
 }
 
 /**
- * Retries while the group is not empty, since members whose leave request was lost remain until their session expires.
+ * Deletes a consumer group. Retries while the group is not empty, because a member whose LeaveGroup request was lost
+ * remains until its session expires.
  */
 export async function removeGroup(
   client: ClusterClient,

@@ -23,8 +23,9 @@ export type StreamProducerOptions = {
 const tickMs = 10;
 const closeMs = 10_000;
 /**
- * Acknowledgements queue behind fetch responses on a saturated link. With the default batch size, five requests in
- * flight would then carry too little, and the backlog would build up in the producer instead of in the log.
+ * The producer's batch.size when the brokers' bandwidth is limited. On a saturated link, produce responses queue behind
+ * fetch responses. With the default batch size, five in-flight requests would then carry too few records, and the
+ * backlog would build up in the producer instead of in the log.
  */
 const limitedLinkBatchSize = 65_536;
 

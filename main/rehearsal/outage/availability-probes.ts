@@ -19,13 +19,19 @@ export type ProbeResponse = string;
 
 /** How long a write may wait for its replicas. */
 const writeTimeoutMs = 3000;
-/** A Produce request gets more time than the broker may take, so that the broker reports the timeout per partition. */
+/**
+ * The client-side timeout of a Produce request. It is longer than the broker-side timeout, so that the broker's
+ * response, with an error for each partition, arrives first.
+ */
 const produceTimeoutMs = 2 * writeTimeoutMs;
 const earliestTimestamp = -2;
 const transactionKeyType = 1;
 const probeKey = Buffer.from('highwater-rehearsal');
 
-/** Returns an id whose group or transaction is stored in the given partition of its internal topic. */
+/**
+ * Returns a group id or transactional id that hashes to the given partition of `__consumer_offsets` or
+ * `__transaction_state`.
+ */
 export function findCoordinatorKeyForPartition(partition: number, partitionCount: number): string {
   for (let number = 0; ; number++) {
     const id = `highwater-rehearsal-${number}`;

@@ -1,5 +1,5 @@
-// Measures what a cluster still does while some of its nodes are down. It uses only the Kafka protocol and knows
-// nothing about replicas, settings or the prediction, so its result is independent evidence.
+// Measures which partitions and groups remain available while some nodes of a cluster are down. It uses only the Kafka
+// protocol and knows nothing about replicas, settings or the predicted outcome, so its result is independent evidence.
 //
 // The observer first waits until the cluster has reacted to the outage. After that, one success shows that a partition
 // or group works. A failure counts only if it is repeated, because a failover also causes errors for a moment.
@@ -28,8 +28,8 @@ export type ObserverOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /**
-   * The coordinator rejects an outsider's commit for a group that has members. For such a group, the observer commits
-   * under another id that is stored in the same partition of `__consumer_offsets`.
+   * The groups to probe. A coordinator rejects a commit from a non-member if the group has members. For such a group,
+   * the observer commits under another group id that hashes to the same partition of `__consumer_offsets`.
    */
   readonly groups: readonly { readonly groupId: string; readonly hasMembers: boolean }[];
 };
@@ -54,9 +54,12 @@ const quorumTimeoutMs = 10_000;
 /** The time limit for the cluster's reaction to an outage, and again for the probes to reach a stable result. */
 const settleMsMax = 90_000;
 const roundPauseMs = 700;
-/** A failure counts when this many consecutive rounds had it. */
+/** A probe failure is confirmed once it has occurred in this many consecutive rounds of probes. */
 const confirmingRounds = 3;
-/** Each commit needs a connection of its own, because a broker handles one request per connection at a time. */
+/**
+ * The maximum number of concurrent probes. Each needs its own connection, because a broker handles one request per
+ * connection at a time.
+ */
 const connectionsMax = 64;
 /** These responses occur only during a failover, so they never count as a result. */
 const transientResponses: ReadonlySet<ProbeResponse> = new Set([
@@ -121,12 +124,16 @@ export class OutageObserver {
     throw new ClusterError('OUTAGE_UNSETTLED', `the controller did not fence the brokers in ${settleMsMax / 1000} s`);
   }
 
-  /** Call this after `waitForReaction`. Throws ClusterError if the results keep changing. */
+  /**
+   * Probes all partitions and groups, and returns those that are unavailable. Call it after `waitForReaction`. Throws
+   * ClusterError if the results keep changing.
+   */
   async observe(down: readonly number[]): Promise<OutageObservation> {
     const isLost = async () => (await this.waitForReaction(down, 0)) === 'leaderless';
     if (await isLost()) {
       const failures = await this.#probeUntilStable();
-      // On an overloaded machine, an election may end only now. The failures are then outdated.
+      // Check the quorum again. On an overloaded machine, a controller may have been elected while the probes ran, and
+      // their results are then outdated.
       if (await isLost()) return { isQuorumLost: true, ...failures };
     }
     return { isQuorumLost: false, ...(await this.#probeUntilStable()) };
@@ -285,8 +292,11 @@ async function refreshMetadata(client: ClusterClient): Promise<boolean> {
 }
 
 /**
- * `fenced` means that the brokers are missing from Metadata. Fencing is a committed metadata change, so it proves that
- * a majority of the voters works. `led` means that the quorum has a leader, which may not have noticed the outage yet.
+ * Returns the state of the controller quorum after the brokers in `down` were stopped:
+ * - `fenced`: those brokers are missing from Metadata. Fencing is a committed metadata change, so a majority of the
+ *   voters works.
+ * - `led`: the quorum has a leader, which has not fenced all of them yet.
+ * - `leaderless`: the quorum has no running leader, or could not be queried.
  */
 async function readQuorumState(
   client: ClusterClient,

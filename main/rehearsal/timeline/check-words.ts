@@ -25,7 +25,10 @@ export function countFindings(findings: readonly Finding[]): string {
   return counts.length === 0 ? 'no findings' : counts.join(', ');
 }
 
-/** Explains the part of a row's verdict that its counts do not show. */
+/**
+ * Returns notes for one row of the outage table, on effects that its counts do not show, such as a lost quorum or
+ * unclean elections.
+ */
 export function describeVerdict(row: OutageTableRow): string {
   const { quorumLost, uncleanElections, recoveriesDelayed, unknownPartitions, verdict } = row;
   const notes = [

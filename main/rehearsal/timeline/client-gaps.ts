@@ -1,4 +1,5 @@
-// Finds the periods in which a run's clients could not write or read. The timeline and the charts both draw them.
+// Finds the "gaps" of a run: the periods in which its clients could not write or read. The timeline and the charts both
+// draw them.
 
 import type { ClientOutage, DrillSample, ProducerVerdict } from '../../contract/drill-views.ts';
 import { formatDuration, plural } from './format.ts';
@@ -9,7 +10,9 @@ export type ClientGap = {
   readonly toMs: number | null;
   /** The affected partitions. Empty while the run is in progress, because samples cover a client as a whole. */
   readonly partitions: readonly string[];
-  /** The longest outage of one partition within the gap, which is the figure that the verdict reports. */
+  /**
+   * The longest time that any single partition was unavailable during this gap. The verdict reports the same duration.
+   */
   readonly longestMs: number | null;
   /** True if writes were acknowledged late rather than not at all. */
   readonly isSlow?: boolean;
@@ -25,9 +28,15 @@ export type ClientGapInput = {
 export const blockedFromMs = 250;
 /** A group counts as blocked once it has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
-/** A shorter gap has too few samples to distinguish slow writes from blocked ones. */
+/**
+ * A gap must last at least this long to be classified as slow writes rather than blocked writes. A shorter gap has too
+ * few samples to tell the two apart.
+ */
 const slowFromMs = 2000;
-/** A gap is labeled with its longest outage only if that outage covers at least this share of it. */
+/**
+ * A gap's label includes a duration only if the longest outage of a single partition covers at least this fraction of
+ * the gap.
+ */
 const coveredShareMin = 0.9;
 
 /** Returns the gaps of the given clients in time order, with overlapping outages merged. */
@@ -72,7 +81,11 @@ export function gapLabel(kind: ClientOutage['kind'], gap: ClientGap): string {
   return `${state}${duration}${partitions.length === 0 ? '' : ` on ${plural(partitions.length, 'partition')}`}`;
 }
 
-/** Whether acknowledgements were late but kept arriving. In a real outage, the first record waits until it ends. */
+/**
+ * Whether acknowledgements were late but kept arriving during the gap. When writes are blocked, the oldest record waits
+ * for the whole gap. So writes count as merely slow if no record failed and the longest wait was less than half of the
+ * gap.
+ */
 function areWritesSlow(gap: ClientGap, clients: readonly string[], samples: readonly DrillSample[]): boolean {
   const toMs = gap.toMs ?? samples.at(-1)?.atMs ?? gap.fromMs;
   const lengthMs = gap.longestMs ?? toMs - gap.fromMs;
@@ -130,7 +143,10 @@ export function sampledNames(of: 'producers' | 'groups' | 'topics', samples: rea
   return [...new Set(samples.flatMap((sample) => Object.keys(sample[of] ?? {})))];
 }
 
-/** Describes a producer's longest outage by the same rule as a gap, from the figures in its verdict. */
+/**
+ * Classifies a producer's longest write outage. It is `slow` if it lasted at least `slowFromMs`, no record failed, and
+ * the highest latency was less than half of its duration. Otherwise it is `blocked`.
+ */
 export function describeWriteOutage(producer: ProducerVerdict): 'slow' | 'blocked' {
   const { failed, latencyMaxMs, unavailableMs } = producer;
   const isSlow = failed === 0 && unavailableMs >= slowFromMs && (latencyMaxMs ?? Infinity) < unavailableMs / 2;

@@ -1,6 +1,6 @@
-// The course: an order through the drills, labs and screens for a reader who is new to Kafka. Pure data.
+// The built-in course: a sequence of lessons that lead a Kafka newcomer through the drills, labs and screens.
 
-/** An address in the page. */
+/** A location in the app's user interface: a screen, with an optional path and query parameters. */
 export type PageAddress = {
   readonly screen: 'cluster' | 'topics' | 'messages' | 'groups' | 'drills' | 'labs' | 'quorum' | 'producers';
   readonly path?: readonly string[];
@@ -222,8 +222,9 @@ export type NextDrill = {
 };
 
 /**
- * Returns the drill to offer after the given one: the next drill among the lessons' steps, or after an optional drill,
- * the lesson's next optional one. Returns null at the end of the course, and for a drill that is not part of it.
+ * Returns the drill to suggest after the given one. After a required drill, this is the next required drill of the
+ * course. After an optional drill, it is the next optional drill of the same lesson. Returns null at the end of the
+ * course, and for a drill that is not part of the course.
  */
 export function nextDrillAfter(name: string): NextDrill | null {
   for (const [index, lesson] of lessons.entries()) {

@@ -4,9 +4,15 @@
 import type { ClientTimelineEvent, DrillSample, DrillStepRecord, ClientOutage } from '../../contract/drill-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 
-/** Red, amber and green report a state. Nothing else in a verdict has these colors. */
+/**
+ * The colors that indicate a state: green (`ok`), amber (`degraded`) and red (`lost`). A verdict uses these colors for
+ * nothing else. `muted` is neutral.
+ */
 export type StateTone = 'ok' | 'degraded' | 'lost' | 'muted';
-/** Epochs and chart lines cycle through six colors that report no state. An epoch is always shown with its number. */
+/**
+ * Six colors without a meaning, which are assigned cyclically to epochs and chart lines. Because the colors repeat, an
+ * epoch is always shown with its number.
+ */
 export const epochTones = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
 export type LaneTone = StateTone | 'accent' | 'frozen' | (typeof epochTones)[number];
 

@@ -8,11 +8,11 @@ function sample(second: number, ...fetched: number[]): DrillSample {
 }
 const samples = [sample(0), sample(1, 500, 500), sample(2, 600, 520), sample(3, 710, 540), sample(5, 830, 660)];
 
-test('a link has no load until it has been limited for a whole window', () => {
+test('reports no load for a link until its bandwidth has been limited for a whole measuring window', () => {
   expect(computeLinkLoads(samples).map((loads) => [...loads.values()])).toEqual([[], [], [], [1, 0.2], [0.6, 0.6]]);
 });
 
-test('the summary compares the links at the same moment', () => {
+test('summarizeLinkLoads compares the busiest and the idlest link at the same point in time', () => {
   expect(summarizeLinkLoads(samples)).toEqual({ busiestLinkShare: 1, idlestLinkShare: 0.2 });
 });
 

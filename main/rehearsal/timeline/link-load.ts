@@ -2,15 +2,19 @@
 
 import type { DrillSample } from '../../contract/drill-views.ts';
 
-/** Long enough to even out single fetch responses, each of which can occupy a slow link for half a second. */
+/**
+ * The window over which bandwidth use is averaged. It is long enough to even out single fetch responses, each of which
+ * can occupy a slow link for half a second.
+ */
 const windowMs = 2000;
 
 /** The used fraction of each limited link, by broker id. */
 export type LinkLoads = ReadonlyMap<string, number>;
 
 /**
- * Returns the loads over the two seconds before each sample. A link is missing until it has been limited for that long.
- * A load is capped at 1, because a response that was partly sent before the window counts in full.
+ * Returns, for each sample, the fraction of each broker's bandwidth limit that was used in the preceding two seconds. A
+ * broker is omitted until its bandwidth has been limited for that long. The fraction is capped at 1, because a response
+ * that was partly sent before the window counts in full.
  */
 export function computeLinkLoads(samples: readonly DrillSample[]): readonly LinkLoads[] {
   let first = -1;

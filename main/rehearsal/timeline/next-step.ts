@@ -5,7 +5,10 @@ import { nextDrillAfter } from './course.ts';
 
 export type NextStep =
   | { readonly kind: 'drill'; readonly name: string; readonly lesson: string }
-  /** Follows an incident, the last drill of the course, and a drill that is not part of the course. */
+  /**
+   * Suggests an incident. This is offered after another incident, after the last drill of the course, and after a drill
+   * that is not part of the course.
+   */
   | { readonly kind: 'incident'; readonly text: string };
 
 export function chooseNextStep({ drill, verdict }: Pick<DrillRunRecord, 'drill' | 'verdict'>): NextStep {

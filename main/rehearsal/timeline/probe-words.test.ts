@@ -36,7 +36,7 @@ test('probeOutcome derives the outcome of a report that was saved without one', 
   expect(probeOutcome(report({ passed: false, failure: 'the program keeps exiting' }))).toBe('undecided');
 });
 
-test('a pass states that the probe was limited to a selection of moments', () => {
+test('the text of a passed probe mentions that only selected fault points were tested', () => {
   expect(probeVerdictText(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
     'Kept exactly-once at all 2 moments. The probe was limited to moments that match "SIGTERM".',
   );

@@ -9,7 +9,7 @@ import type {
 } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration, plural } from './format.ts';
 
-/** Describes each request as present and past tense phrases. */
+/** For each Kafka request, a phrase that describes it in the present tense and one in the past tense. */
 const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
   OffsetCommit: ['commits its offsets', 'committed its offsets'],
   TxnOffsetCommit: ['adds its offsets to the transaction', 'added its offsets to the transaction'],
@@ -133,7 +133,9 @@ export function describeTrialImpact({
   return costs.filter((cost) => cost !== '').join(', ');
 }
 
-/** Describes the results of a lost or duplicated record, such as `1 of 2 results`. */
+/**
+ * Describes how many output records the program wrote for one input record, such as `no result` or `1 of 2 results`.
+ */
 export function describeResultCount({ copies, expected = 1 }: RecordOutcome): string {
   if (copies === 0) return 'no result';
   if (copies < expected) return `${copies} of ${expected} results`;

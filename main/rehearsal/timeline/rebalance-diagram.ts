@@ -7,7 +7,7 @@ type Edges = { readonly fromMs: number; readonly toMs: number };
 export type RebalanceDiagram = Edges & {
   /** The members that held partitions, joined or left during this period. */
   readonly lanes: readonly MemberLane[];
-  /** The periods with unassigned partitions, and their number in each. */
+  /** The periods in which partitions were unassigned, each with the number of unassigned partitions. */
   readonly unowned: readonly { readonly fromMs: number; readonly toMs: number; readonly count: number }[];
 };
 

@@ -20,13 +20,16 @@ export type ComparisonRow = {
   readonly label: string;
   readonly predicted: string;
   readonly observed: string;
-  /** The distinct reasons that the clone gave. */
+  /** The distinct error responses that the cloned cluster returned, as a comma-separated list. */
   readonly responses: string;
-  /** One sentence for each direction in which the observation contradicts the prediction. */
+  /**
+   * Up to two sentences: one lists what was predicted but not observed, and the other what was observed but not
+   * predicted.
+   */
   readonly differences: readonly string[];
 };
 
-/** Lists the first names, and counts the others. */
+/** Joins the first `namesMax` names with commas, and summarizes the rest as "and N more". */
 export function listNames(names: readonly string[]): string {
   if (names.length <= namesMax) return names.join(', ') || 'none';
   return `${names.slice(0, namesMax).join(', ')} and ${formatCount(names.length - namesMax)} more`;

@@ -24,7 +24,7 @@ export type RunChart = {
   readonly lines: readonly RunChartLine[];
   /** The top of the y axis. Higher values are cut off. */
   readonly ceiling: number;
-  /** Reports the highest value if it is cut off. */
+  /** A note that gives the peak value if it is above `ceiling`, or null. */
   readonly note: string | null;
   readonly bands: readonly RunChartBand[];
   format(value: number): string;
@@ -109,7 +109,10 @@ function steadyLevel(lines: readonly RunChartLine[], isSteady: (index: number) =
   return levels.length === 0 ? null : Math.max(...levels);
 }
 
-/** Whether a client was working off a backlog much faster than it had built up. */
+/**
+ * Whether a producer was draining its backlog at this sample: within the last `catchUpSamples` samples, the age of its
+ * oldest pending record dropped by at least `blockedFromMs`.
+ */
 function isCatchingUp(samples: readonly DrillSample[], index: number): boolean {
   const recent = samples.slice(Math.max(0, index - catchUpSamples), index + 1);
   const fell = (read: (sample: DrillSample) => number | null | undefined, by: number): boolean =>

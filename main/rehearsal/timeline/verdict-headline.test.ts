@@ -24,13 +24,13 @@ function headline(changes: Partial<DrillVerdict>): string {
   return [status, sentence, ...unmet].join(' | ');
 }
 
-test('lost records are red although the drill passed', () => {
+test('the headline shows lost records in red even if the drill passed', () => {
   expect(headline({ measures: { lost: 61, 'lost.quick': 61, 'lost.safe': 0 } })).toBe(
     'Passed | [lost: Producer “quick” (acks=1) lost 61 acknowledged records], and [ok: writes were not blocked].',
   );
 });
 
-test('an outage is amber and names the new leader', () => {
+test('the headline shows an outage in amber and names the new leader', () => {
   const gaps = [{ client: 'quick', kind: 'writes', partition: 'payments-0', fromMs: 500, toMs: 40_000 }] as const;
   const elections = [{ of: 'payments-0', leader: 2, decidedAtMs: 1500 } as ElectionRecord];
   expect(headline({ measures: { lost: 0, writesUnavailableMs: 39_500 }, gaps, elections })).toBe(
@@ -38,7 +38,7 @@ test('an outage is amber and names the new leader', () => {
   );
 });
 
-test('losses that were not measured are not reported as none', () => {
+test('the headline does not claim that no records were lost if losses were not measured', () => {
   expect(headline({ measures: { lost: null } })).toContain('| Losses were not measured');
   expect(headline({ passed: false, failure: 'the run was stopped' })).toBe(
     'Failed | [lost: The run did not finish: the run was stopped].',
@@ -50,7 +50,7 @@ test('lists the expectations that did not hold', () => {
   expect(headline({ passed: false, expectations })).toMatch(/^Failed .* Partition elections: 0, expected at least 1$/);
 });
 
-test('an incident leads with its cause and its effect on the clients', () => {
+test('the headline of an incident states its cause and its effect on the clients', () => {
   const times = { brokeAtMs: 0, feltAtMs: 100, wellAtMs: 8100, onCall: { diagnosedAtMs: 5000 } };
   const incident = { cause: 'broker-hangs', at: ['3'], ...times } as unknown as IncidentReport;
   expect(headline({ incident })).toBe(

@@ -76,7 +76,10 @@ function toSentence(clauses: readonly Clause[]): readonly Clause[] {
   return [...parts, { text: '.', tone: 'muted' }];
 }
 
-/** Measures of harm to records, worst first. Each text follows the name of the client concerned. */
+/**
+ * The measures that count mishandled records, most severe first. In the headline, each text is appended to the name of
+ * the affected client.
+ */
 const harms: readonly (readonly [measure: string, tone: StateTone, text: (count: number) => string])[] = [
   ['lost', 'lost', (count) => `lost ${plural(count, 'acknowledged record')}`],
   ['schemasLost', 'lost', (count) => `lost ${plural(count, 'registered schema')}`],
@@ -101,7 +104,7 @@ function describeHarms({ measures, producers, expectations }: DrillVerdict): rea
     Object.entries(measures).flatMap(([name, count]) => {
       const [measure, client] = name.split('.', 2);
       if (measure !== harm || client === undefined || count === null || count <= 0) return [];
-      // Every restart repeats some work, so mention it only if the drill is about that.
+      // Every restart reprocesses some records, so mention reprocessing only if the drill has an expectation for it.
       if (harm === 'workedAgain' && !expectations.some((each) => each.measure === name)) return [];
       const acks = producers.find(({ producer }) => producer === client)?.acks;
       const subject =

@@ -30,7 +30,10 @@ export class AssignmentState {
   /** The fetch position of each partition at the time of the application's last poll. */
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
-  /** The assignment of a `take` that has not succeeded yet, or null. `retryPending` repeats the call with it. */
+  /**
+   * The partitions passed to a `take` call that has not succeeded yet, or null. `retryPending` passes them to `take`
+   * again.
+   */
   #pending: readonly number[] | null = null;
 
   constructor(options: AssignmentStateOptions) {
@@ -131,7 +134,8 @@ export class AssignmentState {
 
   async commit(): Promise<void> {
     const { topic, groupId, history, plan, client, session } = this.#options;
-    // To mimic auto-commit, commit the positions saved at the last poll, not the current ones.
+    // If the group has a max.poll.interval.ms, commit the positions saved at the last poll, as Kafka's auto-commit
+    // does. Otherwise commit the current fetch positions.
     const reached = plan.maxPollIntervalMs === null ? this.#positions : this.#polled;
     const moved = [...reached].filter(
       ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position,

@@ -97,7 +97,7 @@ export class ClassicMembership implements GroupMembership {
     const revoked = assignment.partitions.filter((partition) => !assigned.includes(partition));
     if (this.#isCooperative && revoked.length > 0) {
       await assignment.keep(assigned);
-      // The revoked partitions are assigned in the next rebalance.
+      // Rejoin to trigger a second rebalance, which assigns the revoked partitions to their new owners.
       session.mustRejoin = true;
       addMark('rebalance', `revokes ${partitionsText(revoked)} and rejoins`);
       return;

@@ -45,7 +45,8 @@ export class ConsumerMembership implements GroupMembership {
     if (assigned === null) return assignment.retryPending();
     if (assigned.join() === assignment.partitions.join()) return assignment.discardPending();
     if (assignment.partitions.some((partition) => !assigned.includes(partition))) await assignment.keep(assigned);
-    // Acknowledge the new assignment immediately, because the coordinator waits for the revocation.
+    // Send the next heartbeat immediately to acknowledge the new assignment. The coordinator cannot reassign a revoked
+    // partition until then.
     session.mustRejoin = true;
     await assignment.take(assigned);
     addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);

@@ -19,7 +19,10 @@ export type GroupMemberOptions = {
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   /** Reports the partitions that the member owns after each change. */
   owns(partitions: readonly number[], generation: number): void;
-  /** Reports processed records. `position` is the next fetch offset, which also skips control records. */
+  /**
+   * Reports the offsets of processed records. `position` is the next offset to fetch, which can be further ahead
+   * because control records are skipped.
+   */
   read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
   /** Reports the size of the record batches in a fetch response, as soon as it arrives. */
   fetched(brokerId: number, bytes: number): void;

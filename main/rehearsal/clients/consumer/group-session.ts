@@ -12,7 +12,10 @@ export class GroupSession {
   memberId = '';
   /** The generation, or the member epoch under KIP-848. −1 while the member is not in the group. */
   generation = -1;
-  /** Whether the member must contact the coordinator immediately, which may change its assignment. */
+  /**
+   * Whether the member must send a JoinGroup (classic protocol) or a heartbeat (KIP-848) immediately. The response may
+   * change its assignment.
+   */
   mustRejoin = true;
   readonly #addMark: AddTimelineMark;
   readonly #onLost: () => void;

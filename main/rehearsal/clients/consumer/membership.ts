@@ -1,4 +1,5 @@
-// The interface of both group protocols: keeps a member in its group and its assignment up to date.
+// The interface that the classic and KIP-848 protocols both implement. It keeps a consumer in its group and keeps the
+// consumer's assignment up to date.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { AssignmentState } from './assignment.ts';

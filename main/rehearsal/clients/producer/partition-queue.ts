@@ -55,7 +55,10 @@ export class PartitionQueue {
     this.unanswered.push(batch);
   }
 
-  /** Restarts at sequence 0. Waiting batches get new sequences when they are sent. */
+  /**
+   * Switches to the given producer id and epoch, and restarts at sequence 0. Waiting batches get new sequences when
+   * they are sent.
+   */
   startEpoch(producerId: number, producerEpoch: number): void {
     this.producerId = producerId;
     this.producerEpoch = producerEpoch;

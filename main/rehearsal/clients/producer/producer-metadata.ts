@@ -15,7 +15,10 @@ export type ProducerMetadataOptions = {
   readonly settings: ProducerSettings;
   readonly topics: () => readonly string[];
   readonly onRefreshed: () => void;
-  /** Schedules the sender to run after a response or at the end of a backoff. */
+  /**
+   * Schedules the sender's loop to run at `atMs`. Called after a response has arrived, or to retry at the end of a
+   * backoff.
+   */
   readonly wakeAt: (atMs: number) => void;
 };
 

@@ -48,8 +48,8 @@ export class RecordAccumulator {
   }
 
   /**
-   * Appends a record and returns the time at which its batch must be sent. Returns null if an earlier append to the
-   * batch already returned that time.
+   * Appends a record and returns the time at which its batch is due: now if the batch is full, or after linger.ms if
+   * the batch is new. Otherwise returns null, because the batch's due time has not changed.
    */
   append(
     { topic, partition }: { readonly topic: string; readonly partition: number },

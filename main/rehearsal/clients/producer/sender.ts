@@ -203,8 +203,8 @@ export class Sender {
         next = Math.min(next, upkeepMs);
         continue;
       }
-      // Schedule the next run. A batch that is already due is waiting either for a response, which wakes the sender
-      // anyway, or for a connection, which may need a retry.
+      // Schedule the next run of the send loop. If a batch is already due but was not sent, it is waiting either for an
+      // in-flight request or for a connection. A response wakes the sender anyway, so only the reconnect needs a timer.
       const dueMs = this.#dueMs(queue, first);
       if (dueMs > nowMs) next = Math.min(next, dueMs);
       else if (!this.#nodes.isReady(leader)) next = Math.min(next, Math.max(this.#nodes.retryAtMs(leader), nowMs + 1));
@@ -326,8 +326,8 @@ export class Sender {
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
     const isSequenceError = this.#isIdempotent && sequenceErrors.has(errorCode);
-    // A sequence error on the oldest batch requires a new epoch. A later batch is only out of order because an earlier
-    // one has not arrived, and is retried after it.
+    // If the oldest unacknowledged batch gets a sequence error, the producer needs a new epoch. If a later batch gets
+    // one, an earlier batch has simply not arrived yet, and the later batch is retried after that one.
     if (isSequenceError && queue.unanswered[0] === batch) queue.needsNewEpoch = true;
     const canRetry =
       !this.#isClosed &&

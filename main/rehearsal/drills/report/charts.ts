@@ -113,7 +113,10 @@ function curvePath(run: DrillRunRecord, { values }: RunChartLine, y: (value: num
   return points.join('');
 }
 
-/** Shades the outages. Only the widest may have a label that is wider than its band. */
+/**
+ * Shades the periods of client outages. A band shows its label only if the label fits, except for the widest band,
+ * which always shows it.
+ */
 function bandsSvg(run: DrillRunRecord, { bands }: RunChart, top: number, bottom: number): string {
   const x = scale(run);
   const lengths = bands.map(({ fromMs, toMs }) => Math.max(2, x(toMs ?? run.elapsedMs) - x(fromMs)));

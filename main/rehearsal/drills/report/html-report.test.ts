@@ -278,7 +278,7 @@ it('leads with one sentence and the main chart, and ends with the next drill', (
   expect(report).toContain(`highwater drill run ${nextDrillAfter('leader-crash')?.name}`);
 });
 
-it('lays out an incident like a drill, without terminal text', () => {
+it("renders an incident as HTML sections, without embedding the terminal's text report", () => {
   const [page = ''] = renderHtmlReport(aRun({ verdict: { ...verdict, incident } })).split('<details>');
   expect(page).toContain('<b class="status">Found and fixed</b>');
   expect(page).toContain('<td>1.1 s</td><td>Repair</td><td>Restart broker 3</td>');

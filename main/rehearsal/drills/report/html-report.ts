@@ -60,7 +60,10 @@ ${verdict?.rehearsal ? '' : repeatHtml(run)}`;
   return renderReportPage({ title: run.title, kind: 'drill report', style, body, scriptSha256: player?.sha256 });
 }
 
-/** A rehearsal has neither a drill file nor a place in the course, so its report leaves this out. */
+/**
+ * Renders the drill file, the command that repeats the run, and the suggested next drill. The report of a rehearsal
+ * omits this section, because a rehearsal has no drill file and is not part of the course.
+ */
 function repeatHtml(run: DrillRunRecord): string {
   return `<details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>
 ${nextStepHtml(run)}`;

@@ -1,4 +1,5 @@
-// Embeds a run and the stage's player in an HTML report. The player is the report's only script.
+// Embeds a run in an HTML report, together with the script that replays it as an animation of the cluster. That script
+// is the only one in the report.
 
 import { type DrillRunRecord, isWaitStep, type ReplayRecord } from '../../../contract/drill-views.ts';
 import type { ClusterDelta } from '../../../contract/views.ts';
@@ -16,15 +17,15 @@ export function replayHtml(run: DrillRunRecord, player: ReportPlayer | null): st
   if (player === null || run.topics.length === 0) return '';
   const firstAction = run.steps.find(({ kind }) => kind === 'fault') ?? run.steps.find((step) => !isWaitStep(step));
   const startMs = Math.floor(firstAction?.startMs ?? 0);
-  // Without `<`, no text of the run can end the script element or start another element.
+  // Escape every `<`, so that text in the run's data cannot close the script element or open another element.
   const data = JSON.stringify({ run: toReplayRecord(run), startMs }).replaceAll('<', '\\u003c');
   return `<div id="replay"><p class="soft">The replay needs JavaScript.</p></div>
 <script type="application/json" id="replay-data">${data}</script><script>${player.script}</script>`;
 }
 
 /**
- * Keeps only what the stage shows. Reports are shared, and a drill may have run on a cluster with the user's own topics
- * and groups, so those are left out, along with paths, addresses and logins.
+ * Keeps only the data that the replay displays. Reports get shared, and a drill may have run on a cluster with the
+ * user's own topics and groups, so those are left out, along with paths, addresses and logins.
  */
 function toReplayRecord(run: DrillRunRecord): ReplayRecord {
   const { topics, snapshot } = run;

@@ -46,7 +46,7 @@ test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s sess
   }
 });
 
-test('reports the request timeout only if a broker was frozen for longer than that', () => {
+test('reports the request timeout only if a broker was frozen for longer than that timeout', () => {
   const frozenFor = (ms: number): JournalEvent[] => {
     const entry = { brokerId: 2, pid: 1 } as const;
     const [paused, resumed] = told({ kind: 'process.paused', ...entry }, { kind: 'process.resumed', ...entry });

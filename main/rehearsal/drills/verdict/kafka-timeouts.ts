@@ -34,8 +34,8 @@ export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsIn
       } else if (entry.kind === 'broker.controlledShutdown') fenced.add(entry.brokerId);
       else if (entry.kind === 'broker.unfenced') fenced.delete(entry.brokerId);
       else if (entry.kind === 'quorum.prospective') found.add('controller.quorum.fetch.timeout.ms');
-      // A fenced broker is removed from the ISR immediately. A broker that is not fenced is removed because of
-      // replica.lag.time.max.ms.
+      // A fenced broker is removed from the ISR immediately. So if a broker left the ISR without being fenced,
+      // replica.lag.time.max.ms must have expired.
       else if (entry.kind === 'partition.isrShrunk' && entry.changed.some((id) => !fenced.has(id)))
         found.add('replica.lag.time.max.ms');
     }

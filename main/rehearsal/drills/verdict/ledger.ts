@@ -16,7 +16,10 @@ export type LedgerEvidence = {
   readonly originMs: number;
 };
 
-/** The number of example records kept per outcome. Fewer are kept of the records that were written exactly once. */
+/**
+ * The number of example records kept per outcome, such as lost or duplicated. Records that were written exactly once
+ * have the lower limit `onceExamplesMax`.
+ */
 const examplesMax = 30;
 const onceExamplesMax = 3;
 const readersMax = 8;

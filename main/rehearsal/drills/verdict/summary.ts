@@ -10,7 +10,8 @@ export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
   /**
-   * The drill's expectations, without those about the incident. The start of the summary already covers the incident.
+   * The results of the drill's expectations, excluding those about diagnosing and fixing an incident, which the start
+   * of the summary already reports.
    */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,

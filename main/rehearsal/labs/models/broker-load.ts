@@ -11,7 +11,10 @@ export type BrokerLoad = {
   readonly utilisation: number;
 };
 
-/** Returns an empty list if the setup does not place the partitions, because their leaders are then unknown. */
+/**
+ * Computes the load on each broker. Returns an empty list if the setup does not name the brokers that lead the
+ * partitions.
+ */
 export function computeBrokerLoads(
   { brokers, perSecond, recordBytes }: KeyLabSetup,
   { partitions }: Pick<KeyLoadDistribution, 'partitions'>,

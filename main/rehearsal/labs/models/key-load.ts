@@ -8,10 +8,13 @@ import { hashKey, type HashedKey } from './key-stream.ts';
 export { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 
 export type KeyTrafficByPartition = {
-  /** Null represents all keys that are not shown individually. */
+  /** The record key, or null for the entry that combines all keys that are not shown individually. */
   readonly key: string | null;
   readonly share: number;
-  /** For each partition, the fraction of all records that reach it with this key. */
+  /**
+   * For each partition, the records with this key that go to that partition, as a fraction of all records in the
+   * stream.
+   */
   readonly to: ReadonlyMap<number, number>;
 };
 
@@ -150,7 +153,7 @@ export function computeSkew(loads: readonly number[]): SkewMetrics {
   };
 }
 
-/** Above this utilisation, a consumer's lag fluctuates. */
+/** The highest utilisation at which a consumer counts as keeping up. Above it, the consumer's lag fluctuates. */
 const calmBelow = 0.8;
 
 export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };
