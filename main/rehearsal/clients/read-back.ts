@@ -18,8 +18,8 @@ const latest = -1;
 const partitionMaxBytes = 1 << 20;
 const retryMs = 50;
 /**
- * A record's value begins with its identifier (producer name and sequence number), which is at most this many bytes
- * long.
+ * A record's value begins with its identifier (the producer's name and the record's number), which is at most this many
+ * bytes long.
  */
 export const recordNameBytesMax = 80;
 

@@ -17,7 +17,10 @@ export type ProbeFailureCause =
 
 /** The properties of a program that determine which advice applies to it. */
 export type ProgramTraits = {
-  /** Text that may name a library or framework: the client software, the client ids, the command and the output. */
+  /**
+   * Strings that may name the program's client library or framework: the client software names, the client ids, the
+   * command line and the program's output.
+   */
   readonly hints: readonly string[];
   /** Whether all results are outside Kafka, for example in a database. */
   readonly hasExternalSink: boolean;
@@ -27,13 +30,18 @@ export type ProgramTraits = {
 };
 
 type Context = {
-  /** The description of the trial that shows the cause, or null if only the undisturbed run shows it. */
+  /**
+   * The description of the trial that revealed the cause, or null if the cause was seen only in the run without faults.
+   */
   readonly when: string | null;
   readonly traits: ProgramTraits;
   readonly lastWords: string | null;
 };
 
-/** Frameworks come before the libraries that they are built on. */
+/**
+ * Frameworks are listed before the client libraries that they are built on, so that the more specific name matches
+ * first.
+ */
 const libraries = [
   ['spring', /spring/],
   ['faststream', /faststream/],

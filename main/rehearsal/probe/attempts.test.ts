@@ -32,25 +32,25 @@ const losing = { ...sound, count: () => ({ ...counts, lost }) };
 const stalled = { ...sound, stoodStill: true };
 const outcomeOf = (...attempts: ProgramTrialResult[]) => combineAttempts(killed, attempts, context, 0).outcome;
 
-test('repeats a kill after a commit, and more often while early commits are unexplained', () => {
+test('a kill after a commit is attempted twice, and more often while it is unknown whether early commits lose records', () => {
   expect(needsAnotherAttempt(killed, [sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [sound, sound], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [sound, sound], { ...context, isOrderOpen: true })).toBe(true);
 });
 
-test('confirms only the first trial that shows a cause', () => {
+test('a failed trial is repeated until it fails twice, unless an earlier trial already revealed the same cause', () => {
   expect(needsAnotherAttempt(killed, [losing, sound], context)).toBe(true);
   expect(needsAnotherAttempt(killed, [losing, sound, losing], context)).toBe(false);
   expect(needsAnotherAttempt(killed, [losing], { ...context, knownCauses: new Set(['unknown-loss']) })).toBe(false);
 });
 
-test('one loss breaks a trial, but a stall must happen twice', () => {
+test('a trial fails after one lost record, but only after two stalls', () => {
   expect(outcomeOf(sound, losing, sound)).toBe('broken');
   expect(outcomeOf(stalled, sound, sound)).toBe('undecided');
   expect(outcomeOf(stalled, stalled)).toBe('broken');
 });
 
-test('a program that exits on a failed write and resumes is sound', () => {
+test('a trial passes if the program exits on a failed write and then resumes', () => {
   expect(outcomeOf({ ...sound, ended: 7 })).toBe('sound');
 });
 

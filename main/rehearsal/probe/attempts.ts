@@ -8,11 +8,17 @@ import { isDecisive } from './moments.ts';
 
 export type AttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
   readonly promise: DeliveryGuarantee;
-  /** Whether records differ in their results, so that a single attempt may hit a record that shows nothing. */
+  /**
+   * Whether the program's output differs from one input record to another, as with a filter. A single attempt may then
+   * hit a record that has no output and so cannot reveal a loss.
+   */
   readonly hasSeveralPatterns: boolean;
-  /** Whether the program commits early, and no trial has shown yet whether that loses records. */
+  /**
+   * Whether the program commits offsets before it writes the results, and no trial has shown yet whether that loses
+   * records.
+   */
   readonly isOrderOpen: boolean;
-  /** Whether the program commits on a timer, which hits an unfinished record only by chance. */
+  /** Whether the program commits on a timer. Such a commit covers an unprocessed record only by chance. */
   readonly commitsOnTimer: boolean;
   /** The causes of the trials that have already failed. */
   readonly knownCauses: ReadonlySet<string>;
@@ -20,10 +26,13 @@ export type AttemptContext = Omit<ProbeEvidence, 'lastMs'> & {
 
 const examplesMax = 20;
 const wordsMax = 240;
-/** The most attempts at one trial. */
+/** The maximum number of attempts per trial. */
 const attemptsMax = 8;
 const raceAttempts = 3;
-/** The first trial that shows a cause must fail this often, because the saved drill is based on it. */
+/**
+ * The first trial that reveals a cause is repeated until it has failed this many times, because the generated
+ * regression drill is based on that trial. A stall must also occur this many times to count as a failure.
+ */
 const confirmingFailures = 2;
 
 export function needsAnotherAttempt(
@@ -45,7 +54,8 @@ export function needsAnotherAttempt(
   if (moment.disturbance === 'unreplicated') return attempts.length < attemptsMax / 2;
   const isKillAfterCommit = moment.disturbance === 'kill' && moment.when === 'after' && moment.api !== 'Produce';
   if (!isKillAfterCommit) return false;
-  // If the results are in Kafka, holding the writes settles the order without a race. Other sinks need more attempts.
+  // If the program writes its results to Kafka, the probe can hold back those writes, which reliably shows whether the
+  // commit comes first. With a sink outside Kafka this is a race, so keep trying.
   if ((context.isOrderOpen || context.commitsOnTimer) && context.producers.length === 0) return true;
   return attempts.length < (context.hasSeveralPatterns ? raceAttempts + 1 : raceAttempts - 1);
 }
@@ -61,7 +71,8 @@ export function combineAttempts(
   const [lost, twice] = [counts.flatMap((each) => each.lost), counts.flatMap((each) => each.twice)];
   const struck = attempts.filter(({ struckMs }) => struckMs !== null);
   const stalls = attempts.filter(({ stoodStill }) => stoodStill);
-  // A lost or duplicated record is evidence. A stall is only a timeout, so it counts once it has happened twice.
+  // One lost or duplicated record proves a failure. A stall is detected only by a timeout, so it counts as a failure
+  // once it has happened twice.
   const stoodStill = stalls.length >= confirmingFailures;
   const violations = attempts.filter((attempt) => violates(attempt, promise));
   const [failed] = [...violations, ...(stoodStill ? stalls : [])];
@@ -103,7 +114,8 @@ function findDoubt(
   const doubt = attempts.find((attempt) => attempt.doubt !== null)?.doubt ?? null;
   if (doubt !== null) return doubt;
   if (attempts.some(({ stoodStill }) => stoodStill)) return 'the program stalled once, but not when this was repeated';
-  // This trial runs only for a program with weak acks, which can lose a write even if none was lost this time.
+  // The `unreplicated` trial runs only for a program with acks=0 or acks=1. Such a program can lose a write even if
+  // none was lost this time, so the trial cannot pass.
   if (moment.disturbance === 'unreplicated' && context.producers.some(({ acks }) => acks !== -1)) {
     return 'the program does not use acks=all, but no write was lost';
   }

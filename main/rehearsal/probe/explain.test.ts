@@ -52,7 +52,7 @@ test('diagnoses duplicates as not-idempotent after a lost response, and as two-w
   expect(twice(killed, { producers })).toBe('two-writes');
 });
 
-test('reports commits that overtake their results even if no trial lost a record', () => {
+test('reports offsets that were committed before their results were written, even if no trial lost a record', () => {
   expect(buildFindings([], traits, true)).toMatchObject([{ cause: 'commits-first', moments: [] }]);
   expect(buildFindings([], traits, false)).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { describeProbeTrial } from '../timeline/probe-words.ts';
 import { explainCause, type ProbeFailureCause, type ProgramTraits } from './advice.ts';
 
 export type ProbeEvidence = {
-  /** Whether the undisturbed program committed records before their results existed. */
+  /** Whether the program, when run without faults, committed the offsets of records before their results existed. */
   readonly commitsEarly: boolean;
   readonly commits: readonly ObservedCommit[];
   /** The settings with which the program writes its results. */
@@ -67,8 +67,8 @@ function hasDied({ disturbance }: ProbeMoment): boolean {
 }
 
 /**
- * Returns one finding per cause, starting with the cause of the most failed trials. `hasUnsafeOrder` adds the finding
- * that the program commits first, even if no trial shows it.
+ * Returns one finding per cause, starting with the cause that failed the most trials. If `hasUnsafeOrder` is true, the
+ * findings include that the program commits before it writes its results, even if no trial lost a record that way.
  */
 export function buildFindings(
   moments: readonly ProbeMomentResult[],
@@ -93,8 +93,8 @@ export function buildFindings(
 }
 
 /**
- * Estimates how often one attempt at a trial fails. The estimate is cautious, and rises with each confirmation: one
- * failure in one attempt gives 1/3, and two in two give 1/2.
+ * Estimates the probability that one attempt at a trial fails. The estimate is deliberately low, and rises with each
+ * further failure: one failure in one attempt gives 1/3, and two in two give 1/2.
  */
 export function estimateFailureRate({
   attempts = 1,

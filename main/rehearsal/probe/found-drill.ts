@@ -12,7 +12,7 @@ export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonl
   'at-most-once': { recordsTwice: 0, standstills: 0 },
 };
 
-/** A drill repeats its trial until the chance of missing the fault is below this. */
+/** A generated drill repeats its trial until the probability of missing the bug is below this value. */
 const missRate = 0.002;
 const triesMax = 40;
 
@@ -75,7 +75,10 @@ function formatDrill(plan: ProgramPlan, partitions: number, { steps, expect, ...
   );
 }
 
-/** Returns how often the drill tries a failed trial, based on how often the probe's attempts failed. */
+/**
+ * Returns how many times the generated drill attempts a failed trial, based on the fraction of the probe's attempts
+ * that failed.
+ */
 function repetitionOf(found: ProbeMomentResult, promise: DeliveryGuarantee) {
   if (found.outcome !== 'broken') return {};
   const tries = Math.min(triesMax, Math.ceil(Math.log(missRate) / Math.log(1 - estimateFailureRate(found))));

@@ -45,8 +45,8 @@ const atWork: readonly Rank[] = [
 ];
 
 /**
- * The faults to inject at routine requests such as Fetch and Heartbeat. Faults that would have the same effect as these
- * are omitted.
+ * The faults to inject at routine requests such as Fetch and Heartbeat. The list omits faults that would have the same
+ * effect as a listed one.
  */
 const atUpkeep: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
@@ -72,7 +72,7 @@ export type ProgramFeatures = {
   readonly hasWeakAcks: boolean;
 };
 
-/** Returns the trials for the APIs that the program uses, with the decisive ones first. */
+/** Returns the trials for the APIs that the program uses. The trials that are required for a pass come first. */
 export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment[] {
   const { steps, promise } = features;
   const ranked = steps
@@ -96,13 +96,14 @@ export function listProbeTrials(features: ProgramFeatures): readonly ProbeMoment
   ];
 }
 
-/** Whether a program can pass only if this trial has run. */
+/** Whether this trial is required: a program cannot pass the probe unless the trial has run. */
 export function isDecisive({ disturbance, api, when }: ProbeMoment, promise: DeliveryGuarantee): boolean {
   if (!decisive.includes(api)) return false;
   if (disturbance === 'kill' || disturbance === 'term' || disturbance === 'unreplicated') return true;
   if (api !== 'Produce') return false;
   if (disturbance === 'refuse' || disturbance === 'fatal') return true;
-  // A lost response makes a producer send its batch again, which matters only if duplicates do.
+  // A lost Produce response makes the producer resend its batch. That matters only if the guarantee under test forbids
+  // duplicates.
   return promise !== 'at-least-once' && disturbance === 'drop' && when === 'after';
 }
 

@@ -52,7 +52,10 @@ export type ProbeObserver = {
 
 type Trial = { readonly attempts: readonly ProgramTrialResult[]; readonly result: ProbeMomentResult };
 
-/** Frameworks name themselves in the first lines that they print. */
+/**
+ * The number of initial output lines that are searched for the name of a framework. Frameworks usually print their name
+ * at startup.
+ */
 const hintLinesMax = 30;
 
 class TimeOver extends Error {}
@@ -69,7 +72,10 @@ export class ProbeRun {
   /** All trials that apply to this program, before filtering by `only`. */
   #possibleMoments: readonly ProbeMoment[] = [];
   #left: readonly ProbeMoment[] = [];
-  /** Whether the program was seen to finish committed records after a crash, as one with an inbox table does. */
+  /**
+   * Whether the program was seen, after a crash, to finish records whose offsets it had already committed. A program
+   * that stores its input in an inbox table does this.
+   */
   #recoversCommitted = false;
 
   constructor(options: ProbeRunOptions) {
@@ -142,7 +148,8 @@ export class ProbeRun {
       if (trial.attempts.some(({ isHealthy }) => !isHealthy)) {
         throw new Error(`the program did not resume after "${describeProbeTrial(moment)}", even when it was restarted`);
       }
-      // Early commits decide the verdict, so the trial that tests them runs even if it was not selected.
+      // If the program commits before it writes its results, the verdict depends on whether that loses records. So the
+      // trial that tests this runs even if the user did not select it.
       if (this.#left.length === 0 && this.#isOrderOpen) this.#left = this.#untriedOrderTest();
     }
   }
@@ -162,7 +169,7 @@ export class ProbeRun {
     return { attempts, result };
   }
 
-  /** The trial that best shows whether an early commit loses a record. */
+  /** The trial that best shows whether committing before writing the results loses a record. */
   get #orderTest(): ProbeMoment | undefined {
     const kills = this.#possibleMoments.filter(({ disturbance }) => disturbance === 'kill');
     return kills.find(({ api, when }) => api === 'Produce' && when === 'before') ?? kills[0];
@@ -182,7 +189,10 @@ export class ProbeRun {
     return this.#commitsEarly && this.#options.promise !== 'at-most-once' && !hasLost;
   }
 
-  /** Why the order of the program's commits prevents a pass, although it is no evidence of a loss. */
+  /**
+   * Returns why the probe is undecided if the program's committed offsets move backwards, or null. Such commits make a
+   * loss possible, but do not prove one.
+   */
   get #orderDoubt(): string | null {
     const isHarmless = this.#recoversCommitted || this.#options.promise === 'at-most-once';
     if (isHarmless || this.#program.baseline?.commitsOutOfOrder !== true) return null;
@@ -203,7 +213,7 @@ export class ProbeRun {
     };
   }
 
-  /** The settings of the writes to the topics that hold results. */
+  /** The producer settings with which the program writes to the topics that hold its results. */
   get #producers(): readonly ProducerSettings[] {
     const { conversation, results } = this.#program;
     const topics = new Set([...results.copies.values()].flat().map(({ topic }) => topic));
@@ -227,7 +237,8 @@ export class ProbeRun {
       usesShareGroup: [...conversation.groups.values()].includes('share'),
       onlyProduces: plan.send !== null,
     };
-    // Early commits are a finding only once the program has had its chance to show that it recovers such records.
+    // Report commits that precede their results only after the kill trial has run, because that trial may show that the
+    // program recovers such records.
     const findings = buildFindings(moments, traits, this.#isOrderOpen && this.#untriedOrderTest().length === 0);
     const coverage = { results: moments, left: this.#left, isAborted: this.#isAborted };
     const failure = error ?? whyNotDisturbed({ ...coverage, only, heard: this.#possibleMoments });

@@ -1,4 +1,4 @@
-// Reconstructs what happened to one lost record, from its write to the disturbance. Pure.
+// Reconstructs what happened to one lost record, from the time it was sent until the fault was injected.
 
 import type { LostRecordStory, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from '../program/record-feed.ts';
@@ -12,7 +12,10 @@ type StoryEvidence = {
   readonly disturbedMs: number;
 };
 
-/** Prefers a record that was committed before the disturbance, which is the clearest case. */
+/**
+ * Builds the timeline of one lost record. It prefers a record whose offset was committed before the fault, because that
+ * is the clearest case.
+ */
 export function buildRecordStory({ lost, records, committedMs, disturbedMs }: StoryEvidence): LostRecordStory | null {
   const stories = lost.flatMap(({ id, copies }) => {
     const record = records.get(id);

@@ -1,4 +1,4 @@
-// Draws the story of one lost record as a row of steps.
+// Draws the timeline of one lost record as a row of steps.
 
 import type { LostRecordStory, ProbeMoment } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
@@ -61,7 +61,8 @@ function listSteps(story: LostRecordStory, moment: ProbeMoment): readonly StoryS
   if (disturbedAfterMs < 0 && committedAfterMs === null) return [fault, start, end];
   if (committedAfterMs === null) return [start, fault, end];
   const committed = step('Committed', 'the group will not read it again', committedAfterMs);
-  // A commit after the disturbance does not show that the record was read: the program may have skipped it.
+  // If the offset was committed after the fault, omit the "Read" step, because the program may have skipped the record
+  // without reading it.
   if (disturbedAfterMs < 0) return [fault, start, committed, end];
   if (committedAfterMs > disturbedAfterMs) return [start, fault, committed, end];
   return [start, step('Read', 'by the program, before its commit', null), committed, fault, end];

@@ -13,7 +13,7 @@ export type ProbeCoverage = {
   readonly heard: readonly ProbeMoment[];
 };
 
-/** Returns why the program was never disturbed, or null if it was. */
+/** Returns the reason why the probe never injected a fault into the program, or null if it injected at least one. */
 export function whyNotDisturbed({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
@@ -33,7 +33,10 @@ export type ProbeEvidenceGaps = {
   readonly isAborted: boolean;
 };
 
-/** Returns why a program in which no violation was found cannot pass, or null if it passes. */
+/**
+ * For a probe that found no violation, returns the reason why the program still cannot pass, such as a required trial
+ * that did not run. Returns null if the program passes.
+ */
 export function whyUndecided({ results, left, promise, isSelection, isAborted }: ProbeEvidenceGaps): string | null {
   const decisive = results.filter(({ moment }) => isDecisive(moment, promise));
   const missed = left.filter((moment) => isSelection || isDecisive(moment, promise)).length;
@@ -43,7 +46,8 @@ export function whyUndecided({ results, left, promise, isSelection, isAborted }:
   }
   if (decisive.length === 0 && !isSelection) return 'the program sent no commit and no write that could be disturbed';
   const open = results.find(({ moment, outcome }) => {
-    // A stall that could not be repeated, or a second instance that did not start, leaves a selected trial open.
+    // A trial is undecided if, for example, a stall could not be repeated or a second instance did not start. That
+    // prevents a pass only if the trial is required or the user selected it.
     if (outcome === 'undecided') return isSelection || isDecisive(moment, promise);
     return outcome === 'not reached' && isDecisive(moment, promise);
   });

@@ -6,12 +6,12 @@ import { derivePatience } from './patience.ts';
 
 const one = ['invoices'];
 
-test('needs controls only if records differ in their results', () => {
+test('chooseControls selects records to resend only if the input records differ in their result counts', () => {
   expect(chooseControls([record(1, one), record(2, one)])).toEqual([]);
   expect(chooseControls([record(1, one), record(2, [])])).toHaveLength(2);
 });
 
-test('learns a filter whose controls repeat it', () => {
+test('learnPatterns recognizes a filter if resent copies of the records have the same result counts', () => {
   const learned = learnPatterns([
     record(1, one, { control: record(8, one) }),
     record(2, [], { control: record(9, []) }),
@@ -24,14 +24,14 @@ test('a program that drops records at random is too irregular to judge', () => {
   expect(irregularity).toBe('r2 and r9 differ only in their ids, but had 0 and 1 results');
 });
 
-test('does not take a duplicate at startup for a fan-out', () => {
+test('learnPatterns does not mistake a duplicate at startup for a program that writes two results per record', () => {
   const learned = learnPatterns([record(1, [...one, ...one], { control: record(9, one) })]);
   expect(learned).toEqual({ patterns: [new Map([['invoices', 1]])], irregularity: null });
 });
 
 const written = [10, 20, 30].map((absentUntilMs, offset) => ({ ...record(offset, one), absentUntilMs }));
 
-test('finds a minority of commits that overtake their results, as in a worker pool', () => {
+test('findEarlyCommits detects when only some commits precede their results, as in a worker pool', () => {
   const early = findEarlyCommits(written, [commit(5, 1), commit(15, 2), commit(35, 3)]);
   expect(early.map(({ id }) => id)).toEqual(['r0', 'r1']);
 });
@@ -46,13 +46,13 @@ test.each([
   expect(findEarlyCommits(written, commits)).toEqual([]);
 });
 
-test('recognizes workers that commit their own records by offsets that move backwards', () => {
+test('detects workers that commit independently from committed offsets that move backwards', () => {
   const commits = (...offsets: number[]) => offsets.map((offset, index) => commit(index, offset));
   expect(commitsOutOfOrder(commits(2, 1, 4, 3))).toBe(true);
   expect(commitsOutOfOrder(commits(1, 2, 2, 4))).toBe(false);
 });
 
-test('a slow start extends every limit that includes a restart', () => {
+test('a slow program start extends every time limit that includes a restart', () => {
   const patience = derivePatience(measureTimes([record(1, one)], [], 18_000));
   expect(Math.min(patience.silenceMs, patience.stallMs, patience.startMs)).toBeGreaterThan(3 * 18_000);
 });

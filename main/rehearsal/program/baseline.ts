@@ -1,5 +1,5 @@
-// Learns from the undisturbed run how many results a record has, how long the program takes, and whether it commits
-// records before their results exist. Pure.
+// Analyzes the program's run without faults: how many results each input record has, how long the program takes, and
+// whether it commits offsets before their results exist.
 
 import { countByTopic, handlingMs, isSamePattern, lacksResults } from './judge.ts';
 import type { RecordEvidence, ResultCounts } from './judge.ts';
@@ -25,7 +25,10 @@ const clockErrorMs = 2;
 /** One early commit may be a measuring error on a busy machine, so evidence requires this many separate commits. */
 const earlyCommitsMin = 2;
 
-/** Returns the records that need a control to show that their results are repeatable: a few of each pattern. */
+/**
+ * Chooses the input records to resend as control copies, which show whether the program's results are repeatable.
+ * Returns a few records for each distinct combination of result counts, or none if all records had the same counts.
+ */
 export function chooseControls(records: readonly RecordEvidence[]): readonly RecordEvidence[] {
   const patterns = distinct(records.map(({ results }) => countByTopic(results)));
   if (patterns.length <= 1) return [];
@@ -35,8 +38,9 @@ export function chooseControls(records: readonly RecordEvidence[]): readonly Rec
 }
 
 /**
- * Returns the patterns of results. `irregularity` describes a record whose results were not repeatable, in which case a
- * missing result proves nothing.
+ * Returns the "patterns": the distinct combinations of result counts per topic that one input record can produce.
+ * `irregularity` describes a record whose results were not repeatable, in which case a missing result does not prove a
+ * loss.
  */
 export function learnPatterns(records: readonly RecordEvidence[]): {
   readonly patterns: readonly ResultCounts[];
@@ -48,7 +52,8 @@ export function learnPatterns(records: readonly RecordEvidence[]): {
       lacksResults(countByTopic(record.results), countByTopic(control.results)) ||
       (control.results.length === 0 && record.results.length > 0),
   );
-  // The controls are the better sample, because a rebalance at startup may have duplicated the results of a record.
+  // Prefer the results of the resent control copies, because a rebalance at startup may have duplicated the results of
+  // the original records.
   const sample = controlled.length === 0 ? records : controlled.map(({ control }) => control);
   const patterns = distinct(sample.map(({ results }) => countByTopic(results)));
   if (odd === undefined) return { patterns, irregularity: null };
@@ -95,8 +100,9 @@ export function findEarlyCommits(
 }
 
 /**
- * Whether offsets repeatedly move backwards, which means that workers commit their own records as they finish. Such a
- * program can commit past an unfinished record, even if no commit in a small sample did.
+ * Whether the committed offsets repeatedly move backwards, which means that concurrent workers each commit their own
+ * record when they finish it. Such a program can commit past an unfinished record, even if none of the observed commits
+ * did.
  */
 export function commitsOutOfOrder(commits: readonly ObservedCommit[]): boolean {
   const latest = new Map<string, number>();

@@ -35,7 +35,7 @@ export class CommittedPositions {
     return this.#groupsOf(topic).length > 0;
   }
 
-  /** Whether every group that commits offsets for the topic has committed past this one. */
+  /** Whether every group that commits offsets for the topic has committed past the given offset. */
   isPast({ topic, partition, offset }: Position): boolean {
     const groups = this.#groupsOf(topic);
     const covers = (each: Position): boolean =>
@@ -43,7 +43,10 @@ export class CommittedPositions {
     return groups.length > 0 && groups.every((positions) => positions.some(covers));
   }
 
-  /** Commits past the record for the groups that have not, as an operator would. The groups must have no members. */
+  /**
+   * Skips a record by committing the offset after it for every group that has not passed it yet, as an operator would.
+   * The groups must have no members.
+   */
   async skip({ topic, partition, offset }: Position): Promise<void> {
     const next = { topic, partition, committedOffset: offset + 1, committedLeaderEpoch: -1, metadata: '' };
     for (const group of this.#requests.readers.get(topic) ?? []) {

@@ -32,7 +32,9 @@ const shutdownMs = 30_000;
 const isolatedMs = 1200;
 const failoverMsMax = 30_000;
 const brokerDownMs = 5000;
-/** A program that has exited this often on a malformed record is blocked by it. */
+/**
+ * A program counts as blocked by a malformed record once it has exited this many times since the record was written.
+ */
 const poisonExitsMax = 2;
 
 const errorCodes: Readonly<Record<string, { readonly error: string; readonly fatal: string }>> = {
@@ -101,14 +103,16 @@ async function kill(
   const findExposed = (): readonly InputRecord[] =>
     ledger.newRecords.filter((record) => ledger.isPassed(record) && !('expected' in ledger.judge(record)));
   if (api === 'Produce' && when === 'before' && ledger.usesCommits) {
-    // While all writes are held, a commit that does not wait for its write overtakes it. This turns a race into a
-    // certainty. Records that were filtered out look the same, so those that are already committed do not count.
+    // Keep the Produce requests held for a while. A program that commits without waiting for its writes then reliably
+    // commits first, instead of only occasionally. Records that the program filtered out are also committed without a
+    // result, so wait until the number of such records grows.
     await positions.refresh();
     const filtered = ledger.rules.patterns.length > 1 ? findExposed().length : 0;
     await program.pollUntil(() => findExposed().length > filtered, program.patience.overtakeMs);
   }
   await program.instances.kill();
-  // Held requests are dropped. The broker would otherwise still process them after the program was killed.
+  // Drop a request that was held before the broker processed it. The broker would otherwise still process it after the
+  // program was killed.
   await holds.end(when === 'before' ? 'drop' : 'deliver');
   await positions.refresh();
   const exposed = findExposed();
@@ -139,7 +143,10 @@ async function freeze(program: ProgramUnderTest, holds: BrokerFaults): Promise<E
   return hasTakenOver ? {} : { doubt: effect.doubt ?? 'the second instance processed no records' };
 }
 
-/** Waits until the new instance has joined a group. Without a group, it only has to outlive its usual start time. */
+/**
+ * Starts a second instance and waits until it has joined a group. If the program uses no group, the instance only has
+ * to keep running for twice its usual start time.
+ */
 async function startSecondInstance(program: ProgramUnderTest): Promise<Effect> {
   const { instances, conversation, patience, times } = program;
   const earlier = await program.listMembers();
@@ -165,7 +172,7 @@ async function refuse(program: ProgramUnderTest, holds: BrokerFaults): Promise<v
   await program.pollUntil(async () => {
     for (const { id, fault, held } of holds.active) {
       if (held === undefined) continue;
-      // The next hold is added first, so that no retry slips through in between.
+      // Add the next `hold` fault before ending the current one, so that no retry gets through in between.
       await holds.add(fault);
       await program.world.control.dropMessage(id);
     }
@@ -180,7 +187,8 @@ async function failRequest(program: ProgramUnderTest, api: string, code: string)
   const hasFailed = await awaitRequest(program, () => faults.hasEnded);
   const atMs = program.world.runtime.clock.wallMs();
   await faults.end('deliver');
-  // A coordinator that returns this error has removed the member. Otherwise the next rebalance would wait for it.
+  // A real coordinator returns this error only after it has removed the member, so remove the member here too.
+  // Otherwise the next rebalance would wait for it.
   if (hasFailed && code === groupErrorCodes.fatal) await program.endSessions();
   return hasFailed ? { atMs } : null;
 }
@@ -200,7 +208,10 @@ async function loseUnreplicatedWrite(
   await crashBroker(program, brokerId, cut);
 }
 
-/** Kills the broker, restarts it after the failover, and waits until it is in sync, so that the next trial is safe. */
+/**
+ * Kills the broker, restarts it after the failover, and waits until it is in sync, so that the next trial starts with a
+ * healthy cluster.
+ */
 async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: BrokerFaults): Promise<void> {
   const { control, view } = program.world;
   await control.kill(brokerId);
@@ -214,8 +225,9 @@ async function crashBroker(program: ProgramUnderTest, brokerId: number, faults: 
 }
 
 /**
- * Writes a record that no program can parse, with ordinary records right behind it. A program that the record blocks
- * loses nothing, so it is noted and the record is skipped for it.
+ * Writes a record that no program can parse, followed by ordinary records. A program that gets stuck on the malformed
+ * record loses nothing, so this is only reported as a note, and the probe commits past the record on the program's
+ * behalf.
  */
 async function poison(program: ProgramUnderTest): Promise<Strike | null> {
   const { feed, ledger, instances, positions, patience, times } = program;

@@ -1,4 +1,4 @@
-// Builds the evidence about records for the tests of the judgement.
+// Builds input records and commits as test data for the code that detects lost and duplicated records.
 
 import type { RecordEvidence } from './judge.ts';
 import type { ObservedCommit } from './observed-commits.ts';

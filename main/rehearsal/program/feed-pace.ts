@@ -1,5 +1,5 @@
-// Decides how many records the feed may write to a partition. The program always has a few records waiting, but never
-// so many that a slow program needs long to catch up.
+// Decides how many input records the probe may write to a partition. The program should always have a few records
+// waiting, but not so many that a slow program takes long to catch up.
 
 import { inputPartitionName, type InputPartition, type InputRecord } from './record-feed.ts';
 
@@ -19,7 +19,10 @@ export type FeedPaceInput = {
 const burst = 3;
 /** A program that needs longer than this per record gets one record at a time. */
 export const slowPaceMs = 400;
-/** A partition whose backlog does not move gets more records after this many idle periods, even if others progress. */
+/**
+ * A partition whose backlog does not shrink gets more records after this many multiples of `idleMs`, even while the
+ * program makes progress on other partitions.
+ */
 const starvedPeriods = 5;
 
 export function countRecordsToWrite(place: InputPartition, input: FeedPaceInput): number {
@@ -28,7 +31,8 @@ export function countRecordsToWrite(place: InputPartition, input: FeedPaceInput)
   const backlog = own.length - 1 - own.findLastIndex(isReached);
   const size = paceMs > slowPaceMs ? 1 : burst;
   if (backlog <= size) return size;
-  // The backlog may consist of records that the program filters out, or that it skipped by starting at the log end.
+  // Write more records if the program is idle despite its backlog. The backlog may consist of records that the program
+  // filters out, or that it skipped by starting at the log end.
   const waitedMs = nowMs - (own.at(-1)?.sentMs ?? 0);
   const isIdle = waitedMs > idleMs && (nowMs - progressMs > idleMs || waitedMs > starvedPeriods * idleMs);
   return isConnected && isIdle ? size : 0;

@@ -4,7 +4,10 @@ import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
-/** Holds are always ended explicitly. This limit only has to outlast the start of a slow program. */
+/**
+ * The time limit of a `hold` fault. The probe always ends such faults explicitly, so the limit only has to be longer
+ * than the start of a slow program.
+ */
 const holdMsMax = 600_000;
 const watchMs = 3;
 
@@ -30,7 +33,10 @@ export class BrokerFaults {
     return this.#program.world.control.listFaults().filter(({ id }) => this.#ids.has(id));
   }
 
-  /** Whether a fault has ended, which an error fault does once it has failed its requests. */
+  /**
+   * Whether one of the faults has ended by itself. An error fault does so once it has failed the configured number of
+   * requests.
+   */
   get hasEnded(): boolean {
     return this.active.length < this.#ids.size;
   }
@@ -51,8 +57,9 @@ export class BrokerFaults {
 }
 
 /**
- * Returns the fault that caught the message, or null if the program did not send it. The holds on the other brokers
- * stay in `holds` until the caller ends them. `isAtStart` means that the request is sent only at startup.
+ * Holds the program's next matching request or response. Returns the fault that caught it, or null if the program did
+ * not send the request. The `hold` faults on the other brokers stay in `holds` until the caller ends them. `isAtStart`
+ * means that the request is sent only at startup.
  */
 export async function catchMessage(
   program: ProgramUnderTest,
@@ -92,8 +99,9 @@ export async function catchMessage(
 }
 
 /**
- * Kills the program as soon as a message is held. A program that commits in the background keeps working meanwhile, and
- * would finish the committed records during one slow poll of the results. Returns a function that stops watching.
+ * Kills the program as soon as a broker holds its message. Without this, a program that commits in the background would
+ * keep working, and could finish the committed records before the next poll notices the held message. Returns a
+ * function that stops watching.
  */
 function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
   const { clock } = world.runtime;

@@ -62,7 +62,8 @@ function createPartEncoder(schema: InputSchema | null, isDefaultTemplate: boolea
     const given = parseOrText(text);
     if (!isObject(given)) return given instanceof JsonNumber ? [given, text] : [given];
     if (!isDefaultTemplate) return [overlay(generated, given)];
-    // The default template fills `id` and `number` only where the schema has them, as numbers or else as strings.
+    // The default template sets `id` and `number` only if the schema has such fields. Two candidate values are
+    // returned: one with a numeric id where the field allows it, and one with the id as a string.
     const known = [...given].flatMap(([name, value]) => {
       const field = fields.find((each) => each.name === name);
       return field === undefined ? [] : [[name, field.type.kind === 'text' ? asText(value) : value] as const];

@@ -20,7 +20,10 @@ export type ProgramInstancesOptions = {
 
 type Instance = {
   readonly name: string;
-  /** The lowest number, from 1, that no other running instance had at the start. A restart keeps the number. */
+  /**
+   * The instance number: the lowest number, counting from 1, that no other running instance had when this one started.
+   * A restart keeps the number.
+   */
   readonly number: number;
   readonly program: Program;
   readonly startedMs: number;
@@ -30,7 +33,7 @@ type Instance = {
   isUnwanted: boolean;
 };
 
-/** The delay before a restart doubles with each short life, up to the maximum. */
+/** The initial delay before a restart. It doubles, up to a maximum, each time the process exits soon after starting. */
 const restartMs = 150;
 const restartMsMax = 4000;
 const linesKept = 12;
@@ -147,7 +150,8 @@ export class ProgramInstances {
   }
 
   async #restart(kills: number): Promise<void> {
-    // While another instance is running, `beforeRestart` would end that instance's session too.
+    // Do not restart while another instance is running, because `beforeRestart` would end that instance's group session
+    // too.
     const isNeeded = (): boolean => kills === this.#kills && this.running === 0;
     if (!isNeeded()) return;
     // If `beforeRestart` fails, the new process only has to wait until the old process's group session expires.

@@ -32,18 +32,18 @@ test.each<[string, Topics[], Topics, Topics, string, number]>([
   expect(verdict).toMatchObject({ state, duplicates });
 });
 
-test('a record that the program has not committed past is waiting, however long that takes', () => {
+test('a record without a result stays in the waiting state until the program has committed past it', () => {
   const counts = countOutcomes([record(1, [], { isFinished: false })], rules(one), new Map());
   expect(counts).toMatchObject({ lost: [], waiting: 1 });
 });
 
-test('a committed record without a result is not lost until its control is finished', () => {
+test('a committed record without a result does not count as lost until the program has finished its control copy', () => {
   expect(judgeRecord(record(1, []), rules(one)).state).toBe('needs control');
   const control = record(9, [], { isFinished: false });
   expect(judgeRecord(record(1, [], { control }), rules(one)).state).toBe('waiting');
 });
 
-test('a record with all of its results needs neither a commit nor a control', () => {
+test('a record with all of its results can be judged without a commit or a control copy', () => {
   expect(judgeRecord(record(1, one, { isFinished: false }), rules(one, [])).state).toBe('handled');
 });
 

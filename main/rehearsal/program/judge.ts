@@ -1,8 +1,9 @@
-// Determines whether the program lost, duplicated or reordered each input record. Pure.
+// Determines whether the program lost, duplicated or reordered each input record.
 //
-// A record is judged against what the undisturbed program does with it. Most records need only the result counts that
-// the undisturbed run showed. A record with other counts may have been filtered, or may have a different fan-out, so it
-// is compared with a control: a record with the same number and a new id, which is sent after the disturbance is over.
+// A record's results are compared with what the program produces without faults. For most records, the result counts
+// from the run without faults are enough. A record with other counts may have been filtered, or may have a different
+// fan-out, so it is compared with a "control copy" (`control`): an input record with the same number and a new id,
+// which is sent after the fault is over. Control copies are unrelated to Kafka's control records.
 
 import type { DeliveryGuarantee, RecordOutcome } from '../../contract/probe-views.ts';
 
@@ -36,7 +37,7 @@ export type ResultCounts = ReadonlyMap<string | null, number>;
 export type JudgingRules = {
   /** The different result counts that records had in the undisturbed run. */
   readonly patterns: readonly ResultCounts[];
-  /** Whether duplicates must be counted exactly, which can require additional controls. */
+  /** Whether duplicates must be counted exactly, which can require resending more input records as control copies. */
   readonly countsDuplicates: boolean;
 };
 
@@ -48,7 +49,10 @@ export type OutcomeCounts = {
   readonly records: number;
   readonly lost: readonly RecordOutcome[];
   readonly twice: readonly RecordOutcome[];
-  /** The number of records that cannot be judged yet, because the program has not finished them or their controls. */
+  /**
+   * The number of records that cannot be judged yet, because the program has not finished processing them or their
+   * control copies.
+   */
   readonly waiting: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
@@ -66,7 +70,8 @@ export function judgeRecord(record: RecordEvidence, rules: JudgingRules): Record
   if (control === null) return { state: 'needs control' };
   const expected = countByTopic(control.results);
   if (!control.isFinished && findCompletePattern(expected, rules.patterns) === null) return { state: 'waiting' };
-  // A program that deduplicates by the record's content gives the control no result.
+  // A program that deduplicates by content writes no result for the control copy. In that case, compare with the
+  // matching result counts from the run without faults, if there are any.
   return compare(actual, expected.size === 0 ? (complete ?? expected) : expected);
 }
 
@@ -134,7 +139,11 @@ function covers(more: ResultCounts, fewer: ResultCounts): boolean {
   return [...fewer].every(([topic, count]) => (more.get(topic) ?? 0) >= count);
 }
 
-/** Returns a pattern that `actual` covers and that is not merely a part of another pattern, or null. */
+/**
+ * Returns an expected combination of result counts that `actual` fully contains, or null. Empty combinations and those
+ * that are a subset of another one are ignored, because matching them does not prove that the record has all its
+ * results.
+ */
 function findCompletePattern(actual: ResultCounts, patterns: readonly ResultCounts[]): ResultCounts | null {
   const isPart = (pattern: ResultCounts): boolean =>
     patterns.some((other) => covers(other, pattern) && !covers(pattern, other));

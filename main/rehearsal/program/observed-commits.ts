@@ -35,7 +35,10 @@ export function extractCommits(api: string, fields: readonly MessageField[], atM
   );
 }
 
-/** Returns the commit with which the last of the groups that read the record first covered it, or null. */
+/**
+ * Finds each group's first commit that covers the record, and returns the latest of these. Returns null if any group
+ * that commits on this partition has not covered the record yet.
+ */
 export function findFirstCommit(
   commits: readonly ObservedCommit[],
   { topic, partition, offset }: RecordPosition,

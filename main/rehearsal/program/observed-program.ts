@@ -1,4 +1,5 @@
-// The part of a program under test that its own startup and waits use. ProgramUnderTest implements it.
+// The subset of ProgramUnderTest that is used by the code that observes the program's startup and waits for its
+// results.
 
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProgramTimes } from './baseline.ts';

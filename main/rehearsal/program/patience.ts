@@ -1,5 +1,5 @@
-// Derives every time limit of a trial from the times that the undisturbed program showed, so that a slow program gets
-// proportionally more time. Pure.
+// Derives every time limit of a trial from the times measured in the run without faults, so that a slow program gets
+// proportionally more time.
 
 import type { ProgramTimes } from './baseline.ts';
 
@@ -12,7 +12,10 @@ export type Patience = {
   readonly reachMs: number;
   /** How long a new process may take to start. */
   readonly startMs: number;
-  /** How long a write is held, so that a commit that does not wait for it can overtake it. */
+  /**
+   * How long a Produce request is held, so that a program that commits without waiting for the write has time to commit
+   * first.
+   */
   readonly overtakeMs: number;
   /** How long the program may make no progress before it is given more records, in case it waits for a full batch. */
   readonly idleMs: number;
@@ -25,7 +28,7 @@ export const assumedTimes: ProgramTimes = { startMs: 10_000, handlingMs: 2000, p
 export const timerCommitFromMs = 400;
 /** Most clients commit automatically every 5 s. */
 const usualCommitIntervalMs = 5000;
-/** A held write must be released before clients give up on it. */
+/** The longest time that a Produce request is held. The request must be released before the client gives up on it. */
 const overtakeMsMax = 45_000;
 
 export function derivePatience({ startMs, handlingMs, paceMs, commitDelayMs }: ProgramTimes): Patience {

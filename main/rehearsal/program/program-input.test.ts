@@ -54,14 +54,14 @@ test.each([0, 6_999_000, 1_800_000_123_456])('the digits of a text id fit a 32-b
   expect(digits % 100_000).toBe(99_999);
 });
 
-test('a control record gets a new id with the same remainders as the record that it repeats', () => {
+test('a resent control copy gets a new id with the same remainders as the id of the original record', () => {
   const idOf = createRecordIds('integer', 1_800_000_000_000, []);
   const ids = [idOf(16, null), idOf(17, 16), idOf(18, 16)].map(Number);
   expect(new Set(ids).size).toBe(3);
   for (const id of ids) expect([id % 10, id % 15, id % 100_000]).toEqual([6, 1, 16]);
 });
 
-test('text ids avoid earlier ids that the check lists inside keys', () => {
+test('text ids avoid the ids of earlier runs, even if the check command lists them as part of a longer key', () => {
   const earlier = createRecordIds('text', 0, [])(1, null);
   expect(createRecordIds('text', 0, [`eu:${earlier}:v1`])(1, null)).not.toBe(earlier);
 });

@@ -1,4 +1,4 @@
-// Everything around a user's program: its processes, its input, its results, and their setup and teardown.
+// Sets up and tears down the processes, the input feed and the result collection of a user's program.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -21,7 +21,10 @@ export type ProgramIoOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'befor
 
 const resetTimeoutMs = 120_000;
 const resetPollMs = 50;
-/** More ports than a probe or a drill has instances running at once. */
+/**
+ * The number of ports reserved for the program's instances. It exceeds the number of instances that a probe or a drill
+ * runs at once.
+ */
 const instancePorts = 8;
 
 export class ProgramIo {

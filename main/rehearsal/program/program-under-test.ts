@@ -41,12 +41,15 @@ export type ProgramUnderTestOptions = {
 
 const pollMs = 40;
 const positionsEveryMs = 150;
-/** A slower poll means that the machine is overloaded, so only this much of it is counted against the program. */
+/**
+ * At most this much of one poll's duration counts towards the program's time limits. A slower poll means that the
+ * machine is overloaded.
+ */
 const countedPollMsMax = 400;
 const startMsMax = 120_000;
 /** Duplicates are counted once no result has arrived for this long. */
 const quietMs = 350;
-/** A wait ends after this many stall periods even if the program keeps making progress. */
+/** A wait ends after this multiple of its stall timeout, even if the program keeps making progress. */
 const stallPeriodsMax = 4;
 /** Internal topics, the registry's topic and the state of Kafka Streams hold no results. */
 const stateTopic = /^_|-changelog$/;
@@ -248,7 +251,10 @@ export class ProgramUnderTest implements ObservedProgram {
     while (!isMet() && this.#nowMs < untilMs) await pause(this.world.runtime.clock, pollMs);
   }
 
-  /** Reads new results and offsets, and sleeps briefly. Returns the time to count against the program. */
+  /**
+   * Reads new results and committed offsets, and sleeps briefly. Returns the elapsed time that counts towards the
+   * program's time limits.
+   */
   async #poll(): Promise<number> {
     const startMs = this.#nowMs;
     this.#options.onPoll?.(this);
@@ -289,7 +295,8 @@ export class ProgramUnderTest implements ObservedProgram {
   }
 
   /**
-   * Whether there is a result in an output topic or in the check's list, and not only in topics that were discovered.
+   * Whether there is a result in a declared output topic or in the check command's output. Results in other topics that
+   * the program was seen to write do not count.
    */
   get #hasDeclaredResults(): boolean {
     const results = [...this.results.copies.values()].flat();

@@ -20,7 +20,10 @@ export type InputRecord = {
   readonly partition: number;
   /** Wall-clock time, comparable with the timestamps of results. */
   readonly sentMs: number;
-  /** Null until the record is acknowledged. Records from the `send` command are counted from 0 instead. */
+  /**
+   * The record's offset, or null until it is acknowledged. A record from the `send` command gets its position in the
+   * send order, counted from 0.
+   */
   offset: number | null;
 };
 
@@ -142,8 +145,8 @@ export class RecordFeed {
   }
 
   /**
-   * Supplies one record outside the regular flow, and resolves with null if it was not acknowledged. With `number`, the
-   * record repeats an earlier record's number under a new id.
+   * Supplies one record outside the regular flow, and resolves with null if it was not acknowledged. If `number` is
+   * given, the record is a control copy: it repeats an earlier record's number under a new id.
    */
   async writeOne({ topic, partition }: InputPartition, number: number | null): Promise<InputRecord | null> {
     const { send } = this.#options.plan;

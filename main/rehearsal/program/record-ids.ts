@@ -5,16 +5,18 @@ import type { RecordIdKind } from '../../contract/program-settings.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /**
- * A text or integer id is the start of a block plus the record's number. The size is a multiple of the usual divisors,
- * so a program that selects records by a remainder, such as `id % 10` or `id % 15`, selects the same ones in every block.
+ * A text or integer id is the first id of a block plus the record's number. The block size is a multiple of the usual
+ * divisors, so a program that selects records by a remainder, such as `id % 10` or `id % 15`, selects the same record
+ * numbers in every block.
  */
 const blockSize = 300_000;
 /** All blocks fit a signed 32-bit integer, because programs parse the digits of an id and store them in such columns. */
 const blockCount = 7000;
 
 /**
- * Returns the id of the record at this position in the run, counted from 1. A control record also passes the number of
- * the record that it repeats. Call it once per record, because each control record gets a new id.
+ * Returns the id of the record at this position in the run, counted from 1. For a control copy, which resends an
+ * earlier record, `repeatedNumber` is that record's number. Call it once per record, because each control copy gets a
+ * new id.
  */
 export type RecordIdSource = (position: number, repeatedNumber: number | null) => string;
 
@@ -43,7 +45,10 @@ export function createRecordIds(kind: RecordIdKind, wallMs: number, earlier: Ite
   }
 }
 
-/** The run uses the first free block from the current second on. Its control records use the free blocks after it. */
+/**
+ * The current time in seconds selects a block of ids, and the run uses the first unused block from there on. Control
+ * copies of its records use the unused blocks after that one.
+ */
 function blockIds(prefix: string, wallMs: number, earlier: Iterable<string>): RecordIdSource {
   const pattern = new RegExp(`${prefix}(\\d+)`, 'g');
   const taken = new Set(

@@ -16,7 +16,10 @@ export type RecordLedgerOptions = {
   readonly positions: Pick<CommittedPositions, 'isPast'>;
 };
 
-/** A record's path ends in a dead-letter topic even if the program reads that topic, as Spring does by default. */
+/**
+ * Matches the names of dead-letter topics. A record in such a topic counts as a final result even if the program also
+ * reads that topic, as Spring does by default.
+ */
 const deadLetterName = /dead|(^|[._-])dl[qt]($|[._-])/i;
 
 export class RecordLedger {
@@ -65,7 +68,10 @@ export class RecordLedger {
     return this.#finished.has(id);
   }
 
-  /** Returns the record's results, without those in topics that it only passes through. */
+  /**
+   * Returns the record's results, excluding those in intermediate topics that the program reads again, such as retry
+   * topics.
+   */
   resultsOf({ id }: InputRecord): readonly ProgramResult[] {
     const { plan, results } = this.#options;
     return (results.copies.get(id) ?? []).filter(
@@ -78,7 +84,10 @@ export class RecordLedger {
     return (this.#options.results.copies.get(id) ?? []).some(({ topic }) => topic !== null && this.#isReadAgain(topic));
   }
 
-  /** Whether the program has moved past the record, in its input topic and in every topic that it forwarded it to. */
+  /**
+   * Whether the program has moved past the record, both in its input topic and in every topic to which the program
+   * forwarded it.
+   */
   isPassed(record: InputRecord): boolean {
     const { feed, results, positions } = this.#options;
     const { id, topic, partition, offset } = record;

@@ -95,7 +95,7 @@ export class ProgramResults {
     return this.#foreignInTopics + this.#foreignInCheck;
   }
 
-  /** Notes the results that exist before the program starts. */
+  /** Saves which results exist before the program starts, so that they are not attributed to this run. */
   async open(): Promise<void> {
     this.earlierIds = new Set(await this.#runCheck());
   }
@@ -219,7 +219,10 @@ export class ProgramResults {
     }
   }
 
-  /** A check may fail until it has listed its first result, because many programs create their table at startup. */
+  /**
+   * Runs the check command and returns the ids that it prints. A failure is tolerated until the command has listed its
+   * first result, because many programs create their table at startup.
+   */
   async #runCheck(): Promise<readonly string[]> {
     const { plan, commands } = this.#options;
     if (plan.check === null) return [];

@@ -1,14 +1,21 @@
-// Waits until records can be judged. A record with all of its results needs no wait. Any other record is waiting until
-// the program has committed past it and every result written until then has been read, and then it needs a control.
+// Waits until input records can be judged as handled, lost or duplicated. A record that has all of its results needs no
+// wait. For any other record, the program must first commit past it, and every result written until then must be read.
+// The record is then resent as a control copy, whose results show what was expected.
 
 import { slowPaceMs } from './feed-pace.ts';
 import type { ObservedProgram } from './observed-program.ts';
 import { inputPartitionName, type InputRecord } from './record-feed.ts';
 
-/** The most records that one partition gets at once in order to fill a batch. */
+/**
+ * The maximum number of extra records that are written to one partition at once, to fill the batch of a program that
+ * waits for a full one.
+ */
 const fillerMax = 32;
 
-/** Waits until every record has a verdict, and sends the controls that this requires. False if the program stalls. */
+/**
+ * Waits until every record can be judged, and resends records as control copies where that is needed. Returns false if
+ * the program stalls.
+ */
 export async function awaitVerdicts(
   program: ObservedProgram,
   records: readonly InputRecord[],
@@ -26,7 +33,10 @@ export async function awaitVerdicts(
   }
 }
 
-/** Returns false if the program does not accept a control. */
+/**
+ * Resends each record as a control copy: the same record number under a new id. Returns false if a copy is not
+ * acknowledged in time.
+ */
 export async function sendControls(program: ObservedProgram, records: readonly InputRecord[]): Promise<boolean> {
   for (const record of records) {
     const isSent = await program.waitFor(async () => {
@@ -39,7 +49,10 @@ export async function sendControls(program: ObservedProgram, records: readonly I
   return true;
 }
 
-/** Marks the awaited records as finished as the evidence arrives, until none is left. False if the program stalls. */
+/**
+ * Waits until `findAwaited` returns no records. A record is marked as finished once the program has committed past it
+ * and all results written until then have been read. Returns false if the program stalls.
+ */
 export function awaitFinished(
   program: ObservedProgram,
   findAwaited: () => readonly InputRecord[],
@@ -76,8 +89,8 @@ export function awaitFinished(
 }
 
 /**
- * Returns a function that writes more records behind those that are stuck, at doubling intervals. Some programs flush
- * or commit only when a batch is full, or commit a filtered record only together with the next one.
+ * Returns a function that appends more input records after those that are stuck, at doubling intervals. Some programs
+ * flush or commit only when a batch is full, or commit a filtered record only together with the next one.
  */
 function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[], progress: string) => Promise<void> {
   const { clock } = program.world.runtime;

@@ -19,11 +19,14 @@ export type ProgramTrialResult = {
   readonly stoodStill: boolean;
   /** Whether the program works at the end of the trial, so that another trial can follow. */
   readonly isHealthy: boolean;
-  /** Why the trial cannot show that the program is sound, or null if it can. */
+  /** The reason why this trial is inconclusive, or null if it is conclusive. */
   readonly doubt: string | null;
   /** An observation that does not violate any guarantee. */
   readonly note: string | null;
-  /** Whether a record that was committed without a result when the program was killed got its result afterwards. */
+  /**
+   * Whether the restarted program wrote the result of a record whose offset was already committed, without a result,
+   * when the program was killed.
+   */
   readonly hasRecoveredCommitted: boolean;
   /** The number of times that the program exited on its own. */
   readonly ended: number;
@@ -48,7 +51,8 @@ export async function runTrial(
   const restartedMs = instances.startedMs;
   const struckMs = strike?.atMs ?? null;
   const lastMs = Math.max(struckMs ?? 0, ['kill', 'term'].includes(moment.disturbance) ? instances.killedMs : 0);
-  // Stopping is a legitimate response to a fatal error, so it is neither awaited for long nor counted as a stall.
+  // A program may legitimately stop after a fatal error. In that case, wait only briefly for it to recover, and do not
+  // count a stall.
   const mayStop = moment.disturbance === 'fatal';
   const isBack = await program.recover(mayStop ? program.patience.silenceMs : undefined);
   const lastWords = isBack ? null : (instances.lastLines.at(-1) ?? null);
@@ -61,7 +65,8 @@ export async function runTrial(
   }
   const stoodStill = !isBack && isHealthy && !mayStop && !wasStarting;
   const count = ledger.endTrial(program.settledRecords);
-  // A killed program cannot retry, unless it keeps its pending work outside Kafka's offsets.
+  // Wait for late retries before counting a record as lost. A killed program cannot retry, so skip the wait after a
+  // kill, unless the program tracks its progress outside Kafka's committed offsets.
   if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
     await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
   }

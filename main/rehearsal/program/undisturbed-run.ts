@@ -16,7 +16,10 @@ import { awaitFinished, sendControls } from './settling.ts';
 export type Baseline = {
   readonly records: readonly InputRecord[];
   readonly patterns: readonly ResultCounts[];
-  /** Describes why a missing result proves nothing for this program. Null if its results are repeatable. */
+  /**
+   * Describes why a missing result does not prove a loss for this program. Null if the program's results are
+   * repeatable.
+   */
   readonly irregularity: string | null;
   readonly earlyCommits: readonly EarlyCommit[];
   readonly commitsOutOfOrder: boolean;

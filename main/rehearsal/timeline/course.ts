@@ -222,9 +222,9 @@ export type NextDrill = {
 };
 
 /**
- * Returns the drill to suggest after the given one. After a required drill, this is the next required drill of the
- * course. After an optional drill, it is the next optional drill of the same lesson. Returns null at the end of the
- * course, and for a drill that is not part of the course.
+ * Returns the drill to suggest after the given one: the next drill of the same kind (required or optional) in the same
+ * lesson, or else the first required drill of a later lesson. Returns null at the end of the course, and for a drill
+ * that is not part of the course.
  */
 export function nextDrillAfter(name: string): NextDrill | null {
   for (const [index, lesson] of lessons.entries()) {
