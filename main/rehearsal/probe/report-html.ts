@@ -47,7 +47,7 @@ function findingHtml({ title, why, advice, moments }: ProbeFinding, report: Prob
   return `<div class="finding"><b>${text(title)}</b><p>${text(why)}</p><p><b>Fix:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
 }
 
-/** Draws the timeline of one lost record, taken from the trial that shows the loss most clearly. */
+/** Draws the timeline of one lost record, taken from the first trial in the findings that has such a timeline. */
 function storyHtml({ findings, moments }: ProbeReport): string {
   const found = findings
     .flatMap((finding) => finding.moments.map((index) => moments[index]))
