@@ -61,8 +61,8 @@ export default defineConfig({
     rolldownOptions: {
       // Do not print plugin timings when the app is built at startup.
       checks: { bundlerTimings: false },
-      // Each request costs more than the code of a small file, so the first screen is one file, and the small modules
-      // that several later screens share are another.
+      // Fetching a small file costs more than its code does. Bundle everything for the first screen into one file, and
+      // the small modules that several other screens share into a second file.
       output: {
         codeSplitting: {
           groups: [

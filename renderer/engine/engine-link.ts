@@ -33,7 +33,7 @@ export class RequestRefused extends Error {
   }
 }
 
-/** Converts any request failure to a `ErrorResponse`, the only error form that the screens display. */
+/** Converts any request failure to an `ErrorResponse`, the only error form that the screens display. */
 export function toRefusal(error: unknown): ErrorResponse {
   if (error instanceof RequestRefused) return error.refusal;
   if (typeof error === 'object' && error !== null && 'refusal' in error) {

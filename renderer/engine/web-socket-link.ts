@@ -81,8 +81,8 @@ class WebSocketLink {
       opened = true;
       this.#attempt = 0;
       this.#wasHostUp = false;
-      // Resubscribe before notifying the connection watchers. The watchers request snapshots, and would miss any change
-      // between the snapshot and a later subscription.
+      // Resubscribe before notifying the connection watchers. The watchers request snapshots, and a subscription made
+      // after a snapshot would miss the changes in between.
       this.#connection = { phase: 'connected' };
       this.client.resubscribe();
       this.#setConnection(this.#connection);
@@ -170,9 +170,10 @@ class WebSocketLink {
   }
 
   /**
-   * Browsers hide a 403 response to a WebSocket handshake, so a rejection is inferred when the host responds to HTTP
-   * but refuses the socket. If the host was not known to be up before the failed attempt, it may have started only
-   * afterwards, so the link retries once before it reports a rejection.
+   * Detects whether the host has rejected this page. Browsers hide a 403 response to a WebSocket handshake, so a
+   * rejection is inferred when the host responds to HTTP but refuses the socket. A host that was not known to be up
+   * before the failed attempt may have just started, so in that case the link retries once before it reports a
+   * rejection.
    */
   async #checkForRejection(): Promise<void> {
     const attempt = this.#attempt;

@@ -10,7 +10,8 @@ const valueLengthMax = 256 * 1024;
 const secretPatterns = [
   // A secret's name followed by a value, as in a config line, a variable, JSON or YAML.
   /(?:passw(?:or)?d|passphrase|secret|token|credentials?|jaas\.config|user\.info|authorization|(?:api|access|private|\.)[-_]?key)["']?\s*[=:]/i,
-  // A short name counts only as a whole word or as the end of a variable's name, so that `bypass=true` is stored.
+  // The short names `pass`, `pw` and `pwd` match only if no letter precedes them, so that `bypass=true` is not treated
+  // as a secret.
   /(?<![a-z])(?:pass|pwd?)["']?\s*[=:]/i,
   /[A-Z]_(?:KEY|AUTH)=/,
   // A command-line option.
@@ -21,8 +22,8 @@ const secretPatterns = [
 ];
 
 /**
- * Whether free text appears to contain a secret. This is only a second line of defense: a field that is meant for
- * secrets must not be part of the remembered values at all.
+ * Whether free text appears to contain a secret. This is only a second line of defense: forms must not pass their
+ * password and key fields to be remembered in the first place.
  */
 export function mayContainSecret(text: string): boolean {
   return secretPatterns.some((pattern) => pattern.test(text));

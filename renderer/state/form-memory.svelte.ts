@@ -17,7 +17,10 @@ export type FormMemory = {
   discard(): void;
 };
 
-/** Call it while a component initializes. The form's values at that time are its defaults. */
+/**
+ * Remembers a form's input and restores it. Call it during component initialization. The form's values at that time
+ * become its defaults.
+ */
 export function rememberForm<Values extends FormValues>(
   store: PreferenceStore,
   name: string,
@@ -43,7 +46,8 @@ export function rememberForm<Values extends FormValues>(
   return {
     discard() {
       write(defaults);
-      // The effect does not run again if the form is being closed.
+      // Remove the stored input directly, because the effect that saves it does not run again if the form is being
+      // closed.
       store.set(entry, null);
     },
   };

@@ -20,7 +20,7 @@ test('dialogs, message filters and oversized addresses are not reopened', () => 
   expect(reopened(`#/topics?filter=${'x'.repeat(3_000)}`)).toBe('#/topics');
 });
 
-test('a route of a deleted cluster, or of another home cluster, is not reopened', () => {
+test('does not reopen a route whose cluster was deleted, or that was saved when the app was started with a different cluster', () => {
   expect(reopened('#/@orders-dev/topics', [home])).toBeNull();
   expect(reopened('#/topics/a', [{ ...other, isHome: true }])).toBeNull();
 });

@@ -6,13 +6,19 @@ import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { readRoute, type Route, writeRoute } from './route.ts';
 
 export const lastRouteEntry = 'lastRoute';
-/** `home` identifies the cluster that the app was started with, which a hash without a workspace refers to. */
+/**
+ * The stored last route. `home` identifies the cluster that the app was started with, because a hash without a
+ * workspace id refers to that cluster.
+ */
 export const lastRouteSchema = v.object({ hash: v.string(), home: v.nullable(v.string()) });
 
 type LastRoute = v.InferOutput<typeof lastRouteSchema>;
 type Workspaces = readonly Pick<WorkspaceView, 'id' | 'isHome' | 'dataDir'>[];
 
-/** Parameters that open a dialog or carry the text of a file. They describe an action, not a place. */
+/**
+ * URL parameters that are not remembered, because they open a dialog or carry a file's text instead of identifying a
+ * view.
+ */
 const transientParameters: ReadonlySet<string> = new Set(['reset', 'hold', 'source', 'projectFile']);
 const hashLengthMax = 2_048;
 
@@ -20,7 +26,8 @@ export function routeToRemember(route: Route, workspaces: Workspaces): LastRoute
   const bare = writeRoute({ ...route, path: [], query: {} });
   const query = Object.fromEntries(Object.entries(route.query).filter(([name]) => !transientParameters.has(name)));
   const full = writeRoute({ ...route, query });
-  // The Messages screen restores its own topic and query, because only it knows whether the user confirmed the filter.
+  // For the Messages screen, remember only the screen. It restores its own topic and query, because only that screen
+  // knows whether the user confirmed the filter expression.
   const hash = route.screen === 'messages' || full.length > hashLengthMax ? bare : full;
   return { hash, home: homeOf(workspaces) };
 }

@@ -6,8 +6,9 @@ import { brokerStatus } from './matrix-rows.ts';
 import { quorumVoterIds } from './quorum-voters.ts';
 
 /**
- * The model has neither the eligible leader replicas nor `unclean.leader.election.enable`. The outcome of a partition
- * that loses its whole ISR while another replica is alive is therefore unknown here, although the Health screen has it.
+ * Builds the outage prediction's input from the cluster model. The model includes neither eligible leader replicas nor
+ * `unclean.leader.election.enable`. For a partition that loses its whole ISR while another replica is alive, the
+ * prediction is therefore "unknown". The Health screen reads both values and can predict that case.
  */
 export function toOutageInput(model: ClusterModel): OutageCluster {
   const brokers = model.brokers.map((broker) => ({
@@ -23,7 +24,8 @@ export function toOutageInput(model: ClusterModel): OutageCluster {
     voters: quorumVoterIds(model).map((id) => ({ id, isCaughtUp: isRunning(id) })),
     topics: [...model.partitions].map(([name, partitions]) => ({
       name,
-      // Each leader reports the topic's minimum capped at its own number of replicas, so the largest one applies.
+      // Each leader reports min.insync.replicas capped at its partition's replica count, so take the largest value as
+      // the topic's setting.
       minInSyncReplicas: partitions.reduce((most, { inSyncMin = 0 }) => Math.max(most, inSyncMin), 0) || null,
       allowsUncleanElection: null,
       partitions: partitions.map(({ partition, leader, replicas, inSyncReplicas }) => ({

@@ -6,9 +6,9 @@ import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 
-/** Call it while a component initializes. */
+/** Reopens the last route and keeps it stored. Call it during component initialization. */
 export function rememberRoute(router: Router, store: PreferenceStore, workspaces: WorkspacesState): void {
-  // The list changes every second, so the effect depends only on its arrival.
+  // The workspace list changes every second, so make the effect depend only on whether it has loaded.
   const isReady = $derived(store.isLoaded && workspaces.list !== null);
   let isFirstRun = true;
   $effect(() => {

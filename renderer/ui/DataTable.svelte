@@ -236,11 +236,12 @@
     if (index < 0) return;
     const top = index * rowHeight + within;
     scroller.scrollTo({ top });
-    // The position is out of reach until enough rows follow it, so try again when more have loaded.
+    // The table cannot scroll to the saved position until enough rows have loaded below it. If it fell short, try again
+    // when more rows arrive.
     hasReturned = Math.abs(scroller.scrollTop - top) < 1;
     scrollTop = scroller.scrollTop;
     untrack(() => {
-      // The user may have scrolled away from the selected row, so do not reveal it.
+      // Mark the selected row as already revealed, because the user may have scrolled away from it before leaving.
       revealed = selectedKey;
       notePlace();
     });

@@ -15,7 +15,10 @@
     readonly grid: HTMLElement | null;
   } | null>(null);
 
-  /** Keeps the browser's own menu for selected text, with Shift held, and in dialogs, which trap the focus. */
+  /**
+   * Opens the row's context menu. The browser's own menu is used instead if text is selected, if Shift is held, or if
+   * the row is inside a dialog, which traps focus.
+   */
   export function show(event: MouseEvent, row: Element, own: readonly MenuItem[]): void {
     event.stopPropagation();
     const isPointer = event.target instanceof Node && row.contains(event.target);

@@ -153,7 +153,8 @@
             : spanMs === null
               ? {}
               : {
-                  // uPlot widens the bounds of a single value by a day, so take them from the data.
+                  // When there is only one value, uPlot extends the axis bounds by a day. Take the bounds from the data
+                  // instead.
                   range: ({ data: [seconds] }: uPlot, oldest: number, newest: number) =>
                     windowOf(seconds[0] ?? oldest, seconds[seconds.length - 1] ?? newest, spanMs / 1000),
                 }),
@@ -247,7 +248,7 @@
     chart?.setData(fresh);
   });
 
-  /** The visible bands, in pixels. Only the widest may have a label that is wider than the band. */
+  /** The visible outage bands, in pixels. A band's label is hidden if it does not fit, except on the widest band. */
   const shadings = $derived.by(() => {
     const [from, to] = elapsedRange();
     const x = (ms: number): number =>
@@ -334,7 +335,7 @@
     border-top: 2px solid var(--colour);
   }
   i.dashed {
-    /* At this width, a dashed border is drawn as one solid dash. */
+    /* Use a dotted border, because a dashed one this short would be drawn as a single solid dash. */
     border-top-style: dotted;
   }
   b {

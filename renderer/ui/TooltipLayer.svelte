@@ -17,7 +17,10 @@
   let timer: ReturnType<typeof setTimeout> | undefined;
   let explanation = $state.raw<Explanation | null>(null);
   let explanationTimer: ReturnType<typeof setTimeout> | undefined;
-  /** Whether the last input was a key that moves focus. Focus that a dialog or a click sets is not explained. */
+  /**
+   * Whether the last input was a key that moves focus. A focused control's term is explained only then, and not when a
+   * dialog or a click sets the focus.
+   */
   let isNavigating = false;
   let box = $state<HTMLElement>();
   let left = $state(0);
@@ -115,7 +118,7 @@
 {#if text || explanation}
   <div class="tooltip" role="tooltip" aria-hidden="true" bind:this={box} style:left="{left}px" style:top="{top}px">
     {#if text}<p>{text}</p>{/if}{#if explanation}
-      <!-- Generated content keeps a general explanation out of the text that Find in page searches. -->
+      <!-- Render the explanation as CSS generated content, so that the browser's Find in page does not match it. -->
       <div class="explanation">
         <p class="title" data-text={explanation.title}></p>
         <p data-text={explanation.text}></p>

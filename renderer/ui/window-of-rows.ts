@@ -3,7 +3,10 @@
 /** Overscan: rows rendered beyond each edge, so that fast scrolling shows no blank areas. */
 export const overscanRows = 6;
 
-/** A scroll position that survives added rows: the first visible row, and the pixels of it that are scrolled out. */
+/**
+ * A scroll position that stays valid when rows are added: the key of the first visible row, and how many pixels of that
+ * row are scrolled out of view.
+ */
 export type TableScrollAnchor = { readonly key: string | number; readonly within: number };
 
 export type RowWindow = { readonly first: number; readonly end: number };

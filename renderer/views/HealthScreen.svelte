@@ -21,7 +21,10 @@
 
   const { cluster, router } = getPage();
   const model = getModel();
-  /** The pause before the what-if reads a changed cluster again. An external cluster's polling interval replaces it. */
+  /**
+   * The delay before the what-if tab reloads a cluster that has changed. For an external cluster, its polling interval
+   * is used instead.
+   */
   const rereadDelayMs = 500;
 
   const fingerprint = $derived(replicationFingerprint(model.current));
@@ -40,7 +43,8 @@
   $effect(() => {
     if (tab === 'what-if') untrack(() => void health.readShape());
   });
-  // An operator restarts a broker on the strength of the what-if, so it follows the cluster without being asked.
+  // Reload the what-if prediction automatically when the cluster changes, because an operator may rely on it to decide
+  // on a broker restart.
   $effect(() => {
     if (tab !== 'what-if' || !isOutdated || health.shape.loading) return;
     const delayMs = untrack(() => model.current.facts.external?.everyMs ?? rereadDelayMs);

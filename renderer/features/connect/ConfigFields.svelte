@@ -12,7 +12,10 @@
   const uid = $props.id();
   let scope = $state<'main' | 'all'>('main');
   let filter = $state('');
-  /** Edited fields stay in the form when they are emptied. */
+  /**
+   * The names of the fields that the user has edited. These fields stay visible in the form even after they are
+   * emptied.
+   */
   const edited = new SvelteSet<string>();
 
   const valueOf = ({ name }: ConfigField): string => draft.config?.[name] ?? '';
@@ -34,7 +37,10 @@
     else draft.set(name, value);
   }
 
-  /** A required field that the user has not reached yet is marked by its hint instead of an error. */
+  /**
+   * Returns the field's validation error, or null. An empty required field that the user has not edited yet shows no
+   * error, because its hint already marks it as required.
+   */
   function errorOf(field: ConfigField): string | null {
     const isUntouched = field.isRequired && valueOf(field) === '' && !edited.has(field.name);
     return isUntouched || field.errors.length === 0 ? null : field.errors.join(' ');
@@ -43,7 +49,7 @@
   const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
   const hintOf = ({ name, label, isRequired }: ConfigField): string =>
     [isRequired ? 'required' : '', lettersOf(label) === lettersOf(name) ? '' : label].filter(Boolean).join(' · ');
-  /** Some plugins write their help as HTML. */
+  /** Strips HTML tags from a field's help text, because some plugins write it as HTML. */
   const helpOf = ({ help }: ConfigField): string => help.replaceAll(/<\/?(?:a|b|br|code|em|i|li|p|ul)\b[^>]*>/g, '');
 </script>
 

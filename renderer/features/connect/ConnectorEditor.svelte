@@ -23,7 +23,7 @@
   import { LiveValidation } from './live-validation.svelte.ts';
 
   type Props = {
-    /** Null to create a connector. */
+    /** The connector to edit, or null to create one. */
     existing: { readonly name: string; readonly config: ConnectorConfig } | null;
     onclose: () => void;
     onsaved: (name: string) => void;
@@ -34,7 +34,10 @@
   const existing = untrack(() => given);
   const draft = new ConnectorDraft(existing?.config ?? {});
   let stopped = $state(false);
-  /** The error of saving. It is shown beside the form, because the dialog has no room below it. */
+  /**
+   * The error from the last attempt to save. It is shown beside the form, because the dialog has no room below the
+   * form.
+   */
   let refusal = $state.raw<ErrorResponse | null>(null);
   const plugins = new RequestState<readonly ConnectorPlugin[]>();
   const loadPlugins = () => plugins.load(cluster.bridge.request('connect.plugins', {}));
@@ -58,7 +61,10 @@
   const errorOf = (key: string): string | null => invalid.find((field) => field.name === key)?.errors[0] ?? null;
   const changeCount = $derived(Object.keys(draft.changes).length);
 
-  /** Why the config cannot be saved. If the validation itself fails, saving is allowed: Connect validates again. */
+  /**
+   * The reason why the config cannot be saved yet. A failed validation request does not block saving, because Connect
+   * validates the config again when it is saved.
+   */
   const obstacle = $derived.by(() => {
     if (draft.problem !== null) return `Correct the JSON: ${draft.problem}.`;
     if (className === '') return 'Choose a plugin, or paste a config.';

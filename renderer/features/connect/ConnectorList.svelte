@@ -140,7 +140,9 @@
 >
   {#snippet empty()}
     {#if list.refusal}
-      <!-- The error above explains why the list is unknown. -->
+      <!--
+        Show nothing here, because the error message above already explains why the connector list could not be loaded.
+      -->
     {:else if list.value === null}
       <EmptyState title="Waiting for the workers…" low />
     {:else if connectors.length === 0}

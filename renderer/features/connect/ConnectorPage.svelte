@@ -50,7 +50,10 @@
     { id: 'offsets', label: 'Offsets' },
   ];
   const tab = $derived(tabs.find(({ id }) => id === router.query('tab'))?.id ?? 'overview');
-  /** The config when the editor was opened, so that polls do not change what it compares with. */
+  /**
+   * A copy of the connector's config, taken when the editor opens. The editor computes its changes against this copy,
+   * so later polls do not affect them.
+   */
   let edited = $state.raw<ConnectorConfig | null>(null);
   let isDeleting = $state(false);
 

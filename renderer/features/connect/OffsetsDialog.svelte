@@ -19,7 +19,7 @@
   type Props = {
     name: string;
     offsets: readonly ConnectorOffset[];
-    /** Null for a source. */
+    /** The per-partition offsets of a sink connector, or null for a source connector. */
     sinkRows: readonly SinkOffset[] | null;
     onchanged: (message: string) => void;
     onclose: () => void;
@@ -28,7 +28,10 @@
   const { cluster } = getPage();
 
   const initial = untrack(() => offsets);
-  /** A sink whose partitions are unknown is edited as JSON, too. */
+  /**
+   * Whether to show one input field per partition. Source connectors, and sinks whose partitions are unknown, get a
+   * JSON editor instead.
+   */
   const hasFields = untrack(() => sinkRows !== null && sinkRows.length > 0);
   let text = $state(sourceOffsetsText(initial));
   const typed = $state<Record<string, string>>({});

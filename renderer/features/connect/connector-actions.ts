@@ -24,7 +24,7 @@ export class ConnectorActions {
   readonly #page: Page;
   readonly #refresh: () => void;
 
-  /** `refresh` is called after every action, because even one that failed may have been applied. */
+  /** `refresh` is called after every action, because Connect may have applied an action even if its request failed. */
   constructor(page: Page, refresh: () => void) {
     this.#page = page;
     this.#refresh = refresh;

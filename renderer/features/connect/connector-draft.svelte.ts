@@ -14,7 +14,10 @@ export class ConnectorDraft {
 
   readonly #parsed = $derived(parseConnectorConfig(this.text));
   readonly problem = $derived('problem' in this.#parsed ? this.#parsed.problem : null);
-  /** Null while the JSON is invalid. Passwords that are unchanged are still masks. */
+  /**
+   * The parsed config, or null while the JSON is invalid. A password that the user has not changed still holds the mask
+   * placeholder instead of its real value.
+   */
   readonly config = $derived.by((): ConnectorConfig | null => {
     if ('problem' in this.#parsed) return null;
     const entries = Object.entries(this.#parsed.config);
@@ -22,11 +25,14 @@ export class ConnectorDraft {
       entries.map(([key, value]) => [key, value === mask ? (this.#typedSecrets[key] ?? mask) : value]),
     );
   });
-  /** The keys that differ from the original config. Null removes a key. An unchanged mask is never among them. */
+  /**
+   * The entries that differ from the original config. A null value means that the key was removed. Masked passwords
+   * that the user has not changed are never included.
+   */
   readonly changes = $derived.by((): Readonly<Record<string, string | null>> => {
     const { config } = this;
     if (config === null) return {};
-    // Connect always keeps the name, so leaving it out is not a change.
+    // Omitting `name` from the JSON does not count as a change, because Connect always keeps a connector's name.
     const keys = Object.keys({ ...this.#original, ...config }).filter((key) => key !== 'name' || key in config);
     return Object.fromEntries(
       keys.flatMap((key) => (config[key] === this.#original[key] ? [] : [[key, config[key] ?? null]])),
@@ -38,14 +44,14 @@ export class ConnectorDraft {
     this.text = print(original);
   }
 
-  /** An empty value removes the key, so that its default applies. */
+  /** Sets a config value. An empty value removes the key, so that its default applies. */
   set(key: string, value: string): void {
     if ('problem' in this.#parsed) return;
     const { [key]: _, ...others } = this.#parsed.config;
     this.text = print(value === '' ? others : { ...this.#parsed.config, [key]: value });
   }
 
-  /** An empty value keeps the stored password, if there is one. */
+  /** Sets a password. An empty value keeps the stored password, if there is one. */
   setSecret(key: string, value: string): void {
     const { [key]: _, ...others } = this.#typedSecrets;
     this.#typedSecrets = value === '' ? others : { ...others, [key]: value };

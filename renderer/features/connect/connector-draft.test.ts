@@ -3,14 +3,14 @@ import { ConnectorDraft } from './connector-draft.svelte.ts';
 
 const stored = { name: 'db', topic: 'rows', fail: 'task', 'db.password': '[hidden]' };
 
-test('the changes contain neither unchanged keys nor masks', () => {
+test("a draft's changes omit unchanged keys and masked passwords", () => {
   const draft = new ConnectorDraft(stored);
   draft.set('topic', 'orders');
   draft.set('fail', '');
   expect(draft.changes).toEqual({ topic: 'orders', fail: null });
 });
 
-test('a typed password is sent but not shown in the JSON, and emptying it keeps the stored one', () => {
+test('a typed password is sent but not shown in the JSON, and clearing the field keeps the stored password', () => {
   const draft = new ConnectorDraft(stored);
   draft.setSecret('db.password', 'new secret');
   expect(draft.changes).toEqual({ 'db.password': 'new secret' });
@@ -19,7 +19,7 @@ test('a typed password is sent but not shown in the JSON, and emptying it keeps 
   expect(draft.changes).toEqual({});
 });
 
-test('a pasted creation request is flattened, and its numbers stay exact', () => {
+test('flattens a pasted create-connector request into a config, without rounding its numbers', () => {
   const draft = new ConnectorDraft({});
   draft.text = '{"name": "db", "config": {"id": 9007199254740993, "on": true}}';
   expect(draft.config).toEqual({ name: 'db', id: '9007199254740993', on: 'true' });

@@ -1,9 +1,13 @@
-// Figures that Connect does not report, and that the Kafka cluster has: a sink's lag and its dead letters.
+// Reads a sink connector's consumer lag and dead letter count from the Kafka cluster, because Connect does not report
+// them.
 
 import type { ConnectOverview, ConnectorView } from '../../../main/contract/connect-views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
-/** Returns the model unless the workers use another Kafka cluster, whose topics and groups only share the names. */
+/**
+ * Returns the cluster model, or null if the Connect workers report the id of a different Kafka cluster. In that case,
+ * topics and groups with matching names in this cluster are unrelated to the connectors.
+ */
 export function clusterModelIfUsedByWorkers(
   model: ClusterModel,
   connect: Pick<ConnectOverview, 'kafkaClusterId'> | null,
@@ -12,13 +16,19 @@ export function clusterModelIfUsedByWorkers(
   return id === null || id === model.facts.clusterId ? model : null;
 }
 
-/** Null if the connector has no consumer group in this cluster. `lag` is null if it is unknown. */
+/**
+ * Returns the sink connector's consumer group, or null if this cluster has no such group. `lag` is null if it is
+ * unknown.
+ */
 export function findSinkConsumerGroup(model: ClusterModel | null, { groupId }: ConnectorView) {
   const group = model?.groups.find((each) => each.groupId === groupId);
   return group === undefined ? null : { groupId: group.groupId, lag: group.totalLag };
 }
 
-/** Null if the dead letter topic is not in this cluster. `records` is an estimate from offsets, or null if unknown. */
+/**
+ * Returns a summary of the connector's dead letter topic, or null if this cluster has no such topic. `records` is
+ * estimated from offsets, and is null if they are unknown.
+ */
 export function summarizeDeadLetterTopic(model: ClusterModel | null, { deadLetterTopic: topic }: ConnectorView) {
   const partitions = topic === null ? undefined : model?.partitions.get(topic);
   if (topic === null || partitions === undefined) return null;

@@ -21,10 +21,13 @@ export const connectorStateStyles: Readonly<Record<ConnectorState, StatusStyle>>
   running: { word: 'Running', shape: 'disc', tone: 'ok', meaning: 'The connector and all its tasks are running.' },
 };
 
-/** Sorts the states that need attention first. */
+/** Returns a sort rank that puts the connector states that need attention first. */
 export const stateRank = (state: ConnectorState): number => Object.keys(connectorStateStyles).indexOf(state);
 
-/** Returns the connector as it is shown after a poll has failed, when its last state may no longer be true. */
+/**
+ * Marks a connector's state as possibly outdated. This is used after a poll has failed, when the last reported state
+ * may no longer be true.
+ */
 export function markConnectorStateOutdated(connector: ConnectorView): ConnectorView {
   const { word } = connectorStateStyles[connector.state];
   return {

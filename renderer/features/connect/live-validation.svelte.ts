@@ -7,10 +7,13 @@ import { RequestState } from '../../state/loaded.svelte.ts';
 const debounceMs = 400;
 
 export class LiveValidation extends RequestState<ConfigValidation> {
-  /** The config that `value` or `refusal` applies to. */
+  /**
+   * The config that was validated last. The validation result in `value`, or the error in `refusal`, belongs to this
+   * config.
+   */
   checked = $state.raw<ConnectorConfig | null>(null);
 
-  /** Must be called while a component is initialized. */
+  /** Call this during component initialization, because it creates an effect. */
   constructor(current: () => ConnectorConfig | null, validate: (config: ConnectorConfig) => Promise<ConfigValidation>) {
     super();
     $effect(() => {

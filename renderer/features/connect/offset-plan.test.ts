@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sinkOffsetProblem, parseSourceOffsetChanges, sourceOffsetsText } from './offset-plan.ts';
 
-test('only edited source offsets are changed, with their exact numbers', () => {
+test('returns changes only for edited source offsets, without rounding their numbers', () => {
   const current = [
     { partition: '{"table":"a"}', offset: '{"lsn":9007199254740993}' },
     { partition: '{"table":"b"}', offset: '{"lsn":7}' },

@@ -11,13 +11,16 @@ const memberOf = (text: string | null, name: string): string | null =>
 export type SinkOffset = {
   readonly topic: string;
   readonly partition: number;
-  /** Empty if no offset is committed. */
+  /** The committed offset as text, or an empty string if none is committed. */
   readonly offset: string;
-  /** Null if the cluster does not report it. */
+  /** The partition's log end offset, or null if the cluster does not report it. */
   readonly logEndOffset: number | null;
 };
 
-/** Returns the committed offsets, and the other partitions of `topics`, whose offsets can be set for the first time. */
+/**
+ * Lists a sink's committed offsets, plus an empty row for each partition of `topics` that has no committed offset yet,
+ * so that the user can set one.
+ */
 export function listSinkOffsets(
   offsets: readonly ConnectorOffset[],
   topics: readonly string[],
@@ -36,7 +39,10 @@ export function listSinkOffsets(
   return [...rows.values()].toSorted((a, b) => a.topic.localeCompare(b.topic, 'en') || a.partition - b.partition);
 }
 
-/** Returns why a typed offset cannot be used, or null. Connect itself accepts an offset beyond the end of the log. */
+/**
+ * Validates a sink offset that the user typed, and returns the error message or null. It rejects an offset beyond the
+ * log end, which Connect itself would accept.
+ */
 export function sinkOffsetProblem({ offset, logEndOffset }: SinkOffset, typed: string): string | null {
   if (typed === '' || typed === offset) return null;
   if (!/^(0|[1-9]\d{0,17})$/.test(typed)) return 'Enter a whole number, 0 or more.';
@@ -55,7 +61,10 @@ export function sourceOffsetsText(offsets: readonly ConnectorOffset[]): string {
   return indentJson(`[${items.join(',')}]`);
 }
 
-/** Returns the entries of `text` that differ from `current`. A partition that is left out stays unchanged. */
+/**
+ * Parses the edited JSON `text` and returns the source offsets that differ from `current`. Source partitions that are
+ * missing from `text` keep their offsets.
+ */
 export function parseSourceOffsetChanges(
   text: string,
   current: readonly ConnectorOffset[],

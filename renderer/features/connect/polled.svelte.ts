@@ -5,7 +5,10 @@ import { getModel, getPage } from '../../state/context.ts';
 import { RequestState } from '../../state/loaded.svelte.ts';
 
 const intervalMs = { local: 2000, external: 5000, afterChange: 500 };
-/** Most changes take effect shortly after Connect has accepted them, so the next few polls are faster. */
+/**
+ * The number of polls that use the shorter interval after a change. Most changes take effect shortly after Connect
+ * accepts them.
+ */
 const pollsAfterChange = 8;
 
 export class PolledRequestState<Value> extends RequestState<Value> {
@@ -16,7 +19,7 @@ export class PolledRequestState<Value> extends RequestState<Value> {
   #fastPolls = 0;
   #isMounted = false;
 
-  /** Must be called while a component is initialized. */
+  /** Call this during component initialization, because it reads the page's Svelte context. */
   constructor(request: () => Promise<Value>) {
     super();
     this.#request = request;
@@ -42,7 +45,7 @@ export class PolledRequestState<Value> extends RequestState<Value> {
     if (!this.#isMounted) return;
     const isWatched = !document.hidden && !this.#cluster.paused;
     if (isWatched || this.value === null || this.#fastPolls > 0) await this.load(this.#request());
-    // If a later request is in flight, it schedules the next poll.
+    // Do not schedule a poll while a newer request is in flight. That request schedules the next poll when it finishes.
     if (this.loading || !this.#isMounted) return;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#poll(), this.#fastPolls > 0 ? intervalMs.afterChange : this.#intervalMs);

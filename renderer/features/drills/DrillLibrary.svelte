@@ -1,6 +1,6 @@
 <!--
   The drill library: a searchable list of all drills, and the selected drill's situation, prediction questions, steps
-  and Run button. The story answers the questions, so it is collapsed.
+  and Run button. The drill's explanation is collapsed, because it gives away the answers to the questions.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -290,7 +290,10 @@
             </details>
           {/key}
         {/if}
-        <!-- A step such as "Wait until payments-0 has a new leader" can also answer a question. -->
+        <!--
+          Collapse the steps of a drill that asks prediction questions, because a step such as "Wait until payments-0
+          has a new leader" can give away an answer.
+        -->
         <details open={drill.questions.length === 0 || drill.situation === null || draft !== undefined}>
           <summary>What will be done</summary>
           <ol>

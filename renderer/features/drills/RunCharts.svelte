@@ -16,7 +16,7 @@
     gaps?: readonly ClientOutage[] | null;
     /** Selects the charts to draw. */
     shows?: (kind: RunChart['kind']) => boolean;
-    /** Draws larger charts, for the one that a verdict leads with. */
+    /** Draws the charts larger. This is set for the main chart at the top of a finished run's page. */
     isMain?: boolean;
     /** Samples of a second run to compare with. */
     other?: readonly DrillSample[] | null;
@@ -88,8 +88,8 @@
       <section>
         <h2 class:main={isMain}>{chart.title}</h2>
         <!--
-          Samples are up to 100 ms older than the cluster state shown for the same moment. Printing their offsets would
-          put a second, different high watermark on the screen.
+          Do not print offset values in the legend. Samples are up to 100 ms older than the cluster state shown for the
+          same time, so the screen would show two different high watermarks.
         -->
         <TimeChart
           {times}

@@ -1,6 +1,6 @@
 <!--
-  The page of a finished run. It leads with one sentence, the replay and the chart that the drill is about. The details
-  follow, and it ends with the next drill.
+  The page of a finished drill run. It starts with a one-sentence verdict, the replay and the drill's main chart. The
+  details and a link to the next drill follow.
 -->
 <script lang="ts">
   import Maximize from '@lucide/svelte/icons/maximize-2';

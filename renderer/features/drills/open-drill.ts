@@ -3,7 +3,7 @@
 import { isProjectFile } from '../../../main/contract/project-source.ts';
 import type { Page } from '../../state/context.ts';
 
-/** `others` are the files that were dropped with it, which a project file may name. */
+/** Opens a YAML file. `others` are the other files of the same drop, which a project file may refer to. */
 export function openYamlFile(page: Page, name: string, source: string, others: readonly File[] = []): void {
   const { drills, router, workspaceActions } = page;
   if (isProjectFile(name, source)) {

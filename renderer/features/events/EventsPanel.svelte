@@ -46,7 +46,10 @@
   const selected = $derived(bursts[selectedIndex] ?? null);
 
   const readyWallMs = $derived(model.current.events.find(({ entry }) => entry.kind === 'cluster.ready')?.wallMs ?? 0);
-  /** Keys of bursts whose folds the user opened. The fold of the selected event is open too. */
+  /**
+   * The keys of the bursts whose collapsed rows the user has expanded. The row that contains the selected event is
+   * always expanded.
+   */
   let opened = $state.raw<ReadonlySet<string>>(new Set());
   const rows = $derived(foldRoutineEvents(bursts, readyWallMs, selected ? new Set([...opened, selected.key]) : opened));
 
@@ -161,7 +164,10 @@
       {#each shown as row (row.key)}
         {#if row.kind === 'fold'}
           {@const Chevron = row.isOpen ? ChevronDown : ChevronRight}
-          <!-- The arrow keys open a fold by selecting its events. -->
+          <!--
+            This row needs no key handler, because the arrow keys expand a collapsed row when they select one of its
+            events.
+          -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div
             role="option"

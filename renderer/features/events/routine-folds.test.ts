@@ -24,14 +24,14 @@ function rowsOf(entries: readonly JournalEntry[], readyWallMs = -1, opened: stri
   return foldRoutineEvents(bursts.toReversed(), readyWallMs, new Set(opened)).map(({ key }) => key);
 }
 
-test('consecutive minor events fold, and a single one stays visible', () => {
+test('collapses consecutive minor events into one row, but leaves a single minor event visible', () => {
   expect(rowsOf([minor, minor, frozen, minor, started])).toEqual(['4', '3', '2', 'fold-0']);
 });
 
-test('the events of a start fold, except for failures', () => {
+test('collapses the events of cluster startup, except for failures', () => {
   expect(rowsOf([started, started, frozen, started], 2)).toEqual(['3', '2', 'fold-0']);
 });
 
-test('an opened fold stays open when it grows', () => {
+test('an expanded group of routine events stays expanded when more events join it', () => {
   expect(rowsOf([minor, minor, minor], -1, ['1'])).toEqual(['fold-0', '2', '1', '0']);
 });

@@ -1,4 +1,5 @@
-// Folds runs of routine events into one row each, so that faults and their consequences stand out. Pure.
+// Collapses consecutive routine events into one row, so that faults and their consequences stand out. This module has
+// no side effects.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import { eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
@@ -17,7 +18,10 @@ const alwaysShown: ReadonlySet<JournalKind> = new Set([
   'replica.truncated',
 ]);
 
-/** The elections and registrations before `readyWallMs` are routine too, because they happen at every start. */
+/**
+ * Whether an event is routine enough to collapse. Besides minor events, this includes the elections and registrations
+ * before the cluster became ready (`readyWallMs`), because they happen at every start.
+ */
 function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolean {
   const { tone, weight } = eventStyleOf(entry);
   if (tone === 'bad' || entry.kind === 'cluster.ready' || alwaysShown.has(entry.kind)) return false;
@@ -25,8 +29,8 @@ function isRoutine({ entry, wallMs }: JournalEvent, readyWallMs: number): boolea
 }
 
 /**
- * Returns the rows for `bursts`, which are ordered newest first. A fold is open if it contains a burst whose key is in
- * `opened`, so that it stays open while it grows.
+ * Builds the event list's rows from `bursts`, which are ordered newest first. A collapsed group of rows is expanded if
+ * it contains a burst whose key is in `opened`, so the group stays expanded as new events join it.
  */
 export function foldRoutineEvents(
   bursts: readonly EventBurst[],

@@ -75,8 +75,8 @@ export function planFaults(
       wanted.push(...linkConditionToFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
-    // The draft does not change this link, but a fault that is being cleared may also cover it. Add that fault's
-    // impairment again for this link alone.
+    // Clearing a fault for a changed link also heals every other link that the fault covers. Add the impairment again
+    // for each of those links that should stay as it is.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;

@@ -35,7 +35,7 @@
   let seconds = $state<number | null>(null);
   let seed = $state('1');
 
-  // The input is kept after a start, because the same load is often generated again.
+  // The form's input is remembered even after generation starts, because users often generate the same load again.
   const memory = rememberForm(
     clusterPreferences,
     untrack(() => `generate:${topic}`),

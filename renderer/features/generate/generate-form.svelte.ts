@@ -50,8 +50,8 @@ export class GenerateForm {
   );
 
   /**
-   * Whether keys or values would be written without a schema because their schema failed to load, and not by the user's
-   * choice.
+   * Whether keys or values would be written without a schema because their schema failed to load. It is false if the
+   * user chose to use no schema.
    */
   readonly lacksSchema = $derived(
     (this.#failed.value && this.subject === null) || (this.#failed.key && this.key !== 'none'),

@@ -1,6 +1,7 @@
 <!--
-  Shows a notice when a watched group stalls or stops. In a browser that is not focused it also raises a desktop
-  notification. The desktop app denies that permission to the page, because its shell raises the notification.
+  Shows a notice when a watched group stalls or stops. In an unfocused browser tab, it also raises a desktop
+  notification. In the desktop app, the page has no notification permission, because the Electron shell raises the
+  notification instead.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';

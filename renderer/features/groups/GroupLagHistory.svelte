@@ -32,7 +32,10 @@
   {#if history.refusal !== null}
     <RefusalBox refusal={history.refusal} onretry={load} />
   {:else}
-    <!-- The chart breaks its line after three intervals, so half an interval makes one missing minute a gap. -->
+    <!--
+      The chart breaks its line where points are more than three times `everyMs` apart. Passing half the real interval
+      makes a single missing minute appear as a gap.
+    -->
     <TimeChart
       label="Lag history, last 24 hours"
       times={points.map(({ wallMs }) => wallMs)}

@@ -44,7 +44,7 @@
     },
   ]);
   const warnings = $derived.by(() => {
-    // `listLagWarnings` already explains the partitions whose lag is unknown.
+    // Skip partitions whose lag is unknown, because `listLagWarnings` already has a warning for them.
     const measured = times?.partitions.filter((_, index) => times.group.partitions[index]?.lag !== null);
     const problem = failure ?? measured?.find((each) => each.problem !== null)?.problem ?? null;
     return [...listLagWarnings(group), ...(problem === null ? [] : [`Some times are unknown: ${problem}.`])];

@@ -32,7 +32,10 @@
 
   const feed = new LagTimesFeed();
   const lagTimesIntervalMs = $derived(model.current.facts.external === null ? 3000 : 15_000);
-  /** The listed groups with the most lag. Each partition with lag costs a fetch, so the others are not measured. */
+  /**
+   * Returns the ids of the listed groups with the most lag. Time behind is measured only for these groups, because
+   * measuring costs one fetch per lagging partition.
+   */
   const measuredIds = (): readonly string[] =>
     rows
       .map((group) => ({ groupId: group.groupId, lag: sumKnownLag(group) ?? 0 }))

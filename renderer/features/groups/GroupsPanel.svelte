@@ -12,7 +12,7 @@
   const { router, screen } = getPage();
   const model = getModel();
   const groups = $derived(model.current.groups);
-  /** The Groups screen lists the groups beyond this number. */
+  /** The maximum number of groups in this panel. The Groups screen lists all of them. */
   const groupsShownMax = 200;
   /** Maximum number of partitions shown per group. A caption reports any that are omitted. */
   const partitionsShownMax = 100;

@@ -1,11 +1,12 @@
-// Labels for a group's status, time behind and time until retention.
+// Labels for a group's lag status, the age of its oldest unread record, and the time until retention may delete that
+// record.
 
 import type { GroupLagTimes, PartitionLagTimes } from '../../../main/contract/lag-views.ts';
 import type { GroupStatus } from '../../../main/contract/views.ts';
 import type { StatusStyle } from '../../state/status-styles.ts';
 import { formatDuration, unknown } from '../../text/format.ts';
 
-/** Ordered from the most to the least urgent. */
+/** The display style of each lag status, ordered from the most to the least urgent. */
 export const lagStatusStyles: Readonly<Record<GroupStatus, StatusStyle>> = {
   stalled: {
     word: 'Stalled',

@@ -1,4 +1,4 @@
-// Keeps the time behind of some groups up to date while a screen shows it.
+// Polls the time lag (the age of the oldest unread record) of selected groups while a screen shows it.
 
 import type { Bridge, ErrorResponse } from '../../../main/contract/contract.ts';
 import type { GroupLagTimes } from '../../../main/contract/lag-views.ts';
@@ -8,7 +8,10 @@ export class LagTimesFeed {
   byGroup = $state.raw<ReadonlyMap<string, GroupLagTimes>>(new Map());
   refusal = $state.raw<ErrorResponse | null>(null);
 
-  /** Requests the figures now, and again `intervalMs` after each response. Returns a function that stops it. */
+  /**
+   * Requests the groups' time lag now, and again `intervalMs` after each response. Returns a function that stops the
+   * polling.
+   */
   follow(bridge: Bridge, groupIds: () => readonly string[], intervalMs: number): () => void {
     let isEnded = false;
     const load = async (): Promise<void> => {

@@ -19,7 +19,10 @@
   const { router } = getPage();
 
   const level = $derived(levelStyles[finding.level]);
-  /** The outage that demonstrates the finding. The list is empty if the finding is not about an outage. */
+  /**
+   * The brokers or the rack whose outage would demonstrate the finding. The list is empty if the finding is not about
+   * an outage.
+   */
   const targets = $derived.by((): OutageTarget[] => {
     const { brokers = [], rack = null } = finding.outage ?? {};
     return rack === null ? brokers.map((id) => ({ kind: 'broker', id })) : [{ kind: 'rack', name: rack }];

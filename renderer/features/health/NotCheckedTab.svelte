@@ -1,4 +1,7 @@
-<!-- The data that a check could not read, with the checks that are incomplete as a result, and the checks that passed. -->
+<!--
+  The "Not checked" tab. It lists the cluster data that could not be read, the health checks that are incomplete as a
+  result, and the checks that passed.
+-->
 <script lang="ts">
   import { checkNames, type CheckReport } from '../../../main/contract/findings.ts';
   import { formatCount } from '../../text/format.ts';

@@ -1,4 +1,7 @@
-<!-- The prediction for the chosen brokers and racks: the counts, their meaning, and the partitions and groups. -->
+<!--
+  The predicted effects of losing the selected brokers and racks: summary counts, an explanation, and the affected
+  partitions and groups.
+-->
 <script lang="ts">
   import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
   import { toOutageCluster } from '../../../main/contract/outage/from-shape.ts';

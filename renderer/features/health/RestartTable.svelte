@@ -1,4 +1,7 @@
-<!-- The result of stopping each broker and each rack in turn, which shows what is safe to restart now. -->
+<!--
+  A table that predicts the effect of stopping each broker or rack on its own, to show which ones are safe to restart
+  now.
+-->
 <script lang="ts">
   import type { OutageTableRow } from '../../../main/contract/outage/outage-table.ts';
   import { formatOutageTarget, type OutageTarget } from '../../../main/contract/outage/outage-targets.ts';

@@ -1,9 +1,13 @@
-// Condenses the replication state of the live cluster into one number, which changes when a prediction may change.
+// Hashes the live cluster's replication state into one number. When the number changes, an outage prediction may be
+// outdated.
 
 import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
-/** Offsets and rates are left out, because they change all the time and do not affect what an outage stops. */
+/**
+ * Hashes the state of brokers, leaders, replicas and ISRs. Offsets and rates are left out, because they change
+ * constantly and do not affect an outage prediction.
+ */
 export function replicationFingerprint({ brokers, facts, groups, partitions }: ClusterModel): number {
   let hash = 0;
   const add = (value: number): void => {

@@ -11,7 +11,9 @@ export type FixPage = {
   readonly query: Query;
 };
 
-/** The commands read the cluster's address from `$BOOTSTRAP`, so the script sets it first. */
+/**
+ * Builds the shell script for a fix. It first sets `$BOOTSTRAP`, from which the commands read the cluster's address.
+ */
 export function fixScript(commands: readonly string[], bootstrap: string): string {
   const address = /^[\w.,:-]+$/.test(bootstrap) ? bootstrap : `'${bootstrap.replaceAll("'", `'\\''`)}'`;
   return [`BOOTSTRAP=${address}`, ...commands].join('\n');

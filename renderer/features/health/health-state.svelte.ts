@@ -1,5 +1,6 @@
-// The data of the Health screen: the latest check, and the latest shape for the what-if. Both are snapshots, so each is
-// stored with a fingerprint of the live cluster that shows when it has become outdated.
+// The data of the Health screen: the latest health check, and the latest cluster layout (`ClusterShape`) for what-if
+// outage predictions. Each is stored with a fingerprint of the live cluster, so that the screen can detect when it is
+// outdated.
 
 import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
@@ -10,7 +11,10 @@ type Snapshot<Value> = { readonly value: Value; readonly fingerprint: number };
 
 export class HealthState {
   readonly check = new RequestState<Snapshot<CheckReport>>();
-  /** A check waits between two samples, so the what-if reads the shape separately and can follow the cluster. */
+  /**
+   * The cluster layout for what-if predictions. It is requested separately from the health check, which is too slow to
+   * repeat on every change because it waits between two samples.
+   */
   readonly shape = new RequestState<Snapshot<ClusterShape>>();
   readonly #bridge: Bridge;
   readonly #fingerprint: () => number;

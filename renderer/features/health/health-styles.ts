@@ -1,4 +1,4 @@
-// The glyphs of the levels of findings and of the verdicts on restarts.
+// Status icons for the severity levels of findings, and for the verdicts on whether a restart is safe.
 
 import type { FindingLevel } from '../../../main/contract/findings.ts';
 import type { OutageTableRow } from '../../../main/contract/outage/outage-table.ts';

@@ -11,7 +11,7 @@ import { fixScript } from './fix-steps.ts';
 import { outageSubjects, subjectPlace } from './subjects.ts';
 import { readTargets, writeTargets } from './what-if-address.ts';
 
-test('the address keeps rack names that contain the separator, and reports malformed entries', () => {
+test('what-if targets round-trip through the URL even if a rack name contains a comma, and malformed entries are reported', () => {
   const targets: OutageTarget[] = [
     { kind: 'broker', id: 2 },
     { kind: 'rack', name: 'a,b %2C' },
@@ -19,14 +19,14 @@ test('the address keeps rack names that contain the separator, and reports malfo
   expect(readTargets(`${writeTargets(targets)},broker:2,zone:1`)).toEqual({ targets, malformed: ['zone:1'] });
 });
 
-test('the fingerprint changes with an ISR or a minimum, but not with offsets', () => {
+test('the replication fingerprint changes with the ISR or min.insync.replicas, but not with offsets', () => {
   const of = (changes: Partial<PartitionView>): number =>
     replicationFingerprint(buildClusterModel(testClusterView({ partitions: [testPartition('t', 0, changes)] })));
   expect(of({ highWatermark: 7 })).toBe(of({}));
   expect(new Set([of({}), of({ inSyncReplicas: [1, 2] }), of({ inSyncMin: 3 })]).size).toBe(3);
 });
 
-test('the lists of an outage give each cause, and mark what is already broken', () => {
+test('outageSubjects gives the effect on each partition and group, and marks those that are already broken', () => {
   const topic = topicShape('my-topic', [[1], { replicas: [2], inSyncReplicas: [] }]);
   const shape = clusterShape({ topics: [topic], groups: [groupShape('billing', [topic])] });
   const rows = outageSubjects(predictOutage(toOutageCluster(shape), [{ kind: 'broker', id: 1 }])).flatMap(
@@ -39,7 +39,7 @@ test('the lists of an outage give each cause, and mark what is already broken', 
   ]);
 });
 
-test('the script of a fix quotes an address that the shell would interpret', () => {
+test('fixScript quotes a bootstrap address that contains shell metacharacters', () => {
   expect(fixScript(['fix'], 'a:1,b:2')).toBe('BOOTSTRAP=a:1,b:2\nfix');
   expect(fixScript(['fix'], '[::1]:9092')).toBe("BOOTSTRAP='[::1]:9092'\nfix");
 });

@@ -6,7 +6,10 @@ import {
   type OutageTarget,
 } from '../../../main/contract/outage/outage-targets.ts';
 
-/** A rack's name may contain the separator, so commas and the escape character are escaped. */
+/**
+ * Serializes brokers and racks as a comma-separated URL parameter. A rack name may itself contain commas, so commas and
+ * the escape character are escaped.
+ */
 export function writeTargets(targets: readonly OutageTarget[]): string {
   return targets.map((target) => formatOutageTarget(target).replace(/[%,]/g, encodeURIComponent)).join(',');
 }

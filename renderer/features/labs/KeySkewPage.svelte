@@ -1,4 +1,8 @@
-<!-- The key-skew lab's page. It switches between the calculated view and a live run on the current cluster. -->
+<!--
+  An alternative fix that only adds consumers, offered if that alone would remove the overload. Unlike splitting a hot
+  key, it preserves the key's ordering. It is not offered when a broker is the bottleneck, because more consumers would
+  not help.
+-->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { onMount } from 'svelte';

@@ -10,9 +10,9 @@ export type PartitionFlowRow = {
   readonly perSecond: number;
   /** Fraction of all records. */
   readonly share: number;
-  /** Null for a computed load whose partitions the controller would place. */
+  /** The partition's leader, or null in a predicted load where the controller has yet to choose the leaders. */
   readonly leader: number | null;
-  /** Null for a computed load. */
+  /** The measured consumer lag, or null in a predicted load. */
   readonly lag: number | null;
 };
 
@@ -73,7 +73,10 @@ export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoadDistribut
   return { flows: load.flows, rows, side: 'Consumers', blocks: members };
 }
 
-/** A link counts as saturated above this measured load. Protocol overhead and pauses between fetches take the rest. */
+/**
+ * A broker's link counts as saturated when its records use more than this fraction of its bandwidth. The threshold is
+ * below 1 because protocol overhead and pauses between fetches use the remainder.
+ */
 export const saturatedAbove = 0.85;
 
 /**

@@ -23,11 +23,11 @@ test('in the hot broker case, one broker is overloaded while the others and all 
   expect(describeBrokerLoad(setup, computeBrokerLoads(setup, load))).toMatch(/^Broker 4 needs 14\d.*even spread/);
 });
 
-test('the proposed composite key leaves every broker room to drain the lag', () => {
+test('the proposed composite key keeps every broker below 85 % of its bandwidth', () => {
   const fixed = computeKeyLoad(setup, keys, readProposedKeyLabLayout(query, setup.layout));
   expect(Math.max(...computeBrokerLoads(setup, fixed).map(({ utilisation }) => utilisation))).toBeLessThan(0.85);
 });
 
-test('a broker whose limit was healed has no load figure', () => {
+test('linkLoadOf returns null for a broker whose bandwidth limit was removed', () => {
   expect(linkLoadOf({ id: 1, bytesPerSecond: 500, bytesPerSecondMax: null })).toBeNull();
 });

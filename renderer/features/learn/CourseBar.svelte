@@ -36,7 +36,7 @@
       beginStep(page, next.step);
       return;
     }
-    // A new lesson starts with its introduction.
+    // Leave the current step and open the Learn screen, so that the next lesson starts with its introduction.
     preferences.courseStep = null;
     router.go('learn', [], next === null ? {} : { lesson: next.lesson.id });
   }

@@ -7,7 +7,8 @@
 
   const { terms, onleave }: { terms: readonly GlossaryTerm[]; onleave?: () => void } = $props();
   const { cluster, router } = getPage();
-  // Chosen once, so that the links do not change with the traffic.
+  // The topic that the links use as an example. It is chosen once, so that the links do not change when another topic
+  // becomes the busiest.
   const exampleTopic = cluster.model === null ? undefined : sortTopicsByTraffic(cluster.model)[0]?.topic;
 
   function linkTo(place: GlossaryLinkTarget): { href: string; text: string } {

@@ -1,6 +1,6 @@
 <!--
-  Explains every Kafka term on the current screen (F1). It is how keyboard and screen reader users reach the terms that
-  can't take focus, and how any user reaches a term's link.
+  A dialog (F1) that explains every Kafka term on the current screen. Keyboard and screen reader users need it because
+  terms in plain text cannot be focused. It also shows each term's link, which the tooltips do not.
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';

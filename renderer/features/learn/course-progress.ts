@@ -15,7 +15,10 @@ export const courseSteps: readonly CourseStepWithLesson[] = lessons.flatMap((les
   lesson.steps.map((step) => ({ step, lesson, lessonNumber: index + 1 })),
 );
 
-/** Returns the first unfinished step after `afterId`, or else the first one that was skipped. Null if all are done. */
+/**
+ * Returns the first unfinished step after `afterId`, wrapping around to the start of the course. Returns null if all
+ * steps are done.
+ */
 export function nextOpenStep(
   isDone: (id: string) => boolean,
   afterId: string | null = null,
@@ -28,7 +31,10 @@ export function routeForCourseStep(step: CourseStep): PageAddress {
   return step.kind === 'drill' ? { screen: 'drills', path: [step.id] } : step.place;
 }
 
-/** A drill is shown by its name until the library has loaded. */
+/**
+ * Returns a course step's title and task. Until the drill library has loaded, a drill step uses the drill's name as its
+ * title.
+ */
 export function describeStep(step: CourseStep, drills: readonly DrillSummary[]): { title: string; task: string } {
   if (step.kind === 'exercise') return step;
   const drill = drills.find(({ name }) => name === step.id);
@@ -39,7 +45,7 @@ export function describeStep(step: CourseStep, drills: readonly DrillSummary[]):
 export function beginStep({ preferences, router }: Pick<Page, 'preferences' | 'router'>, step: CourseStep): void {
   const { screen, path, query } = routeForCourseStep(step);
   preferences.courseStep = step.id;
-  // The course replaces the invitation to the first drill.
+  // Hide the welcome invitation to the first drill, because the user has started the course instead.
   preferences.welcomed = true;
   router.go(screen, path, query);
 }

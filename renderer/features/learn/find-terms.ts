@@ -6,7 +6,7 @@ import type { GlossaryTerm } from './glossary-term.ts';
 
 export type TermMatch = { readonly term: GlossaryTerm; readonly start: number; readonly end: number };
 
-/** Phrases that contain a term's word in another sense. */
+/** Phrases that contain a glossary word with a non-Kafka meaning. They are not matched as terms. */
 const otherSenses = ['private key', 'access key', 'secret key', 'api key', 'key file', 'clock offset', 'tcp segment'];
 
 const spellingsOf = ({ name, aliases }: GlossaryTerm): readonly string[] =>

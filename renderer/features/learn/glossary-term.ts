@@ -1,4 +1,4 @@
-// The form of a glossary entry, and the places that entries link to.
+// The type of a glossary entry, and the screens that entries link to.
 
 import type { Query, ScreenName } from '../../state/route.ts';
 

@@ -7,14 +7,20 @@ import type { GlossaryTerm } from './glossary-term.ts';
 
 /** Elements that name something. Everyday terms such as "topic" are explained only there, and not in every sentence. */
 const labels = 'th, dt, label, legend, h1, h2, h3, [role="columnheader"], [role="tab"], [data-term]';
-/** The user's own data, and the menus, which a tooltip would cover. */
+/**
+ * A selector for elements whose text gets no term tooltips: the user's own data, and menus, which a tooltip would
+ * cover.
+ */
 const excluded = '.mono, pre, textarea, select, .cm-editor, [role="menu"], [role="option"], [data-no-terms]';
 
 const explain = ({ name, explanation }: GlossaryTerm, box: DOMRect): Explanation => {
   return { title: name, text: explanation, hint: 'F1: all terms on this screen, with links', box };
 };
 
-/** Besides prose, monospace text holds config names, which can't be mistaken for the user's data. */
+/**
+ * Whether the text looks like a dotted config name. Monospace text is normally skipped as user data, but config names
+ * in it are still explained.
+ */
 const isConfigName = (text: string): boolean => /^[a-z]+(\.[a-z]+)+$/.test(text.trim());
 
 function isSearched(node: Text): boolean {

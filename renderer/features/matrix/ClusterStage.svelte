@@ -1,4 +1,4 @@
-<!-- The live cluster on the stage, with the menus of its brokers and links. -->
+<!-- Shows the live cluster on the stage (the animated cluster diagram), with menus for its brokers and links. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getModel, getPage } from '../../state/context.ts';
@@ -20,7 +20,8 @@
 
   const allTopics = $derived(model.current.topics);
   const workloadTopic = $derived(model.current.facts.workload.running ? model.current.facts.workload.topic : null);
-  // The default changes only with the topics or the workload, so that the stage does not follow every burst of traffic.
+  // The default topic to show. It is recomputed only when the topic list or the workload's topic changes, so that the
+  // diagram does not switch topics with every burst of traffic.
   const fallback = $derived.by(() => {
     void [allTopics, workloadTopic];
     return untrack(() => defaultTopic(model.current));

@@ -10,9 +10,10 @@
   const { router, preferences } = getPage();
   const model = getModel();
 
-  // Decided once, so that creating a topic does not switch the view.
+  // The default view for the cluster's size. It is computed once, so that creating a topic does not switch the view.
   const bySize = untrack(() => defaultViewForClusterSize(model.current));
-  // An address that requests no view keeps the current one, for example when the table's filter is cleared.
+  // The view that the URL last requested. It stays in effect when the URL stops requesting one, for example after the
+  // table's filter is cleared.
   let requested: ReturnType<typeof requestedView> = null;
   const view = $derived.by(() => {
     requested = requestedView(router.route.query) ?? requested;

@@ -16,7 +16,7 @@
   async function choose(chosen: ClusterViewName): Promise<void> {
     preferences.clusterView = chosen;
     router.setQuery({ view: chosen });
-    // Each view has its own toolbar, so the focused button was just replaced.
+    // Switching views replaces the toolbar, including the focused button. Wait for the new button and focus it.
     await tick();
     document.querySelector<HTMLElement>('#cluster-view [aria-pressed="true"]')?.focus();
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { testTopic } from '../../state/fixtures.test-data.ts';
 import { requestedView, defaultViewForClusterSize } from './cluster-view-choice.ts';
 
-test('an address with a table parameter shows the table, unless it names the stage', () => {
+test('a URL with a table filter opens the table view, unless it explicitly requests the stage view', () => {
   expect(requestedView({})).toBeNull();
   for (const query of [{ filter: 'orders' }, { show: 'offline' }, { network: 'shown' }]) {
     expect(requestedView(query)).toBe('table');
@@ -10,7 +10,7 @@ test('an address with a table parameter shows the table, unless it names the sta
   }
 });
 
-test('a small cluster opens on the stage, however many internal partitions it has', () => {
+test('a small cluster opens in the stage view, regardless of its number of internal partitions', () => {
   expect(
     defaultViewForClusterSize({ brokers: [], topics: [testTopic('orders', 6), testTopic('__offsets', 500, true)] }),
   ).toBe('stage');

@@ -4,14 +4,20 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { ClusterViewName } from '../../state/preferences.svelte.ts';
 import type { Query } from '../../state/route.ts';
 
-/** Up to this size a cluster opens on the stage. The table is the better overview of a larger one. */
+/**
+ * The largest cluster that opens in the stage (diagram) view by default. The table gives a better overview of a larger
+ * cluster.
+ */
 const stageBrokersMax = 12;
 const stagePartitionsMax = 200;
 
-/** Addresses from before the stage existed have no `view`, and must still show the table that they filter. */
+/**
+ * URL parameters that imply the table view. Links from versions without the stage view have no `view` parameter, and
+ * must still open the table that they filter.
+ */
 const tableParameters = ['filter', 'show', 'network'];
 
-/** Returns the view that a page address requests, or null if it leaves the choice open. */
+/** Returns the view that the URL's query requests, or null if it requests none. */
 export function requestedView(query: Query): ClusterViewName | null {
   const view = query['view'];
   if (view === 'stage' || view === 'table') return view;

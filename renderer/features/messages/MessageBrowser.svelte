@@ -123,7 +123,8 @@
   let place: TableScrollAnchor | null = null;
   onDestroy(() => {
     const lastShown = lastSeen === undefined ? null : { partition: lastSeen.partition, offset: lastSeen.offset };
-    // Use the feed's query, because the URL already belongs to the next screen.
+    // Save the scroll position under the feed's query. The URL cannot be used, because it already belongs to the next
+    // screen.
     work.scrolled = place && { query: JSON.stringify(feed.question), place, lastShown };
   });
   $effect(() => {
@@ -150,8 +151,8 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // The number of offsets written since the list was read. It stays zero at the end of a read_committed view, because
-  // open transactions can hide the records at those offsets.
+  // The number of offsets written since the list was read. It is zero for a read_committed view that has reached its
+  // end, because the remaining offsets may belong to open transactions.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {

@@ -22,8 +22,8 @@
   };
   const { feed, topic, begin, searching, total, leftOut, onfurther, onclear, onproduce, onoldest }: Props = $props();
   /**
-   * Whether to offer older messages. A search backwards from the end is excluded, because it has either covered the
-   * oldest records or has its own button to search further back.
+   * Whether to offer a button that reads from the oldest offset. A search backwards from the log end does not get it,
+   * because that search either has reached the oldest records or has its own "Search further back" button.
    */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
   const unsearchedText = $derived.by(() => {

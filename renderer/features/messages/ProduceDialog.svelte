@@ -72,7 +72,10 @@
   const texts = $derived(
     JSON.stringify([form.key.text, form.value.text, form.headers.map(({ key, value }) => [key, value.text])]),
   );
-  /** The texts when the form was opened or last sent. Other text is unsent, and the next opening restores it. */
+  /**
+   * The form's text when it was opened or last sent. If the current text differs, it is an unsent draft and is restored
+   * the next time the form opens.
+   */
   let textsAtRest = '';
   $effect(() => {
     if (open && texts !== textsAtRest) unfinishedWorkOf(screen, topic).draft = form;
@@ -127,7 +130,10 @@
     lookup = 'done';
   }
 
-  /** `isWanted` is checked after the schema loads, because the user may have chosen a format in the meantime. */
+  /**
+   * Loads the subject's schema and selects it for the key or value. `isWanted` is checked after loading, because the
+   * user may have chosen another format in the meantime.
+   */
   async function useSchema(part: 'key' | 'value', subject: string, isWanted = (_: PartDraft) => true): Promise<void> {
     try {
       const schema = await SchemaWriter.load(await cluster.bridge.request('schemas.forWriting', { subject }));

@@ -11,7 +11,7 @@
     topic: string;
     /** Null if the records are written with the current time. */
     oldestTimestamp: number | null;
-    /** The topic's cluster, unless it is the displayed one. */
+    /** The connection to the topic's cluster, if that is not the displayed cluster. */
     other?: Pick<Bridge, 'request'> | null;
   };
   const { topic, oldestTimestamp, other = null }: Props = $props();

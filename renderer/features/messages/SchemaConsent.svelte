@@ -14,13 +14,19 @@
 
   type Props = {
     topic: string;
-    /** Whether any key, and any value, has no schema id. */
+    /** For keys and for values, whether at least one record has no schema id. */
     unframed: Readonly<Record<RecordPart, boolean>>;
-    /** The user is asked again when this changes. */
+    /** Identifies the records to be written. When it changes, the user must confirm again. */
     source: unknown;
-    /** True until it is known whether to ask. The form must not be submitted in the meantime. */
+    /**
+     * True while the component is still checking whether a confirmation is needed. The form must not be submitted in
+     * the meantime.
+     */
     isChecking: boolean;
-    /** The topic's cluster, unless it is the displayed one. It must not change while the component exists. */
+    /**
+     * The connection to the topic's cluster, if that is not the displayed cluster. It must not change while the
+     * component exists.
+     */
     other?: { readonly request: Bridge['request']; readonly hasRegistry: boolean } | null;
   };
   let { topic, unframed, source, isChecking = $bindable(), other = null }: Props = $props();

@@ -114,8 +114,8 @@ export class MessageFeed {
   }
 
   /**
-   * Starts a query. A search that only extends further back continues from where it ended.
-   * A forward read continues until it includes the `wanted` messages.
+   * Starts a query. If it is the previous search with a longer backward range, scanning resumes where that search
+   * ended. A forward read continues until it has loaded the `wanted` messages.
    */
   async ask(question: FeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#number;

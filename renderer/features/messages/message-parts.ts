@@ -44,12 +44,12 @@ export function readHeader(encoded: string | null): string | null {
   return encoded === null ? null : decodeAs(decodeBase64(encoded), 'auto').text;
 }
 
-/** Falls back to the raw number, since producers can set any timestamp. */
+/** Formats a timestamp as a date, or as the raw number if it is not a valid date. Producers can set any timestamp. */
 export function timestampText(timestamp: Timestamp): string {
   return utcText(timestamp) === null ? String(timestamp) : formatDateTime(Number(timestamp));
 }
 
-/** Returns null if the timestamp is negative or outside the range of dates. */
+/** Formats a timestamp in UTC. Returns null if it is negative or outside the range of dates. */
 export function utcText(timestamp: Timestamp): string | null {
   return typeof timestamp === 'string' || timestamp < 0 ? null : formatIsoTime(timestamp);
 }

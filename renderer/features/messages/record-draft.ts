@@ -22,7 +22,7 @@ export type PartDraft = {
 };
 
 type ShownBy = Readonly<Pick<PartDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
-/** `payload` is the bytes without framing. */
+/** `payload` holds the bytes without the schema id prefix. */
 type GivenBytes = EncodedPart & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
 
 export type HeaderDraft = {
@@ -63,7 +63,7 @@ export function draftFromRecord({ key, value, headers }: MessageRecord): RecordD
   };
 }
 
-/** `oneLine` is for input fields that cannot show line breaks. */
+/** Creates an editable key or value from its bytes. Set `oneLine` for input fields that cannot show line breaks. */
 export function createPartDraftFromBytes(bytes: Uint8Array | null, oneLine: boolean): PartDraft {
   if (bytes === null) return emptyPart(true);
   const shown = shownAs(bytes, oneLine);
@@ -103,7 +103,7 @@ export function isTooLargeToEdit(part: PartDraft): boolean {
   return part.given !== null && part.given.text === null;
 }
 
-/** Throws if the text is not valid for its encoder or schema. */
+/** Encodes a key or value to bytes. Throws if its text is not valid for its encoder or schema. */
 export function encodePartDraft(part: PartDraft): Uint8Array | null {
   return encodePart(part).bytes;
 }

@@ -17,7 +17,7 @@ import { RequestRefused } from '../../engine/engine-link.ts';
 export type SendOptions = {
   readonly source: Bridge['request'];
   readonly topic: string;
-  /** Null if the target topic is in the source cluster. */
+  /** Sends requests to the target cluster. Null if the target topic is in the source cluster. */
   readonly otherCluster: Bridge['request'] | null;
   readonly target: string;
   readonly samePartition: boolean;
@@ -32,7 +32,10 @@ type SizedMessagePosition = PartitionOffset & Pick<MessageView, 'keyBytes' | 'va
 
 const batchBytesMax = 4 * 1024 * 1024;
 
-/** Yields one result for each message, in portions that are small enough for progress and timely cancellation. */
+/**
+ * Sends the messages and yields one result for each. They are sent in small batches, so that progress is visible and
+ * cancellation is prompt.
+ */
 export async function* sendMessages(
   messages: readonly SizedMessagePosition[],
   options: SendOptions,
@@ -71,7 +74,10 @@ function splitIntoBatches(messages: readonly SizedMessagePosition[]): PartitionO
   return batches;
 }
 
-/** A misspelled path would let the field through unmasked, so nothing is sent unless every path matches. */
+/**
+ * Throws if a path to mask matches no field in any of the decoded messages. A misspelled path would otherwise let the
+ * intended field through unmasked.
+ */
 async function requireMatchingPaths(
   batches: PartitionOffset[][],
   { source, topic, masking }: SendOptions,

@@ -4,7 +4,7 @@ import type { TopicView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { summarizePartitions } from '../../state/matrix-rows.ts';
 
-/** The topics that are not internal, the one with the most records per second first. */
+/** Returns the non-internal topics, sorted by records per second in descending order. */
 export function sortTopicsByTraffic({ topics, partitions }: ClusterModel): readonly TopicView[] {
   return topics
     .filter(({ internal }) => !internal)

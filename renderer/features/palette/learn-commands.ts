@@ -10,7 +10,10 @@ import type { PaletteCommand } from './command.ts';
 
 const termsMax = 4;
 
-/** Lessons and terms are listed only if they contain the typed words, so that they do not bury the actions. */
+/**
+ * Builds the help command, and commands for the lessons and glossary terms that contain the typed words. Listing all of
+ * them would bury the other actions.
+ */
 export function buildLearnCommands({ router, screen }: Page, typed: string): PaletteCommand[] {
   const help: PaletteCommand = {
     id: 'explain-screen',

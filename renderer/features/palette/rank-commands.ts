@@ -16,7 +16,10 @@ const destructiveVerbs: ReadonlySet<string> = new Set(
  * followed by the message search and then by fuzzy matches.
  */
 const wordMatchScore = 1;
-/** A glossary term whose name is the typed text ranks above all word matches, except a command of the same name. */
+/**
+ * The score of a glossary term whose name equals the typed text. It ranks above all word matches, but below a command
+ * with exactly that name.
+ */
 const exactTermScore = 3;
 const exactLabelScore = 4;
 const searchScore = 0.5;

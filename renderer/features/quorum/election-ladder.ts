@@ -73,9 +73,9 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // Whether a node has merely rediscovered the existing leader: it became a follower in the epoch in which the
-    // election began, or in an epoch whose winner is known. In any other epoch, the node follows a new leader whose
-    // election is missing from the journal.
+    // Whether this event shows a node merely rediscovering the existing leader. That is the case if the node became a
+    // follower in the epoch in which the election began, or in an epoch whose winner is known. In any other epoch, the
+    // node is following a new leader whose election is missing from the journal.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (isCandidacy) current.followed = null;
@@ -85,7 +85,8 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
       current.wonMs = atMs;
     }
   }
-  // A node that restarts and simply follows the existing leader is not an election.
+  // Drop the groups in which nodes only became followers. A node that restarts and follows the existing leader does not
+  // count as an election.
   return elections
     .filter(({ steps }) => steps.some(({ shape }) => shape.type === 'message' || shape.look !== 'follows'))
     .map(({ steps, epoch, winner, followed, wonMs }) => {

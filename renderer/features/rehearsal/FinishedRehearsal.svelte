@@ -10,7 +10,10 @@
   const { run }: { run: DrillRunRecord } = $props();
 
   let soughtMs = $state<number | null>(null);
-  /** The replay opens at the measurement, which is the last step, so that the stage shows the observed state. */
+  /**
+   * The replay opens at the end of the last step, where the outage's effects were measured, so that the diagram shows
+   * the observed state.
+   */
   const atMs = $derived(soughtMs ?? Math.round(run.steps.at(-1)?.endMs ?? 0));
   const onseek = (ms: number): void => void (soughtMs = Math.max(0, Math.round(ms)));
 </script>

@@ -51,7 +51,8 @@
   let unchecked = $state.raw<ErrorResponse | null>(null);
   let checkedAgain = $state(0);
 
-  // A draft belongs to the version that it was edited from, so that it never hides a newer version.
+  // The unsent input is stored under the subject's latest version number, so that an old draft never hides a newer
+  // version of the schema.
   const memory = rememberForm(
     clusterPreferences,
     untrack(() => `registerSchema:${latest?.version ?? 0}:${subject ?? ''}`),

@@ -28,7 +28,10 @@
   const numbers = $derived(loaded.value?.numbers ?? []);
   const selected = $derived(numbers.find((number) => `${number}` === router.query('version')) ?? numbers[0]);
   const chosen = $derived(versions.find(({ version }) => version === selected));
-  /** The selected version, while it is not loaded. An external registry returns older versions only on request. */
+  /**
+   * The selected version number if that version still has to be loaded. An external registry returns older versions
+   * only on request.
+   */
   const missing = $derived(chosen === undefined ? selected : undefined);
 
   const reload = async (): Promise<void> => {

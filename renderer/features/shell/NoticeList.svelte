@@ -63,7 +63,10 @@
     z-index: 40;
     left: calc(var(--rail-width) + 12px);
     bottom: 38px;
-    /* A screen can set this anchor on a row that notices must not cover. */
+    /*
+     * Position the notices above the element that has the `--below-notices` anchor. A screen sets that anchor on a row
+     * that notices must not cover.
+     */
     bottom: calc(anchor(--below-notices top, 30px) + 8px);
     display: grid;
     gap: 8px;

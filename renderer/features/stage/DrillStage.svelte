@@ -1,4 +1,4 @@
-<!-- A running drill on the stage. -->
+<!-- Shows a running drill on the stage (the animated cluster diagram). -->
 <script lang="ts">
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -15,7 +15,7 @@
   const partitionCount = $derived(cluster.partitions.get(topic)?.length ?? 0);
   const stage = $derived.by(() => {
     const state = live.at(cluster, { topic, first: chosen.first, ageMs, drill: run });
-    // Before and after its steps, the run itself reports what it is doing.
+    // While the run is preparing or finishing, use its own status text as the caption.
     return run.state === 'running' ? state : { ...state, caption: { text: run.narration, tone: 'plain' as const } };
   });
 </script>

@@ -1,4 +1,6 @@
-<!-- A finished run on the stage, with play, pause, slow motion and event stepping. -->
+<!--
+  Replays a finished run on the stage (the animated cluster diagram), with play, pause, slow motion and event stepping.
+-->
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
@@ -29,9 +31,15 @@
     { value: '0.25', label: '0.25×' },
     { value: '1', label: '1×' },
   ] as const;
-  /** The owner keeps the position in the URL, and browsers limit how often that may change. */
+  /**
+   * The minimum interval between `onseek` calls during playback. The parent stores the position in the URL, and
+   * browsers limit how often the URL may change.
+   */
   const reportEveryMs = 250;
-  /** Playback does not skip ahead after a longer frame, such as the first one after the tab was hidden. */
+  /**
+   * The most time that one animation frame may advance playback. It prevents a jump after a long frame, such as the
+   * first one after the tab was hidden.
+   */
   const frameMsMax = 100;
 
   const replay = $derived(new StageReplay(run));

@@ -34,7 +34,10 @@
   const hollow = (x: number): string => `M${x + 0.5} .5h${cellWidth - 1}v${height - 1}h${1 - cellWidth}z`;
   const cross = (y: number, tall: number) => (x: number) =>
     `M${x + 1} ${y}l${cellWidth - 2} ${tall}m0 ${-tall}l${2 - cellWidth} ${tall}`;
-  /** A note starts under the records that it describes, or as far right as it fits. */
+  /**
+   * The x position of the note below the strip. The note starts under the records that it describes, and moves left if
+   * it would not fit.
+   */
   const noteX = $derived(
     (hasGhost
       ? cells.truncated.to

@@ -20,7 +20,7 @@
     height?: number;
     /** The time of a replay. If undefined, the stage is live. */
     clockMs?: number;
-    /** Stops the traffic of a live stage whose data is paused or stale. */
+    /** Stops the traffic animation of a live stage while its data is paused or stale. */
     isStill?: boolean;
     onbroker?: (brokerId: number, anchor: HTMLElement) => void;
     onlink?: ((link: StageLink, anchor: HTMLElement) => void) | undefined;
@@ -35,8 +35,9 @@
   let visibility = $state<DocumentVisibilityState>('visible');
   const isSeen = $derived(isInView && visibility === 'visible');
 
-  // Props are lazy. While a live stage is hidden it does not read `props.stage`, so the model is not computed at all.
-  // A replay changes only when the user moves it, and its text must stay current for screen readers.
+  // The last state that was drawn. A hidden live stage reuses it instead of reading `props.stage`, and since props are
+  // lazy, the state is then not computed at all. A replay always reads the prop: it changes only when the user seeks,
+  // and its text must stay current for screen readers.
   let last: StageState | null = null;
   const stage = $derived.by(() => (last = isSeen || props.clockMs !== undefined || last === null ? props.stage : last));
   const width = $derived(Math.max(widthMin, size?.width ?? 0));
@@ -110,7 +111,10 @@
           {@const box = layout.brokers.get(broker.id)}
           {#if box}<StageBroker {stage} {broker} {box} {layout} onopen={props.onbroker} />{/if}
         {/each}
-        <!-- A leader mark belongs to its partition, not to a broker, so that it travels to the new leader. -->
+        <!--
+          Key each leader marker by partition instead of by broker, so that the same element moves to the new leader
+          after an election.
+        -->
         {#each stage.partitions as { partition, leader }, index (`${stage.topic}-${partition}`)}
           {@const card = layout.brokers.get(leader)}
           {@const strip = layout.strips[index]}
@@ -155,7 +159,10 @@
     flex: 1;
     min-height: 0;
   }
-  /* Notices appear above the legend. A stage that scrolls with its page sets no anchor, because they would follow it. */
+  /*
+   * Anchor the notices above the legend. A stage that scrolls with its page sets no anchor, because the notices would
+   * scroll with it.
+   */
   .fills > :global(.legend) {
     anchor-name: --below-notices;
   }
@@ -164,7 +171,7 @@
     display: flex;
     flex: none;
     align-items: center;
-    /* Two lines fit, so that a longer caption does not move the picture. */
+    /* Reserve room for two lines, so that a longer caption does not shift the diagram. */
     min-height: 44px;
     margin: 8px 12px 0;
     padding: 2px 12px;

@@ -27,7 +27,7 @@
   let button = $state<HTMLElement>();
 </script>
 
-<!-- The whole card is a larger click target for its button, which is the keyboard's way in. -->
+<!-- Clicking anywhere on the card is a shortcut for its button. Keyboard users use the button itself. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
   class="broker"

@@ -1,4 +1,7 @@
-<!-- Chooses the topic that the stage shows and, if it has many partitions, the ones that get a strip. -->
+<!--
+  Selects the topic that the stage shows. For a topic with many partitions, it also selects the partitions whose
+  replica logs are drawn.
+-->
 <script lang="ts">
   import { formatCount } from '../../text/format.ts';
   import { stripsMax } from './stage-state.ts';

@@ -1,4 +1,4 @@
-<!-- The key to the stage's strips, and the switch between the picture and its text. -->
+<!-- The legend for the replica logs on the stage, and a switch between the diagram and its text version. -->
 <script lang="ts">
   import { externalLimits } from './stage-text.ts';
 

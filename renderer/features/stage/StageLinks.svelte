@@ -14,7 +14,10 @@
   const { links, layout, clockMs, onopen }: Props = $props();
   const uid = $props.id();
 
-  /** Dots move this many pixels per second. Every spacing divides it, so that the animation loops without a jump. */
+  /**
+   * The speed of the dots in pixels per second. It is a multiple of every dot spacing, so that the animation loops
+   * without a jump.
+   */
   const speed = 96;
   const spacings = [96, 48, 32, 24, 16, 12, 8];
   /** The dots get one step denser each time the rate grows fourfold. */
@@ -44,7 +47,7 @@
       {/if}
       {#if link.fromBroker > 0}<path class="head" d={shape.atPeer} />{/if}
       {#if onopen}
-        <!-- The wire is a larger click target for the link's button, which is the keyboard's way in. -->
+        <!-- Clicking the link's line is a shortcut for its button. Keyboard users use the button itself. -->
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
         <path
           class="target"
@@ -176,7 +179,7 @@
       stroke-dashoffset: -96;
     }
   }
-  /* Without motion, the arrowheads and the rates show the traffic. */
+  /* With reduced motion, hide the moving dots. The arrowheads and rate labels still show the traffic. */
   :global(:root[data-motion='reduced']) .dots {
     display: none;
   }

@@ -1,4 +1,5 @@
-// The stage's model: events and samples in, the state of the picture out. Pure.
+// Computes the state of the stage (the animated cluster diagram) from journal events and cluster samples, without side
+// effects.
 
 import { buildStageCaption } from './captions.ts';
 import { extractJournalFacts } from './journal-facts.ts';
@@ -29,7 +30,8 @@ export function buildStage(input: StageInput): StageState {
     groups,
   };
   const links = buildStageLinks(input, facts, partitions);
-  // Rates are averages and take a moment to fall. A client whose links are all dead moves no records.
+  // Show a rate of zero as soon as all of a client's links are blocked or cut. The measured rate is an average and
+  // would take a moment to fall.
   const withRate = <Client extends StageProducer | StageGroup>(client: Client, kind: StageLink['kind']): Client => {
     const own = links.filter((link) => link.kind === kind && link.peer === client.name);
     const isDead = own.length > 0 && own.every(({ state }) => state === 'blocked' || state === 'cut');

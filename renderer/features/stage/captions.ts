@@ -16,7 +16,7 @@ import {
   type StageTone,
 } from './stage-state.ts';
 
-/** After this long without a moment, the caption describes the current state instead. */
+/** How long the caption describes the latest notable event. After that, it describes the current state instead. */
 const momentShownMs = 12_000;
 /** The caption mentions a producer that has had no acknowledgement for this long. */
 const blockedFromMs = 1000;
@@ -28,13 +28,14 @@ export function buildStageCaption(input: StageInput, scene: Scene): StageCaption
   if (input.isOver) return describeOutcome(scene);
   const groupIds = input.groups.map(({ groupId }) => groupId);
   const blocked = describeBlocked(scene);
-  // The workload's last recovery is outdated while it is blocked again, and would hide the cause.
+  // While the workload's writes are blocked, ignore its earlier recovery events. They are outdated and would replace
+  // the event that caused the block.
   const hasWorkload = input.cluster.facts.workload.topic === input.topic && blocked === '';
   const moment = findReplayMoments({ ...input, groupIds, hasWorkload }, input.nowMs - momentShownMs, input.nowMs).at(
     -1,
   );
   const latest = (moment && describeMoment(moment, input, scene)) ?? describeState(scene);
-  // Good news must not hide an outage that continues.
+  // If the latest event is good news but writes are still blocked, report both.
   return latest.tone === 'ok' && blocked !== '' ? caption('degraded', latest.text, blocked) : latest;
 }
 
@@ -116,12 +117,13 @@ function describeMoment(moment: ReplayMoment, input: StageInput, scene: Scene): 
     return caption(tone, `Writes resumed after ${formatDuration(entry.unavailableMs)}.`, tone === 'ok' ? '' : text);
   }
   if (entry.kind === 'drill.step') return caption('plain', `${entry.text}.`);
-  // The second topic has no drill prefix, so that the narrator covers all groups and not only those of a drill.
+  // Pass an empty second topic name, which has no drill prefix. This makes the narrator describe all groups instead of
+  // only a drill's groups.
   const sentence = new RunNarrator([scene.topic, '']).narrate(event)?.sentence;
   return sentence === undefined ? null : caption(entry.kind === 'group.stable' ? 'ok' : 'degraded', sentence);
 }
 
-/** Returns the two ends of a cut in both directions, or null for any other fault. */
+/** Describes the two sides of a bidirectional network cut, or returns null for any other fault. */
 function describeCut(fault: ActiveFault['fault']): string | null {
   if (fault.kind !== 'cut' || fault.direction !== 'both') return null;
   const { brokerId, peer } = fault;

@@ -5,8 +5,9 @@ import type { ActiveFault, BrokerView, JournalEvent, PartitionView } from '../..
 import type { StageInput } from './stage-state.ts';
 
 /**
- * An event overrides a sample for this long. After that the sample includes the change, and it must win because
- * a killed broker may never have reported a later event.
+ * How long a journal event takes precedence over the sampled cluster state. After this time, the sample already
+ * includes the change. The sample must then take precedence, because a killed broker may never have reported the event
+ * that superseded this one.
  */
 const reportDelayMsMax = 2000;
 
@@ -18,7 +19,10 @@ export type PartitionHistory = {
   /** The latest leader epoch that each replica has applied. */
   readonly appliedEpochs: Map<number, number>;
   readonly truncations: Map<number, Truncation>;
-  /** Each replica's first truncation after the current time. Only a replay has any. */
+  /**
+   * Each replica's first truncation after the displayed time. It is empty in a live view, because only a replay knows
+   * future events.
+   */
   readonly nextTruncations: Map<number, Truncation>;
   election: { readonly atMs: number; readonly previousLeader: number } | null;
   leadership: Pick<PartitionView, 'leader' | 'leaderEpoch'> | null;
@@ -45,7 +49,7 @@ export type JournalFacts = {
   faults: readonly ActiveFault[];
   controllerId: number | null;
   quorumEpoch: number;
-  /** A new controller starts every broker's session again. */
+  /** When the current controller became active. A new controller restarts every broker's session timeout. */
   controllerSinceMs: number;
   election: ControllerElection | null;
 };
@@ -74,7 +78,8 @@ export function extractJournalFacts({ cluster, events, nowMs, topic }: StageInpu
     }
     const isRecent = monotonicMs > sample.monotonicMs - reportDelayMsMax;
     if (isRecent) applySupervisorEvent(facts, event);
-    // A started broker runs once it has registered, or once a later sample reports it.
+    // A starting broker counts as running once it has registered, or once a sample taken after its start reports it as
+    // running.
     if (entry.kind === 'broker.registered' && isRecent && facts.processes.get(entry.brokerId) === 'starting')
       facts.processes.set(entry.brokerId, 'running');
     if (entry.kind === 'process.started' && monotonicMs < sample.monotonicMs) {

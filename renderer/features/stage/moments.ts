@@ -1,12 +1,12 @@
-// Picks the moments that the stage explains, and that a replay steps through. The events of one decision, such as a
-// fencing with the elections that it causes, form one moment.
+// Finds the "moments" of a run: the notable events that the stage's caption explains and that a replay steps through.
+// Events that belong to one decision, such as a fencing and the elections that it causes, form a single moment.
 
 import type { JournalEvent, JournalKind } from '../../../main/contract/views.ts';
 import type { StageClientEvent, StageInput } from './stage-state.ts';
 
-/** Events of one kind of moment that are at most this far apart are merged. */
+/** Events of the same moment kind that are at most this far apart are merged into one moment. */
 const mergeMs = 80;
-/** A drill step is no moment of its own if its effect follows within this time. */
+/** If a drill step's effect follows within this time, the replay stops only at the effect and not at the step. */
 const effectMs = 400;
 
 type EventMomentKind = 'process' | 'fault' | 'failover' | 'vote' | 'controller' | 'truncation' | 'rejoin' | 'client';
@@ -50,7 +50,10 @@ type MomentsInput = Pick<StageInput, 'events' | 'marks' | 'topic'> & {
 export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: number): ReplayMoment[] {
   const { events, marks, topic, groupIds, hasWorkload = false } = input;
   const moments: ReplayMoment[] = [];
-  /** Brokers that were fenced after they had been running. Every broker is also unfenced once when the cluster starts. */
+  /**
+   * The brokers that have been fenced so far. Only their unfencing is notable, because every broker is also unfenced
+   * once at cluster startup.
+   */
   const fenced = new Set<number>();
   for (const event of events) {
     const { entry, monotonicMs: atMs } = event;
@@ -62,11 +65,12 @@ export function findReplayMoments(input: MomentsInput, fromMs: number, toMs: num
     if (entry.kind === 'client.recovered' && !hasWorkload) continue;
     const last = moments.at(-1);
     const isNear = last !== undefined && atMs - last.atMs <= mergeMs;
-    // The new leader's log end offset decides which records are orphaned, so a failover ends when it takes over.
+    // Extend a failover until the new leader starts leading, because its log end offset at that time determines which
+    // records have diverged.
     if (entry.kind === 'replica.leading' && isNear && last.kind === 'failover') last.atMs = atMs;
     const kind = entry.kind === 'process.exited' && !entry.wanted ? 'process' : momentKinds[entry.kind];
     if (kind === undefined || (kind === 'step' && hasEffect(events, atMs))) continue;
-    // A group's first rebalance is part of starting up.
+    // Skip a group's first rebalance if nothing notable precedes it, because it is a normal part of startup.
     if (last === undefined && 'generation' in entry && entry.generation <= 1) continue;
     if (isNear && last.kind === kind && kind !== 'step') {
       last.events.push(event);

@@ -12,7 +12,10 @@ const sessionTimeoutsMs = { laptop: 1000, kafka: 9000 } as const;
 /** An election takes milliseconds, so its votes stay visible for this long. */
 const votesShownMs = 2500;
 
-/** Returns the active controller. A controller whose process has ended is none, although the quorum has yet to notice. */
+/**
+ * Returns the id of the active controller. Returns null if that controller's process is down or restarting, even if the
+ * quorum has not noticed yet.
+ */
 export function activeController({ controllerId, processes }: JournalFacts): number | null {
   const process = controllerId === null ? undefined : processes.get(controllerId);
   return process !== undefined && (isDown({ process }) || process === 'starting') ? null : controllerId;
@@ -62,7 +65,10 @@ export function buildStageBrokers(
     );
 }
 
-/** Brokers do not report their heartbeats, so the session is counted from the fault that stopped them. */
+/**
+ * Estimates the time left in a silent broker's controller session. Heartbeats are not in the journal, so the timeout is
+ * counted from the fault that stopped them.
+ */
 function estimateSession(id: number, { cluster, nowMs }: StageInput, facts: JournalFacts): StageBroker['session'] {
   const { profile } = cluster.facts;
   const controllerId = activeController(facts);
@@ -86,7 +92,7 @@ function describeVote(id: number, facts: JournalFacts, nowMs: number): string | 
   return election.isWon ? `Elected by ${formatList(voters)}` : 'Candidate for controller';
 }
 
-/** The full description of an `error` fault is too long for a broker's card. */
+/** Returns a short label for a fault. The full description of an `error` fault is too long for a broker's card. */
 function faultLabel(fault: Fault): string {
   return fault.kind === 'error' ? `fails ${fault.api}` : faultKindDefinition(fault.kind).state(fault);
 }

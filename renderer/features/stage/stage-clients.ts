@@ -12,7 +12,10 @@ type Clients = Pick<StageInput, 'producers' | 'groups'>;
 const stalledFromMs = 200;
 /** A drill's rates are averaged over this many samples. */
 const averagedSamples = 4;
-/** Consumers commit every 5 s by default, so a rate derived from commits needs a longer window. */
+/**
+ * The time window for deriving a group's consumption rate from its committed offsets. It must be longer than the
+ * default commit interval of 5 s.
+ */
 export const commitWindowMs = 10_000;
 /** The client id of the built-in workload. */
 const workloadClientId = 'highwater-demo';
@@ -39,7 +42,10 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
   const recent = samples.slice(Math.max(0, end - averagedSamples), end);
   const latest = recent.at(-1);
   const sampledMs = latest?.atMs ?? atMs;
-  /** A stall must show at once, so the rate is 0 if the last two samples are. */
+  /**
+   * Averages the recent rates, but returns 0 if the last two samples are both 0, so that a stall is visible
+   * immediately.
+   */
   const average = (rateOf: (sample: DrillSample) => number | undefined): number => {
     const rates = recent.flatMap((sample) => rateOf(sample) ?? []);
     return rates.slice(-2).every((rate) => rate === 0) ? 0 : rates.reduce((sum, rate) => sum + rate, 0) / rates.length;
@@ -79,12 +85,16 @@ export function findDrillClients({ cluster, topic, samples, marks, atMs, verdict
   const observed = findClusterClients(cluster, null, topic);
   return {
     producers: hasOwnProducers ? producers : observed.producers,
-    // Copiers and programs under test have no samples, but the cluster knows their groups.
+    // Add the other groups that read the topic according to the cluster. Copier clients and programs under test have
+    // groups, but no drill samples.
     groups: [...groups, ...observed.groups.filter(({ groupId }) => !groups.some((own) => own.groupId === groupId))],
   };
 }
 
-/** `before` is a sample from about `commitWindowMs` ago. */
+/**
+ * Finds a topic's producers and consumer groups in the cluster model. `before` is the model from about `commitWindowMs`
+ * ago, for computing consumption rates.
+ */
 export function findClusterClients(cluster: ClusterModel, before: ClusterModel | null, topic: string): Clients {
   const { workload } = cluster.facts;
   const hasWorkload = workload.running && workload.topic === topic;
@@ -110,7 +120,8 @@ export function findClusterClients(cluster: ClusterModel, before: ClusterModel |
       stalledMs,
       lost: null,
     });
-    // The two rates are sampled separately, so only a clear excess is attributed to other producers.
+    // The topic's write rate and the workload's rate are sampled separately and can disagree. Show "Other producers"
+    // only if the topic's rate is more than twice the workload's.
     const own = Math.max(workload.acknowledgedPerSecond, workload.targetPerSecond);
     if (total !== null && total > 2 * own) producers.push(unnamed('Other producers', total - own));
   } else if (cluster.partitions.has(topic)) producers.push(unnamed('Producers', total));
@@ -144,7 +155,8 @@ function describeGroup(members: number, state: string): string {
 function commitRate(group: GroupView, now: ClusterModel, before: ClusterModel | null, topic: string): number | null {
   const earlier = before === null ? undefined : findGroup(before, group.groupId);
   if (before === null || earlier === undefined) return null;
-  // The last member has left. A group that never had members may still be read with manual assignment.
+  // The rate is zero if the last member has just left. This does not apply to a group that had no members before,
+  // because consumers with manual assignment may be committing its offsets.
   if (group.members.length === 0 && earlier.members.length > 0) return 0;
   const offsets = new Map(
     earlier.partitions.filter((each) => each.topic === topic).map((each) => [each.partition, each.committedOffset]),

@@ -45,7 +45,10 @@ const clientHeights = { producers: 112, groups: 94, least: 46 } as const;
 const clamp = (value: number, least: number, most: number): number =>
   Math.round(Math.max(least, Math.min(most, value)));
 
-/** `room` is the available height. The result is taller only if the brokers cannot be read in less. */
+/**
+ * Computes the positions of the stage's parts. `room` is the available height, which the layout exceeds only if the
+ * broker cards would otherwise be too small to read.
+ */
 export function layOutStage(stage: StageState, width: number, room: number): StageLayout {
   const side = clamp(width * 0.145, 116, 172);
   const left = clamp(width * 0.085, 52, 130);
@@ -154,7 +157,7 @@ function stack(clients: readonly { readonly name: string }[], column: Box, heigh
   );
 }
 
-/** Returns null if one end of the link is not displayed. */
+/** Computes a link's SVG geometry. Returns null if one of its ends is not displayed. */
 export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayout): LinkShape | null {
   const broker = layout.brokers.get(brokerId);
   const clients = kind === 'produce' ? layout.producers : layout.groups;
@@ -169,7 +172,8 @@ export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayo
     const ys = [...layout.brokers.values()].map(({ y }) => y);
     const reach = Math.abs(distance) / Math.max(1, Math.max(...ys) - Math.min(...ys));
     const bulge = (layout.columns.groups.x - edge) * (0.12 + 0.78 * reach);
-    // Links between near brokers attach near the facing corners, so that longer links pass around them.
+    // The closer two brokers are, the nearer to their facing corners the link attaches. Links between more distant
+    // brokers can then pass around it.
     const inset = Math.sign(distance) * broker.height * (0.46 - 0.32 * reach);
     const [from, to] = [middleOf(other) + inset, middleOf(broker) - inset];
     return {
@@ -184,13 +188,14 @@ export function shapeLink({ kind, peer, brokerId }: StageLink, layout: StageLayo
   const toY =
     middleOf(broker) +
     (kind === 'produce' ? Math.max(-0.2, Math.min(0.2, (fromY - middleOf(broker)) / 900)) * broker.height : 0);
-  // A fetch link turns late, so that it stays clear of the links between brokers.
+  // A fetch link bends close to its consumer group, so that it stays clear of the links between brokers.
   const turnX = kind === 'produce' ? (fromX + toX) / 2 : fromX + (toX - fromX) * 0.25;
   return {
     path: `M${fromX} ${fromY}C${turnX} ${fromY} ${turnX} ${toY} ${toX} ${toY}`,
     atBroker: arrow(toX, toY, 1),
     atPeer: arrow(fromX, fromY, 1),
-    // The links between brokers have their labels in the middle of the right side, so a fetch link's is near its broker.
+    // Put a fetch link's label near its broker, because the labels of the links between brokers occupy the middle of
+    // the right side.
     middle: kind === 'produce' ? { x: turnX, y: (fromY + toY) / 2 } : { x: toX + 24, y: toY + (fromY - toY) * 0.03 },
   };
 }

@@ -16,7 +16,10 @@ import {
 /** Up to this many brokers, idle links between brokers are drawn too, so that any of them can be cut. */
 const fullMeshBrokersMax = 5;
 const replicationWindowMs = 600;
-/** A link that carries records is labeled with a vote only briefly, so that the records are not taken for votes. */
+/**
+ * How long a link that also carries records shows a vote label. It is short, so that the moving records are not
+ * mistaken for votes.
+ */
 const voteOnBusyLinkMs = 500;
 
 type Ends = Pick<StageLink, 'kind' | 'peer' | 'brokerId'>;
@@ -160,7 +163,10 @@ function replicationRates(
   };
 }
 
-/** Returns the broker that the producer sends to. A drill's producer keeps the old leader until it reports the new one. */
+/**
+ * Returns the broker that the producer sends to. After an election, a stalled drill producer is shown sending to the
+ * old leader until it reports that it found the new one.
+ */
 function produceTarget(
   { name, stalledMs }: StageProducer,
   { partition, leader }: StagePartition,

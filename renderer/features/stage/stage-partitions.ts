@@ -1,4 +1,5 @@
-// Computes each replica's role and log for the stage, including the records that a leader change has orphaned.
+// Computes each replica's role and log for the stage, including the records that have diverged from the leader's log
+// after a leader change.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
 import type { JournalFacts, PartitionHistory } from './journal-facts.ts';
@@ -6,7 +7,7 @@ import { isDown, isServing, type StagePartition, type StageReplica } from './sta
 
 /** How long truncated records stay visible. */
 const truncationShownMs = 30_000;
-/** A replica's sampled offsets can be this much older than its events. */
+/** The maximum time by which a replica's sampled offsets lag behind its journal events. */
 const sampleDelayMs = 250;
 /** A follower truncates within this time of learning of a new leader. */
 const firstFetchMs = 1000;
@@ -18,14 +19,16 @@ export function buildStagePartition(view: PartitionView, facts: JournalFacts, no
   const { inSyncReplicas } = history?.isr && history.isr.leaderEpoch >= leaderEpoch ? history.isr : view;
   const leadership = { leader, leaderEpoch, inSyncReplicas };
   const replicas = view.replicas.map((replica) => buildReplica(replica, leadership, history, facts, nowMs));
-  // Brokers report at different times. The leader has at least what its in-sync followers have fetched from it.
+  // Brokers report at different times, so the leader's reported log end may be outdated. Raise it to at least the
+  // offsets that its in-sync followers have already fetched.
   const fetched = replicas.flatMap(({ role, divergesAt, logEndOffset }) =>
     role === 'in-sync' && logEndOffset !== null ? [divergesAt ?? logEndOffset] : [],
   );
   const reported = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? null;
   const leaderEnd =
     reported === null ? null : Math.max(reported, history?.epochStarts.get(leaderEpoch) ?? 0, ...fetched);
-  // Followers learn the high watermark from the leader, so theirs is valid even if the leader's last report is older.
+  // Use the highest high watermark that any in-sync replica reports. Followers learn it from the leader, so a
+  // follower's value is valid even if the leader's last report is older.
   const watermarks = view.replicas
     .filter(({ brokerId }) => leader < 0 || inSyncReplicas.includes(brokerId))
     .flatMap(({ highWatermark }) => highWatermark ?? [])
@@ -34,7 +37,7 @@ export function buildStagePartition(view: PartitionView, facts: JournalFacts, no
   const committed = highWatermark === null ? null : Math.min(highWatermark, leaderEnd ?? Infinity);
   const endOf = ({ role, logEndOffset }: StageReplica): number | null => {
     if (role === 'leader') return leaderEnd;
-    // Likewise, every replica in the ISR has all committed records.
+    // Every replica in the ISR has all committed records, so raise an outdated log end offset to the high watermark.
     return role === 'in-sync' && logEndOffset !== null ? Math.max(logEndOffset, committed ?? 0) : logEndOffset;
   };
   return {
@@ -72,13 +75,15 @@ function buildReplica(
   if (next !== undefined) {
     const isImminent = next.atMs - nowMs < firstFetchMs && history.epochStarts.get(leaderEpoch) === next.to;
     if (isImminent && role !== 'leader') divergesAt = next.to;
-    // A killed broker's last writes are in no sample. A replay learns of them from the truncation that follows.
+    // No sample includes a killed broker's last writes. In a replay, take its log end offset from the start of its next
+    // truncation.
     const isUnchanged = isDown(broker) || broker.process === 'starting' || (isImminent && role !== 'leader');
     if (isUnchanged && (role === 'leader' || divergesAt < Infinity)) logEndOffset = next.from;
   }
   const isStale = applied < leaderEpoch && history.election?.previousLeader === brokerId && leader >= 0;
   const hasRestarted = (facts.startedMs.get(brokerId) ?? -Infinity) > (history.election?.atMs ?? 0) - firstFetchMs;
-  // The new leader fetched its log from the old one, whose last report may be older.
+  // The new leader copied its log from this former leader, so the former leader's log reaches at least the divergence
+  // point, even if its last report shows less.
   if (isStale && !hasRestarted && logEndOffset !== null && divergesAt < Infinity)
     logEndOffset = Math.max(logEndOffset, divergesAt);
   return {

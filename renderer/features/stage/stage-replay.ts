@@ -15,7 +15,7 @@ export class StageReplay {
   readonly #first: ClusterModel;
   readonly #events: readonly JournalEvent[];
   readonly #marks: readonly StageClientEvent[];
-  /** When each producer that lost records lost them. */
+  /** The time at which acknowledged records were lost, for each producer that lost any. */
   readonly #lostAtMs = new Map<string, number>();
 
   constructor(run: ReplayRecord) {
@@ -30,7 +30,8 @@ export class StageReplay {
     let latestMs = 0;
     const samples = run.deltas.map(({ atMs, delta }) => {
       cluster = applyDelta(cluster, { ...delta, events: [] });
-      // A delta's `atMs` is the time of its earliest event. Using it would show later changes before their events.
+      // Use the delta's sample time where it has one. Its `atMs` is the time of its earliest event, which would show
+      // state changes before the events that caused them.
       const sampledMs = delta.cluster?.monotonicMs;
       latestMs = Math.max(latestMs, sampledMs === undefined ? atMs : Math.round(sampledMs - run.originMs));
       return { atMs: latestMs, cluster };
@@ -46,7 +47,8 @@ export class StageReplay {
   at(atMs: number, topic: string, first = 0): StageState {
     const { samples, marks, verdict, elapsedMs } = this.#run;
     const cluster = this.#clusterAt(atMs);
-    // The losses are unknown if the logs could not be read back. Runs of earlier versions have no ledgers at all.
+    // Whether lost records were counted, which requires that the logs were read back. Runs saved by earlier versions
+    // have no `ledgers`, so they qualify if they did not end in a failure.
     const isCounted = verdict?.ledgers === undefined ? verdict?.failure === null : verdict.ledgers.length > 0;
     const verdictOf = (name: string) => {
       const own = verdict?.producers.find(({ producer }) => producer === name);
@@ -85,7 +87,10 @@ export class StageReplay {
     return this.#samples.findLast((sample) => sample.atMs <= atMs)?.cluster ?? this.#first;
   }
 
-  /** Records are lost when a replica without them starts to lead. If none did, the loss shows at the end of the run. */
+  /**
+   * Returns the time at which a producer's records were lost: when a replica that lacked them became leader. If there
+   * is no such event, returns the end of the run.
+   */
   #findLoss(producer: string): number {
     const record = this.#run.verdict?.lostRecords.find((each) => each.producer === producer);
     const takeover = this.#events.find(

@@ -23,7 +23,9 @@ export type StageInput = {
   /** On the machine's monotonic clock. */
   readonly nowMs: number;
   readonly topic: string;
-  /** The first of the partitions that get a strip. Links and broker totals cover all partitions of the topic. */
+  /**
+   * The first partition whose replica logs are drawn. Links and broker totals still cover all partitions of the topic.
+   */
   readonly first: number;
   readonly producers: readonly StageProducer[];
   readonly groups: readonly StageGroup[];
@@ -89,7 +91,7 @@ export type StageBroker = {
   readonly isController: boolean;
   /** True if the links to all other brokers are cut. */
   readonly isIsolated: boolean;
-  /** The estimated rest of the session of a broker whose heartbeats have stopped. */
+  /** The estimated time left in the broker's controller session, if its heartbeats have stopped. */
   readonly session: { readonly leftMs: number; readonly timeoutMs: number } | null;
   /** The broker's part in a current or recent controller election. */
   readonly vote: string | null;
@@ -104,7 +106,7 @@ export type StageBroker = {
 export type StageLink = {
   readonly key: string;
   readonly kind: 'produce' | 'replicate' | 'fetch';
-  /** The producer's or group's name, or the broker with the lower id. */
+  /** The link's other end: a producer name, a group name or, for a link between two brokers, the lower broker id. */
   readonly peer: string | number;
   readonly brokerId: number;
   /** Records per second from `peer` to the broker, and from the broker to `peer`. */
@@ -141,12 +143,12 @@ export function isDown({ process }: Pick<StageBroker, 'process'>): boolean {
   return process !== 'paused' && process !== 'starting' && !isServing({ process });
 }
 
-/** The other end of a link, as network faults name it. */
+/** Returns the link's peer in the form that network faults use: a broker id, or `clients`. */
 export function faultPeerOf({ peer }: Pick<StageLink, 'peer'>): LinkEnd {
   return typeof peer === 'number' ? peer : 'clients';
 }
 
-/** The most partitions that get a strip at the same time. */
+/** The maximum number of partitions whose replica logs are drawn at the same time. */
 export const stripsMax = 6;
 
 /** The preferred height of a stage that is part of a scrolling page. */

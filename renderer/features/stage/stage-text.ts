@@ -66,7 +66,7 @@ export function describeReplica(
   const note = replicaNote(partition, replica);
   const end = logEndOffset === null ? 'not reported' : formatCount(logEndOffset);
   const watermark = role === 'leader' ? `, high watermark ${formatCount(partition.highWatermark)}` : '';
-  // A client sees only the leader's epoch and high watermark.
+  // For an external cluster, only the leader's epoch and high watermark are known.
   if (isExternal) return role === 'leader' ? `${subject}, epoch ${leaderEpoch}${watermark}` : subject;
   return `${subject}, epoch ${leaderEpoch}, log end ${end}${watermark}${note ? `, ${note.text}` : ''}`;
 }

@@ -55,14 +55,14 @@ test('an idle cluster has no traffic, and a follower’s link carries the growth
   });
 });
 
-test('a later sample overrides an old event whose successor was never reported', () => {
+test('a later cluster sample overrides an old ISR shrink event if the ISR expansion was never reported', () => {
   const shrunk = { topic: 'orders', partition: 0, changed: [3], inSyncReplicas: [1, 2], leaderEpoch: 0 };
   const events = [testEvent(1, 1000, { kind: 'partition.isrShrunk', ...shrunk })];
   expect(stageOf({ events, monotonicMs: 1000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2]);
   expect(stageOf({ events, monotonicMs: 9000 }).partitions[0]?.inSyncReplicas).toEqual([1, 2, 3]);
 });
 
-test('with thousands of partitions, a few get strips and the brokers’ totals count all', () => {
+test('with thousands of partitions, only six are drawn, but the broker totals count all of them', () => {
   const stage = stageOf({ partitions: partitions(5000) }, new LiveStage(), 600);
   expect(stage.partitions.map(({ partition }) => partition)).toEqual([600, 601, 602, 603, 604, 605]);
   expect(stage.brokers[0]).toMatchObject({ leaders: 5000, replicas: 5000 });
@@ -122,7 +122,7 @@ test('a replay ignores an earlier run’s topic of the same name until the drill
   expect(replay.at(300, 'orders').partitions).toHaveLength(1);
 });
 
-test('a leader’s outdated report does not make the records that its followers committed look uncommitted', () => {
+test('an outdated report from the leader does not lower the high watermark that its followers report', () => {
   const base = testPartition('orders', 0, { highWatermark: 0 });
   const replicas = base.replicas.map((each) =>
     each.brokerId === 1 ? { ...each, logEndOffset: 9, highWatermark: 0 } : each,
@@ -140,6 +140,6 @@ test('an external cluster has no log end offsets, and an epoch only for the lead
   expect(text).not.toContain('log end');
 });
 
-test('the text labels unidentified producers without the prefix of a named producer', () => {
+test('the stage\'s text description labels unidentified producers without the "Producer" prefix', () => {
   expect(describeStage(stageOf({}))[0]).toMatch(/^Producers: /);
 });

@@ -1,13 +1,17 @@
-// Maps a partition's offsets to the cells of its strips. A few uncommitted records must be visible next to a million
-// committed ones, so the scale is not linear. It keeps the order of offsets, and all replicas of a partition share it.
+// Maps a partition's offsets to the cells of the strips that represent its replicas' logs. A few uncommitted records
+// must be visible next to a million committed ones, so the scale is not linear. The scale preserves the order of
+// offsets, and all replicas of a partition use the same scale.
 
 import type { StagePartition, StageReplica } from './stage-state.ts';
 
 /** A range of this many records takes half the width that a very long range takes. */
 const halfWidthRecords = 30;
-/** The weight of the records that all replicas have, relative to any other long range. */
+/** The width factor of the offset range that all replicas have in common, relative to any other long range. */
 const sharedWeight = 1.3;
-/** The total weight that fills a strip. It leaves room for a tail to grow without rescaling. */
+/**
+ * The sum of range weights at which a strip is full. It leaves room for new records at the end of the log without
+ * rescaling the strip.
+ */
 const fullWeight = 2.1;
 
 export type CellRange = { readonly from: number; readonly to: number };
@@ -47,7 +51,7 @@ function createCellScale(partition: StagePartition, cells: number): (offset: num
   let cell = 0;
   offsets.forEach((offset, index) => {
     sum += weights[index] ?? 0;
-    // Every range gets at least one cell, and leaves one for each later range.
+    // Give every offset range at least one cell, and reserve one cell for each range that follows.
     const wanted = Math.max(cell + 1, Math.round((sum / total) * cells));
     cell = Math.max(cell, Math.min(wanted, cells - (offsets.length - 1 - index)));
     boundaries.set(offset, cell);

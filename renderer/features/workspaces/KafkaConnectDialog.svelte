@@ -22,7 +22,8 @@
   const { workspaceActions } = getPage();
   const { id, name, connect, figures } = untrack(() => workspace);
 
-  // Connect has the same settings as a schema registry, whose draft has its own names for the secrets.
+  // This form reuses `RegistryDraft`, because Connect has the same login settings as a schema registry. Map Connect's
+  // secret names to the names that the draft uses.
   const secretNames = { password: 'registryPassword', privateKey: 'registryKey' } as const;
   const service = new RegistryDraft(connect?.settings, connect?.secrets.map((secret) => secretNames[secret]) ?? []);
   const keyStores = new ConnectionDraft(null, (endpoint, input) => workspaceActions.request(endpoint, input));

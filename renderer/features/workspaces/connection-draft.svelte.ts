@@ -183,7 +183,8 @@ export class ConnectionDraft {
   async chooseProfile(name: string): Promise<void> {
     const source = this.#configSource;
     if (source === null) return;
-    // Wait for the previous choice, whose key stores would otherwise arrive after this one's.
+    // Wait for the previous profile's import. Otherwise its key stores could finish loading later and overwrite those
+    // of this profile.
     this.#profileImport = Promise.allSettled([this.#profileImport]).then(() => this.#import(source, name));
     await this.#profileImport;
   }

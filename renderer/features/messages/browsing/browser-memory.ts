@@ -1,5 +1,6 @@
-// The state of the Messages screen that is stored with a cluster's preferences. Anything that the user saves explicitly
-// has an entry of its own and is never evicted. Visits are recorded automatically in one bounded list.
+// The state of the Messages screen that is stored with a cluster's preferences. Each item that the user saves
+// explicitly, such as a query, has its own entry and is never evicted. Topic visits are recorded automatically in a
+// single list of limited length.
 
 import * as v from 'valibot';
 import type { PreferenceStore } from '../../../state/preference-store.svelte.ts';
@@ -7,7 +8,10 @@ import type { Query } from '../../../state/route.ts';
 import { withRecentQuery } from './query-history.ts';
 
 const visitsMax = 30;
-/** A link can carry a query of any length. Longer ones are not recorded. */
+/**
+ * The maximum length of a query that is recorded with a visit. The limit is needed because a link can carry a query of
+ * any length.
+ */
 const queryLengthMax = 8_192;
 const visitsEntry = 'messages.visits';
 const columnsPrefix = 'messages.columns:';

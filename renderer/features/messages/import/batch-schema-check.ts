@@ -8,7 +8,10 @@ import { unpackRecords } from '../../../../main/serde/records/packed-records.ts'
 import { toRefusal } from '../../../engine/engine-link.ts';
 import { formatCount } from '../../../text/format.ts';
 
-/** The returned function gives the reason why a batch must not be written, or null. */
+/**
+ * Creates a function that checks a batch's schema ids. That function resolves to the reason why the batch must not be
+ * written, or to null.
+ */
 export function createBatchSchemaCheck(bridge: Bridge, topic: string): (batch: ImportBatch) => Promise<string | null> {
   let check: SchemaIdCheck | null = null;
   return async ({ records, lines, framed }) => {

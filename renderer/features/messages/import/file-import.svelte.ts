@@ -38,7 +38,10 @@ export class FileImport {
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
   state = $state.raw<WriteState>({ kind: 'none' });
-  /** Why the import stopped at a record's schema id. Once it is set, the next write does not check the ids. */
+  /**
+   * The schema id problem that stopped the import, or null. If the user continues the import while this is set, schema
+   * ids are no longer checked.
+   */
   schemaProblem = $state.raw<string | null>(null);
   written = $state(0);
   refused = $state(0);

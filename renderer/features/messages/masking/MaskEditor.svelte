@@ -17,7 +17,7 @@
     workspace?: string | null;
     /** The topics that can be previewed. */
     topics: readonly string[];
-    /** The records to preview. By default, the preview has the topic's newest records. */
+    /** The partitions and offsets of the records to preview. By default, the topic's newest records are previewed. */
     places?: readonly PartitionOffset[] | null;
     /** Receives null for no masking. While `isValid` is false, the form must not be submitted. */
     onchange: (masking: Masking | null, isValid: boolean) => void;

@@ -19,7 +19,7 @@
     places: readonly PartitionOffset[] | null;
     /** Null while there are no valid rules. The preview then shows only the originals and the suggestions. */
     rules: MaskRules | null;
-    /** Null if a suggested field cannot be added to the rules. */
+    /** Called to add a suggested field to the masking rules. Null if suggestions cannot be added. */
     onsuggestion: ((path: string) => void) | null;
   };
   const { workspace, topics, places, rules, onsuggestion }: Props = $props();
@@ -35,7 +35,10 @@
     const { bridge } = workspace === null ? cluster : linkForWorkspace(link, workspace);
     void preview.load(bridge.request('copy.previewMask', { topic, places: sample, rules }));
   }
-  /** The topics and places may be recreated without a change, which must not send another request. */
+  /**
+   * Compare the preview's inputs by value, so that props that are recreated with the same content do not trigger
+   * another request.
+   */
   const question = $derived(JSON.stringify([workspace, topic, places?.length, rules]));
   $effect(() => {
     void question;

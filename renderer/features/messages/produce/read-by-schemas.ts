@@ -33,7 +33,7 @@ export async function decodeRecordToDraft(
   return { ...draft, key: key.part, value: value.part, headers };
 }
 
-/** The returned `header` is the header that identified the schema, if any. */
+/** Decodes the key or the value. The returned `header` is the record header that identified its schema, if any. */
 async function readPart(
   name: 'key' | 'value',
   draft: RecordDraft,

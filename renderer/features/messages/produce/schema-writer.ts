@@ -56,7 +56,7 @@ export class SchemaWriter {
     this.#writer = modules.writing.createMessageWriter(schema);
   }
 
-  /** Throws InvalidSchema. */
+  /** Creates a writer for a schema. Throws InvalidSchema if the schema cannot be used. */
   static async load(schema: Schema): Promise<SchemaWriter> {
     const [writing, framing, generating, forms] = await Promise.all([
       import('../../../../main/serde/schemas/message-writer.ts'),
@@ -67,7 +67,7 @@ export class SchemaWriter {
     return new SchemaWriter(schema, { writing, framing, generating, forms });
   }
 
-  /** Loads a saved schema. Its messages are unframed unless `id` is given. */
+  /** Loads a saved schema. Messages are encoded without a schema id prefix unless `id` is given. */
   static loadOwn({ name, kind, text, message }: SavedSchema, id: number | null = null): Promise<SchemaWriter> {
     const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
     return SchemaWriter.load({ id, kind: kinds[kind], text, subject: name, version: 0, isMainFirst: false, message });

@@ -49,8 +49,8 @@
     fields[fields.indexOf(event.target) + 1]?.focus();
   }
 
-  // If the text is empty and the form's initial value is valid for the schema, write that value, so that it can be sent
-  // without edits.
+  // When the text is empty, fill it with the form's initial value if that is valid for the schema, so that the user can
+  // send it without editing anything.
   untrack(() => {
     if (text.trim() !== '') return;
     const blank = initialFormValue(type);
