@@ -140,6 +140,6 @@ test('an external cluster has no log end offsets, and an epoch only for the lead
   expect(text).not.toContain('log end');
 });
 
-test('the stage\'s text description labels unidentified producers without the "Producer" prefix', () => {
+test('describeStage uses the plain label Producers for unidentified producers', () => {
   expect(describeStage(stageOf({}))[0]).toMatch(/^Producers: /);
 });
