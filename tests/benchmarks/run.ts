@@ -140,10 +140,10 @@ async function main(): Promise<number> {
     }
   }
   const figures = [...chosen.flatMap((part) => part.figures), backgroundLoad];
-  const circumstances = describeConditions(results, rounds, profile ?? null);
+  const failureNote = failures === 0 ? '' : `\n**${failures} parts failed, so some figures have fewer samples.**`;
+  const circumstances = describeConditions(results, rounds, profile ?? null) + failureNote;
   const table = formatResultTable(figures, results);
   console.log(`${circumstances}\n\n${table}`);
-  if (failures > 0) console.log(`\n${failures} parts failed, see above`);
   if (values.json !== undefined) writeFileSync(values.json, formatResultsAsJson(figures, results));
   const pages = new Set(chosen.map(({ report }) => report ?? 'benchmarks'));
   const report = pages.size === 1 ? ([...pages][0] ?? 'benchmarks') : 'benchmarks';

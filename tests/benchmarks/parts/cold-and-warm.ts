@@ -19,7 +19,9 @@ const warmUpKeys = ['tool-latency', 'tool-produce-cpu', 'latency-p50', 'produce-
 /** The cluster is warm once this many consecutive passes have not beaten the best earlier pass by `improvementMin`. */
 const steadyPassCount = 2;
 const improvementMin = 0.05;
-const passesMax = 12;
+/** Kafka gets at least this much load before its warm passes, so that two noisy passes cannot end its warm-up early. */
+const kafkaWarmUpMsMin = 150_000;
+const passesMax = 15;
 
 const warmUpTime: BenchmarkMetric = { key: 'warm-up', title: 'load before the warm passes', unit: 's', better: 'less' };
 
@@ -39,17 +41,18 @@ export const coldVersusWarmBenchmark: Benchmark = {
   run: async (context) => {
     const passes: Pass[] = [];
     const startTimesMs: number[] = [];
-    while (!isWarm(passes)) {
+    const warmUpMs = (): number => (startTimesMs.at(-steadyPassCount) ?? 0) - (startTimesMs[0] ?? 0);
+    while (!isWarm(passes) || (context.cluster.name === 'kafka' && warmUpMs() < kafkaWarmUpMsMin)) {
       if (passes.length === passesMax) throw new Error(`the figures were still improving after ${passesMax} passes`);
       startTimesMs.push(performance.now());
       const pass = await runPass(context);
       passes.push(pass);
+      if (passes.length === 1) report(context, 'cold', passes);
       context.say(
         `pass ${passes.length}: ${warmUpKeys.map((key) => `${key} ${pass.get(key)?.toFixed(2)}`).join(', ')}`,
       );
     }
-    report(context, 'cold', passes.slice(0, 1));
-    context.note(warmUpTime, ((startTimesMs.at(-steadyPassCount) ?? 0) - (startTimesMs[0] ?? 0)) / 1000);
+    context.note(warmUpTime, warmUpMs() / 1000);
     report(context, 'warm', passes.slice(-steadyPassCount));
   },
 };

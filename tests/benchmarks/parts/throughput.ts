@@ -92,7 +92,7 @@ async function measure(input: BenchmarkContext, what: Case, batches: readonly Pr
   const { nodes } = cluster;
   const topic = `throughput-${what.acks === 1 ? '1' : 'all'}-${what.compression}`;
   const view = await observer.createTopic(topic, partitionCount);
-  const cpu = (): number => readCpuSeconds(cluster.brokerPids().values());
+  const cpu = (): number => readCpuSeconds(cluster.pids());
 
   const bytes = options.megabytes * megabyte;
   await pretouchMemoryPages(bytes * pageCacheShare);

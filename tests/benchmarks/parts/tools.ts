@@ -41,9 +41,9 @@ export const kafkaToolsBenchmark: Benchmark = {
     await observer.createTopic('tool-load', 12);
     const bytes = throughputRecords * toolRecordBytes;
     await pretouchMemoryPages(bytes * 4);
-    const cpuBefore = readCpuSeconds(cluster.brokerPids().values());
+    const cpuBefore = readCpuSeconds(cluster.pids());
     note(throughput, await measureProducerThroughput({ ...target, topic: 'tool-load' }, throughputRecords));
-    note(cpu, (readCpuSeconds(cluster.brokerPids().values()) - cpuBefore) / (bytes / 1e9));
+    note(cpu, (readCpuSeconds(cluster.pids()) - cpuBefore) / (bytes / 1e9));
     await observer.deleteTopic('tool-load');
   },
 };
