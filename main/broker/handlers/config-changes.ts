@@ -58,7 +58,7 @@ async function change(
   request: Request,
 ): Promise<Writable<Response>> {
   const replaces = api.key === alterConfigsApi.key;
-  const { localResults: localResults, rest } = splitLocalResults(request, (resource) =>
+  const { localResults, rest } = splitLocalResults(request, (resource) =>
     replaces
       ? validateLocally(options, resource, replaces)
       : (loggerOutcome(options, context, resource, request.validateOnly) ??
@@ -95,7 +95,7 @@ export function wrapRoutesForLoggerLevels(
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
   const handler = async (context: RequestContext, body: unknown): Promise<Writable<Response> | null> => {
     const request = body as Request;
-    const { localResults: localResults, rest } = splitLocalResults(request, (each) =>
+    const { localResults, rest } = splitLocalResults(request, (each) =>
       loggerOutcome(options, context, each, request.validateOnly),
     );
     if (rest.resources.length === 0 && localResults.length > 0) return { responses: localResults };
@@ -120,7 +120,7 @@ function splitLocalResults(
     if (outcome !== null) localResults.push({ ...outcome, resourceType, resourceName });
     return outcome === null;
   });
-  return { localResults: localResults, rest: { ...request, resources } };
+  return { localResults, rest: { ...request, resources } };
 }
 
 /** Applies a BROKER_LOGGER change. Returns null for other resource types. */

@@ -384,7 +384,7 @@ export class InFlightRecords {
     this.#ranges.push({
       firstOffset,
       lastOffset,
-      originalCount: originalCount,
+      originalCount,
       ...condition,
       change: null,
       before: null,
@@ -435,11 +435,7 @@ function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: R
  * Returns how many records of a throttled range to deliver together. The number halves with each attempt, and is 1 on
  * the last.
  */
-function throttledCount(
-  { originalCount: originalCount, deliveryCount }: Range,
-  throttledFrom: number,
-  limit: number,
-): number {
+function throttledCount({ originalCount, deliveryCount }: Range, throttledFrom: number, limit: number): number {
   if (deliveryCount === limit - 1 && limit > throttledDeliveriesMin) return 1;
   return Math.max(1, originalCount >> (deliveryCount - throttledFrom + 1));
 }

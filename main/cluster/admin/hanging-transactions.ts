@@ -50,7 +50,7 @@ export async function findHangingTransactionsIn(
   if (open.length === 0) return { found: [], problems };
   const checkTransaction = await queryCoordinators(client, open);
   const found = open.flatMap((each) => {
-    const { isOngoing: isOngoing, doubt } = checkTransaction(each);
+    const { isOngoing, doubt } = checkTransaction(each);
     if (isOngoing) return [];
     const { topic, partition, producerId, producerEpoch, coordinatorEpoch } = each;
     const identity = { topic, partition, producerId, producerEpoch, coordinatorEpoch };
@@ -82,10 +82,10 @@ async function queryCoordinators(
         isOpenTransactionState(state) &&
         partitions.some((one) => one.topic === topic && one.partitions.includes(partition)),
     );
-    if (own.length > 0) return { isOngoing: isOngoing, doubt: null };
+    if (own.length > 0) return { isOngoing, doubt: null };
     const coordinator = listed.find((each) => each.producerId === producerId)?.coordinator;
     const undescribedReason = `its coordinator, broker ${coordinator}, does not describe it`;
-    return { isOngoing: isOngoing, doubt: coordinator === undefined ? unlistedReason : undescribedReason };
+    return { isOngoing, doubt: coordinator === undefined ? unlistedReason : undescribedReason };
   };
 }
 

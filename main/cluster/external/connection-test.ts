@@ -307,7 +307,7 @@ class ConnectionTest {
 type StageResult<T> = { readonly value: T; readonly message: string };
 
 class ExplainedFailure extends Error implements FailureExplanation {
-  override readonly name = 'CauseFound';
+  override readonly name = 'ExplainedFailure';
   readonly advice: string;
   constructor({ message, advice }: FailureExplanation) {
     super(message);

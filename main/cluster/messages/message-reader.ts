@@ -308,7 +308,7 @@ function collectRecord(readState: ReadState, context: MessageContext, batch: Rec
   readState.responseBytes += Math.min(record.sizeInBytes, previewBytes * (2 + record.headers.length));
 }
 
-function isFull({ scanned, responseBytes: responseBytes, input }: ReadState): boolean {
+function isFull({ scanned, responseBytes, input }: ReadState): boolean {
   return scanned >= input.scanMax || responseBytes >= readResponseBytesMax;
 }
 

@@ -171,7 +171,7 @@ export class RequestMonitor {
       throttleMs: 0,
       retryOf: this.#retries.retryOf(client.key, fingerprints, wallMs),
     };
-    const stored: Stored = { view, apiKey, correlationId, fingerprints: fingerprints, request, answer: null };
+    const stored: Stored = { view, apiKey, correlationId, fingerprints, request, answer: null };
     this.#stored.set(id, stored);
     this.#changed.set(id, view);
     this.#storedCharacters += request?.bytes.length ?? 0;
@@ -193,7 +193,7 @@ export class RequestMonitor {
    * Finds an already stored Produce request that retries the given failed one. Brokers report independently, so the
    * retry on one broker can be reported before the failure on another.
    */
-  #findReportedRetry({ view: failed, apiKey, fingerprints: fingerprints }: Stored): Stored | null {
+  #findReportedRetry({ view: failed, apiKey, fingerprints }: Stored): Stored | null {
     if (apiKey !== ApiKey.Produce) return null;
     for (let id = Math.max(1, this.#lastId - retrySearchMax); id <= this.#lastId; id++) {
       const other = this.#stored.get(id);

@@ -86,7 +86,7 @@ export class ThrottleRemover {
     }
   }
 
-  #isDue({ isRequested: isRequested, sinceMs }: Throttle): boolean {
+  #isDue({ isRequested, sinceMs }: Throttle): boolean {
     return isRequested || this.#options.clock.monotonicMs() - sinceMs >= moveWithinMs;
   }
 }

@@ -9,7 +9,7 @@ import { normalizeClientTls } from '../../cluster/external/connection-settings.t
 import { OAuthTokenProvider } from '../../cluster/external/login/token-endpoint.ts';
 
 export type HttpAuthorization = {
-  /** The value of the `HttpAuthorization` header. */
+  /** The value of the `Authorization` header. */
   readonly header: string;
   /** Discards the cached token after a 401 response. Returns true if a retry with a new token may succeed. */
   readonly discard: () => boolean;

@@ -17,8 +17,7 @@ export class QuotaChangeTracker {
   readonly #changes: PersistedList<Change>;
 
   /**
-   * `location` is the location of the file that records the changes. Pass null for a temporary cluster, which needs no
-   * file.
+   * `location` identifies the file that records the changes. Pass null for a temporary cluster, which needs no file.
    */
   constructor(location: PersistedListLocation | null = null) {
     this.#changes = new PersistedList(location, 'changed-quotas.json', changeSchema);
