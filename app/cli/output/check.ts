@@ -69,7 +69,7 @@ function formatFinding(finding: Finding): string {
     ...(groups.length === 0 ? [] : [`  Groups: ${nameList(groups)}`]),
     `  Fix: ${fix.text}`,
     ...(areCommandsShown ? fix.commands : [`The commands are too long to show here (${complete}).`]).map(
-      (line) => `    ${line}`,
+      (command) => `    ${command.replaceAll(' &&\n', ' &&\n    ')}`,
     ),
   ].join('\n');
 }

@@ -101,9 +101,15 @@ export const setTopicSettings = (topic: string, settings: ConfigValues): ConfigO
   settings,
 });
 
-/** Builds a fix from its actions, and generates the equivalent commands for Kafka's command-line tools. */
+/**
+ * Builds a fix from its actions, and generates the equivalent commands for Kafka's command-line tools. A fix with a
+ * reassignment is one chain that stops at the first failure, because raising `min.insync.replicas` after a failed
+ * reassignment can stop writes.
+ */
 export function fixWith(text: string, actions: readonly ConfigOrMoveAction[]): Fix {
-  return { text, commands: actions.flatMap(commandsOf), actions };
+  const commands = actions.flatMap(commandsOf);
+  const hasMoves = actions.some(({ kind }) => kind === 'move-replicas');
+  return { text, commands: hasMoves ? [commands.join(' &&\n')] : commands, actions };
 }
 
 function commandsOf(action: ConfigOrMoveAction): string[] {
@@ -111,11 +117,14 @@ function commandsOf(action: ConfigOrMoveAction): string[] {
     const settings = Object.entries(action.settings).map(([name, value]) => `${name}=${value}`);
     return [kafkaCommand('configs', '--alter', '--topic', action.topic, '--add-config', settings.join(','))];
   }
-  const reassign = (...args: string[]): string =>
-    kafkaCommand('reassign-partitions', '--reassignment-json-file', 'reassignment.json', ...args);
+  const reassign = `kafka-reassign-partitions.sh ${bootstrap} --reassignment-json-file "$reassignment"`;
+  const verify = `${reassign} --verify --preserve-throttles`;
   return [
-    `echo ${quote(JSON.stringify({ version: 1, partitions: action.moves }))} > reassignment.json`,
-    reassign('--execute'),
-    `while ${reassign('--verify', '--preserve-throttles')} | grep -q 'still in progress'; do sleep 10; done`,
+    'reassignment=$(mktemp)',
+    `echo ${quote(JSON.stringify({ version: 1, partitions: action.moves }))} > "$reassignment"`,
+    `${reassign} --execute`,
+    `while ${verify} | grep -q 'still in progress'; do sleep 10; done`,
+    // The loop also ends if the tool fails or the reassignment is cancelled.
+    `[ "$(${verify} | grep -c 'is complete')" -eq ${action.moves.length} ]`,
   ];
 }

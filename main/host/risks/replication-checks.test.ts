@@ -182,10 +182,12 @@ describe('fixes', () => {
 
   test('reassign the replicas and wait for completion before raising min.insync.replicas', () => {
     const { commands } = findingOf(withTopics(topicShape('audit', [[2]], minimum(1))), 'single-replica').fix;
-    expect(commands).toEqual([
-      `echo '{"version":1,"partitions":[{"topic":"audit","partition":0,"replicas":[2,1,3]}]}' > reassignment.json`,
+    expect(commands.flatMap((command) => command.split(' &&\n'))).toEqual([
+      'reassignment=$(mktemp)',
+      `echo '{"version":1,"partitions":[{"topic":"audit","partition":0,"replicas":[2,1,3]}]}' > "$reassignment"`,
       expect.stringMatching(/^kafka-reassign-partitions.sh .* --execute$/),
       expect.stringMatching(/^while kafka-reassign-partitions.sh .* --verify/),
+      expect.stringContaining(`grep -c 'is complete')" -eq 1 ]`),
       'kafka-configs.sh --bootstrap-server "$BOOTSTRAP" --alter --topic audit --add-config min.insync.replicas=2',
     ]);
   });
