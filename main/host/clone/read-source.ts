@@ -96,7 +96,9 @@ function noteSchemas({ level, subjects, unread }: ExportedSchemas, isPartial: bo
   for (const { subject, reason } of unread) notes.add('not-read', `Subjects: ${reason}`, [subject]);
 }
 
-const isConnectConfigTopic = (name: string): boolean => /connect(?:[._-].*)?[._-]configs?$/i.test(name);
+/** Also matches the configuration topics of the Connect workers inside MirrorMaker 2. */
+const isConnectConfigTopic = (name: string): boolean =>
+  /connect(?:[._-].*)?[._-]configs?$/i.test(name) || /^mm2-configs\b/.test(name);
 
 /** Returns the topics whose records a clone may copy. */
 export function topicsWithRecords({ topics }: ClonePlan): string[] {
