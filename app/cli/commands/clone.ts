@@ -28,6 +28,7 @@ import { withCluster } from '../open-cluster.ts';
 import { brokerScript, positiveIntegerOption, stringOption } from '../options.ts';
 import { clonePreviewLines, cloneReportLines } from '../output/clone.ts';
 import { buildProjectHeader } from '../output/project-header.ts';
+import { quotePath } from '../output/quote-path.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { parseRecordOptions } from '../records/clone-options.ts';
@@ -122,7 +123,8 @@ function toProjectFile(path: string, prepared: PreparedClone) {
   loadProject({ where: path, text, read: (file) => nodeRuntime().disk.readFile(file) });
   const { skipped } = conversion;
   const notes = skipped.length === 0 ? [] : ['Not in the file:', ...skipped.map((each) => `  ${each}`)];
-  return { path, text, skipped, lines: [`Wrote ${path}. Start it with: highwater up --file ${path}`, ...notes] };
+  const written = `Wrote ${path}. Start it with: highwater up --file ${quotePath(path)}`;
+  return { path, text, skipped, lines: [written, ...notes] };
 }
 
 /**

@@ -4,6 +4,7 @@ import { cloneNoteHeadings, describeCloneContents, describeNote } from '../../..
 import type { CloneNote, CloneReport, CloneSummary } from '../../../main/contract/clone-views.ts';
 import type { RecordsRequest } from '../../../main/host/clone/build-clone.ts';
 import { formatCount, plural } from '../../../main/rehearsal/timeline/format.ts';
+import { quotePath } from './quote-path.ts';
 
 export function cloneNoteLines(notes: readonly CloneNote[]): string[] {
   return Object.entries(cloneNoteHeadings).flatMap(([kind, heading]) => {
@@ -50,6 +51,6 @@ export function cloneReportLines(report: CloneReport, dataDir: string): string[]
     ...(counts === null ? [] : [`${counts}.`]),
     ...(records?.warnings ?? []),
     ...cloneNoteLines(report.notes),
-    `Start it with: highwater up --data ${/^[\w./\\:~-]+$/.test(dataDir) ? dataDir : `"${dataDir}"`}`,
+    `Start it with: highwater up --data ${quotePath(dataDir)}`,
   ];
 }
