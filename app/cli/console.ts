@@ -61,8 +61,8 @@ export function processConsole(): CommandConsole {
     async ask(question) {
       if (!process.stdin.isTTY || !stderr.isTTY) return null;
       const lines = createInterface({ input: process.stdin, output: stderr });
-      // Ctrl-C and Ctrl-D either close the readline interface or reject the question's promise. Treat both as the
-      // answer "no".
+      // Ctrl-C and Ctrl-D either close the readline interface or reject the question's promise. Treat both as if the
+      // user had declined.
       const closed = new Promise<null>((resolve) => lines.once('close', () => resolve(null)));
       const typed = lines.question(escapeControlCharacters(question)).catch(() => null);
       const answer = await Promise.race([typed, closed]).finally(() => lines.close());

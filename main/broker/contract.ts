@@ -42,12 +42,10 @@ export type BrokerProcessConfig = {
 export type BrokerCommand =
   /** Controlled shutdown: move leadership away, flush, write the clean-shutdown file and exit with code 0. */
   | { readonly type: 'shutdown' }
-  /**
-   * Tells the broker to exit immediately with code 0, because the whole cluster is being stopped and its data deleted.
-   */
+  /** Makes the broker exit immediately with code 0, because the whole cluster is being stopped and its data deleted. */
   | { readonly type: 'end' }
   /**
-   * Tells the broker that a majority of the voters has stopped permanently, so its shutdown should not wait for a
+   * Notifies the broker that a majority of the voters has stopped permanently, so its shutdown should not wait for a
    * controller.
    */
   | { readonly type: 'no-quorum' }

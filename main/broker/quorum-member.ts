@@ -115,7 +115,8 @@ export class QuorumMember {
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
       // If the controller loses leadership while a request is pending, keep waiting for its response for three request
       // timeouts. The former controller learns whether the request was applied only once it follows the new leader,
-      // which can be slow on a busy machine. Without the wait, the client would be told that the outcome is unknown.
+      // which can be slow on a busy machine. Without the wait, the client would get an error that leaves the outcome
+      // unknown.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }

@@ -13,7 +13,7 @@ import { isWorkerResponsive } from './worker-health.ts';
 const rootCauseLengthMax = 500;
 
 /**
- * Returns the last `Caused by:` of a Java stack trace, because the first line often says only that the connector's
+ * Returns the last `Caused by:` of a Java stack trace, because the first line often reports only that the connector's
  * error tolerance was exceeded.
  */
 export function extractRootCause(trace: string): string {

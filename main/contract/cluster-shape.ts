@@ -1,4 +1,4 @@
-// A cluster's "shape" is a snapshot of what a Kafka client can read about it: brokers, quorum, topics and groups. A
+// A cluster's "shape" is a snapshot of the state that a Kafka client can read: brokers, quorum, topics and groups. A
 // shape is plain JSON. It is the input of the health check, the outage prediction, cloning and comparing.
 //
 // Null always means "not known", never "none", unless a field documents otherwise. `gaps` explains why data is missing.

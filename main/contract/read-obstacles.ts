@@ -6,7 +6,7 @@ import type { MessageOutputs, ReadGap } from './endpoints/messages.ts';
 export type ReadWarnings = {
   /** The first gaps, kept as examples. */
   readonly gaps: readonly ReadGap[];
-  /** The number of offsets in all gaps. */
+  /** The total number of missing offsets for each cause, including the gaps that were not kept as examples. */
   readonly offsets: Readonly<Record<ReadGap['cause'], number>>;
   /** The longest throttle. */
   readonly throttledMs: number;

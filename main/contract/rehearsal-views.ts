@@ -34,7 +34,7 @@ export type RehearsalView = {
   readonly problem: { readonly code: string; readonly message: string; readonly advice: string | null } | null;
 };
 
-/** Returns a sentence that says why the finding cannot be rehearsed, or null if it can. */
+/** Returns a sentence that explains why the finding cannot be rehearsed, or null if it can. */
 export function whyNotRehearsable({ outage }: Pick<Finding, 'outage'>): string | null {
   return outage === null ? 'This finding cannot be rehearsed, because stopping brokers does not demonstrate it.' : null;
 }

@@ -1,4 +1,7 @@
-<!-- The Health screen: the findings of a check, the what-if for brokers and racks, and what could not be checked. -->
+<!--
+  The Health screen: the findings of a check, outage predictions for brokers and racks, and the checks that could not
+  run.
+-->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { countFindings } from '../../main/rehearsal/timeline/check-words.ts';

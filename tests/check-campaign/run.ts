@@ -1,5 +1,6 @@
 // `npm run check-campaign` kills every broker and every rack of an Apache Kafka cluster in turn. Each time, it compares
-// three results: the prediction of `highwater check`, its rehearsal on a clone, and what Kafka's Java clients observe.
+// three results: the prediction of `highwater check`, its rehearsal on a clone, and the outcome that Kafka's Java
+// clients observe.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -53,7 +53,7 @@ export function animatePngs(frames: readonly AnimationFrame[]): Buffer {
     const changed = lines.map((value, at) => (at % (width + 1) > 0 && before?.[at] === value ? transparent : value));
     const data = deflateSync(changed, { level: 9, memLevel: 9 });
     // The fcTL timing fields are the delay as a fraction of a second (numerator and denominator), followed by two bytes
-    // that tell the viewer to keep the previous frame and draw over it.
+    // that make the viewer keep the previous frame and draw over it.
     const timing = Buffer.from([0, 0, 0, 0, 0, 1]);
     timing.writeUInt16BE(frames[index]?.delayMs ?? 0, 0);
     timing.writeUInt16BE(1000, 2);

@@ -1,5 +1,5 @@
-// Compares the outage prediction with what simulated brokers do, over random layouts. To run the first N seeds, set
-// HIGHWATER_OUTAGE_SEEDS=N.
+// Compares the outage prediction with the behavior of simulated brokers, over random layouts. To run the first N seeds,
+// set HIGHWATER_OUTAGE_SEEDS=N.
 
 import { expect, it } from 'vitest';
 import { predictOutage } from '../../main/contract/outage/predict-outage.ts';

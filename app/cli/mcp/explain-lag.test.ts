@@ -29,7 +29,7 @@ test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => 
   expect(why(before, group([partition(0, 300, 300)]))).toContain('read everything');
 });
 
-test('reports an unknown log end offset rather than missing commits', () => {
+test('names the partition whose log end offset is unknown as the reason for an unknown lag', () => {
   const unseen = { ...partition(0, 10, 0), logEndOffset: null, lag: null };
   expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain(
     'did not report current offsets for orders-0',

@@ -87,8 +87,9 @@ export function readCheckpoint(options: CopyOptions): Checkpoint | null {
 }
 
 /**
- * Determines from the target's current end offsets whether the write that was pending at an interruption took effect,
- * and updates `state` accordingly.
+ * Updates `state` when an interrupted copy resumes. A write that was in flight at the interruption may or may not have
+ * reached the target, so each target partition's end offset is compared with the offsets expected before and after that
+ * write. Throws ClusterError if the end offset does not show how far the copy got.
  */
 export function recoverTopic(state: TopicState, targetEnds: ReadonlyMap<number, number>): void {
   const pending = new Map(state.pending.map((each) => [each.partition, each]));

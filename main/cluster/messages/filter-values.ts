@@ -51,8 +51,11 @@ function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boole
 }
 
 /**
- * Whether a date is before the start of a year or month such as "2026-01". Returns null for other operands. It compares
- * the two as strings, which is correct for "before" and "not before", but would be wrong for "after" or "equal".
+ * Whether `date` is before the start of `period`, which is a year or month such as "2026" or "2026-01". Returns null if
+ * the operands are not a date and such a period.
+ *
+ * The operands are compared as strings, so every date within the period sorts after it, even its first instant. The
+ * result can therefore be used for `date < period` and `date >= period`, but not for `>`, `<=` or equality.
  */
 function isBefore(date: unknown, period: unknown): boolean | null {
   if (!(date instanceof TimeValue) || typeof period !== 'string') return null;

@@ -39,7 +39,9 @@ export const clusterInputs = {
   'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */
   'broker.cancelMoves': nothing,
-  /** Starts a schema registry on a running local cluster. The cluster keeps it at later starts. */
+  /**
+   * Starts a schema registry on a running local cluster. From then on, the registry starts whenever the cluster does.
+   */
   'cluster.enableRegistry': nothing,
   'topic.create': v.object({
     topic: v.pipe(v.string(), v.minLength(1), v.maxLength(249)),

@@ -130,8 +130,8 @@ function predictQuorum(
 }
 
 /**
- * Predicts the effects on partitions, groups and transactions when the lost brokers and the state of the quorum are
- * given. `onPartition` receives the outcome of every partition.
+ * Predicts how an outage affects partitions, groups and transactions. `conditions` specifies which brokers are lost and
+ * whether the controller quorum survives. `onPartition` is called with the outcome of every partition.
  */
 export function predictEffects(
   cluster: OutageCluster,

@@ -1,5 +1,5 @@
-// Counts the requests of a check on a large cluster. The brokers are scripted, because starting 30,000 replicas would
-// take minutes.
+// Tests that a health check of a large cluster sends a limited number of Kafka requests. The brokers' responses are
+// mocked, because starting a cluster with 30,000 replicas would take minutes.
 
 import { expect, test, vi } from 'vitest';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';

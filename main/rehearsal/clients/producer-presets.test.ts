@@ -6,7 +6,7 @@ function sentence(preset: string, setting: ProducerSettingName): string {
   return settings === undefined ? '' : explainSetting(setting, settings);
 }
 
-test('the setting explanations for a preset with retries=0 do not warn about duplicates or reordering from retries', () => {
+test('presets with retries=0 do not warn that retries can duplicate or reorder records', () => {
   for (const { name, settings } of presets.filter((preset) => preset.settings.retries === 0)) {
     expect(sentence(name, 'enableIdempotence')).toBe('Nothing is sent twice: there are no retries.');
     expect(sentence(name, 'maxInFlightRequestsPerConnection')).toContain('Without retries they stay in order');

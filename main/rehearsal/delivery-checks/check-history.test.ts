@@ -267,7 +267,7 @@ describe('losses that Kafka accepts (KIP-966)', () => {
     expect(report.counts).toMatchObject({ lostGivenUp: 1, lostExcused: 0 });
   });
 
-  it('a loss is a violation if one in-sync replica did not shut down uncleanly', () => {
+  it('a lost record is a violation if one replica stayed in the ISR and never shut down uncleanly', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     const stays = [...inSync.slice(0, 3), fact(12, 1, true, 1)];
     expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);

@@ -92,7 +92,8 @@ class HistoryCheck {
     this.#violations.push({ rule, topic, partition, message });
   }
 
-  // Checks a final log for unsent, duplicated and reordered records, and for decreasing leader epochs.
+  // Checks a partition's log as it was at the end of the run. The log must not contain records that no producer sent,
+  // or duplicated or reordered records from an idempotent producer, and its leader epochs must never decrease.
 
   #checkLog(log: FinalLog, sent: ReadonlySet<string>): void {
     const offsets = new Map<string, number>();

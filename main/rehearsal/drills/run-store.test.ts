@@ -22,7 +22,7 @@ const run = (runId: string, startedWallMs: number) =>
     verdict: null,
   }) as unknown as DrillRunRecord;
 
-test('keeps a run in memory until the next one ends when the disk is full', () => {
+test('a run that cannot be saved to a full disk stays readable in memory until the next run is stored', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };

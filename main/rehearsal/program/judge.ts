@@ -1,7 +1,7 @@
 // Determines whether the program lost, duplicated or reordered each input record.
 //
-// A record's results are compared with what the program produces without faults. For most records, the result counts
-// from the run without faults are enough. A record with other counts may have been filtered, or may have a different
+// A record's results are compared with the program's output without faults. For most records, the result counts from
+// the run without faults are enough. A record with other counts may have been filtered, or may have a different
 // fan-out, so it is compared with a "control copy" (`control`): an input record with the same number and a new id,
 // which is sent after the fault is over. Control copies are unrelated to Kafka's control records.
 

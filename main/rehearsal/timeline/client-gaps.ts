@@ -30,7 +30,7 @@ export const blockedFromMs = 250;
 const unreadFromMs = 500;
 /**
  * A gap must last at least this long to be classified as slow writes rather than blocked writes. A shorter gap has too
- * few samples to tell the two apart.
+ * few samples to distinguish the two.
  */
 const slowFromMs = 2000;
 /**

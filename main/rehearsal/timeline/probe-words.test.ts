@@ -23,7 +23,7 @@ test('probeVerdictText counts only the trials that produced evidence', () => {
   expect(probeVerdictText(report({ outcome: 'broken' }, 'sound', 'broken'))).toBe('1 of 2 moments break exactly-once.');
 });
 
-test('an undecided report never says that the guarantee was kept', () => {
+test('an undecided report never claims that the guarantee was kept', () => {
   const undecided = report({ outcome: 'undecided', undecided: 'time ran out' }, 'sound', 'sound');
   expect(probeVerdictTitle(undecided)).toBe('Undecided');
   expect(probeVerdictText(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');

@@ -1,4 +1,5 @@
-// Lays out one rebalance as member lanes over time, with the partitions that each held and those that were unassigned.
+// Computes the timeline diagram of one rebalance. Each group member has a lane that shows when it held partitions. The
+// diagram also shows the periods in which partitions had no owner.
 
 import type { OwnershipSpan, MemberLane, PartitionMove, Rebalance } from './rebalances.ts';
 

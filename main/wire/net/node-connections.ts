@@ -111,7 +111,11 @@ export class NodeConnections {
     return this.#nodes.get(nodeId)?.open?.serves(api) ?? true;
   }
 
-  /** Monotonic time at which the node's backoff ends, or 0 if there has been no failure. */
+  /**
+   * Returns the monotonic time at which the node's latest backoff ends, which may be in the past. A backoff starts when
+   * a connection attempt fails or a connection closes, even an idle one. Returns 0 if no backoff has started, or if it
+   * was cleared, for example by `close` or by a failed login through `loginGate`.
+   */
   connectableAtMs(nodeId: number): number {
     return this.#nodes.get(nodeId)?.blockedUntilMs ?? 0;
   }

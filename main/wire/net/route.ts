@@ -50,7 +50,8 @@ export function route<Request, Response>(
     maxVersion,
     listeners: options.listeners ?? api.listeners.map((listener) => (listener === 'broker' ? 'client' : listener)),
     isPipelined: options.isPipelined ?? false,
-    // The cast is safe: the router only passes a handler requests that were decoded by the same route's API.
+    // The cast is safe because the router decodes each request with this route's `api` before it calls the handler, so
+    // the request always has the type that the handler expects.
     handler: handler as Handler<unknown, unknown>,
   };
 }

@@ -40,7 +40,10 @@ export type ValidatedAppend = {
   readonly maxTimestamp: number;
   /** The last offset of the batch with the greatest timestamp, as stored in the time index. */
   readonly offsetOfMaxTimestamp: number;
-  /** The timestamp that the leader assigned if the topic uses LogAppendTime, and otherwise −1. */
+  /**
+   * The timestamp that the leader assigned in this append if the topic uses LogAppendTime, and otherwise −1. It is
+   * always −1 for a follower append.
+   */
   readonly logAppendTimeMs: number;
   /** The leader epoch of the last batch, or −1 if unknown. */
   readonly lastLeaderEpoch: number;

@@ -1,6 +1,6 @@
 <!--
   The drill library: a searchable list of all drills, and the selected drill's situation, prediction questions, steps
-  and Run button. The drill's explanation is collapsed, because it gives away the answers to the questions.
+  and Run button. The drill's explanation is collapsed, because it reveals the outcome that the user has to predict.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -291,8 +291,8 @@
           {/key}
         {/if}
         <!--
-          Collapse the steps of a drill that asks prediction questions, because a step such as "Wait until payments-0
-          has a new leader" can give away an answer.
+          Collapse the steps of a drill that has prediction questions, because a step such as "Wait until payments-0
+          has a new leader" can reveal the outcome.
         -->
         <details open={drill.questions.length === 0 || drill.situation === null || draft !== undefined}>
           <summary>What will be done</summary>

@@ -1,4 +1,4 @@
-<!-- One finding: what would happen, how to fix it, and what it affects. -->
+<!-- Shows one finding with its consequences, its fix and the affected resources. -->
 <script lang="ts">
   import { checkNames, type Finding } from '../../../main/contract/findings.ts';
   import type { OutageTarget } from '../../../main/contract/outage/outage-targets.ts';

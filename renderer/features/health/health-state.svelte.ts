@@ -1,5 +1,5 @@
-// The data of the Health screen: the latest health check, and the latest cluster layout (`ClusterShape`) for what-if
-// outage predictions. Each is stored with a fingerprint of the live cluster, so that the screen can detect when it is
+// The data of the Health screen: the latest health check, and the latest cluster layout (`ClusterShape`) for outage
+// predictions. Each is stored with a fingerprint of the live cluster, so that the screen can detect when it is
 // outdated.
 
 import type { ClusterShape } from '../../../main/contract/cluster-shape.ts';
@@ -12,7 +12,7 @@ type Snapshot<Value> = { readonly value: Value; readonly fingerprint: number };
 export class HealthState {
   readonly check = new RequestState<Snapshot<CheckReport>>();
   /**
-   * The cluster layout for what-if predictions. It is requested separately from the health check, which is too slow to
+   * The cluster layout for outage predictions. It is requested separately from the health check, which is too slow to
    * repeat on every change because it waits between two samples.
    */
   readonly shape = new RequestState<Snapshot<ClusterShape>>();

@@ -11,7 +11,7 @@ import { fixScript } from './fix-steps.ts';
 import { outageSubjects, subjectPlace } from './subjects.ts';
 import { readTargets, writeTargets } from './what-if-address.ts';
 
-test('what-if targets round-trip through the URL even if a rack name contains a comma, and malformed entries are reported', () => {
+test('outage targets round-trip through the URL even if a rack name contains a comma, and malformed entries are reported', () => {
   const targets: OutageTarget[] = [
     { kind: 'broker', id: 2 },
     { kind: 'rack', name: 'a,b %2C' },

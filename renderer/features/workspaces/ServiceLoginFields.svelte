@@ -10,7 +10,7 @@
 
   type Props = {
     service: RegistryDraft;
-    /** The first word of each label. */
+    /** The name of the service, which most field labels start with. */
     noun: string;
     /** Opens the key stores that the user chooses. */
     draft: ConnectionDraft;

@@ -342,8 +342,8 @@ function checked(current: TransactionMetadata | null, producerId: number, produc
 
 /**
  * Whether the request carries the transactional id's current producer id. The previous producer id is also accepted if
- * the request has an exhausted epoch, because exhausting the epoch is what makes the coordinator switch to a new
- * producer id.
+ * the request has an exhausted epoch, because the coordinator switches to a new producer id when the epoch is
+ * exhausted.
  */
 function isKnownProducer(
   known: TransactionMetadata,
