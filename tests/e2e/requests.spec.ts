@@ -83,7 +83,7 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
     .click();
   await expect(details.getByRole('treeitem', { name: /^records 1 record / })).toBeVisible();
   await expect(details.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
-  await details.getByRole('button', { name: 'Answer' }).click();
+  await details.getByRole('button', { name: 'Response', exact: true }).click();
   await expect(details.getByRole('treeitem', { name: /^errorCode 0 no error/ })).toBeVisible();
   await details.getByRole('switch', { name: 'Bytes' }).click();
   await expect(details.getByRole('region', { name: /^Bytes of the answer/ })).toBeVisible();

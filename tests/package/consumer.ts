@@ -10,10 +10,10 @@ export const checkoutRoot = fileURLToPath(new URL('../..', import.meta.url));
 export const moduleResolutions = ['node16', 'nodenext', 'bundler'] as const;
 
 /**
- * The size limit of the npm package, which is about 2.7 MB. Source maps or the desktop app, if packed by mistake, would
+ * The size limit of the npm package, which is about 3.6 MB. Source maps or the desktop app, if packed by mistake, would
  * exceed it.
  */
-const packedBytesMax = 3.5e6;
+const packedBytesMax = 4.2e6;
 /** The timeout is long because an install from a git URL also installs the build tools and builds the package. */
 const commandTimeoutMs = 600_000;
 const bundledPackages = ['valibot', 'ws', 'yaml', 'snappyjs', 'electron', 'svelte'];

@@ -11,6 +11,7 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
 import { repeatedOptionValues, stringOption } from '../options.ts';
 import { buildProjectHeader } from '../output/project-header.ts';
+import { quotePath } from '../output/quote-path.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
@@ -52,7 +53,7 @@ export function run(args: string[]): Promise<number> {
   }
   if (skipped.length > 0) console.error(['Not converted:', ...skipped.map((each) => `  ${each}`)].join('\n'));
   const contents = `${plural(cluster.brokers ?? 3, 'broker')} and ${plural(topics.length, 'topic')}`;
-  console.log(`Wrote ${out} with ${contents}. Start it with: highwater up --file ${out}`);
+  console.log(`Wrote ${out} with ${contents}. Start it with: highwater up --file ${quotePath(out)}`);
   return Promise.resolve(0);
 }
 

@@ -136,7 +136,7 @@
       value={side}
       choices={[
         { value: 'request', label: 'Request' },
-        { value: 'answer', label: 'Answer' },
+        { value: 'answer', label: 'Response' },
       ]}
       onchange={(next) => {
         side = next;
