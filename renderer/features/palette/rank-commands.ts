@@ -8,7 +8,7 @@ import { type PaletteCommand, commandGroups } from './command.ts';
  * a screen's buttons carry no other information.
  */
 const destructiveVerbs: ReadonlySet<string> = new Set(
-  'abort cancel close cut delete disconnect elect freeze kill move power remove restart slow stop'.split(' '),
+  'abort cancel close cut delete disconnect elect fail freeze kill move power remove restart slow stop'.split(' '),
 );
 
 /**
