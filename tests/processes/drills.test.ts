@@ -226,8 +226,8 @@ ${extra}expect: { lost: { atLeast: 1 } }
 test('a drill that fails after its last step leaves no process of the user’s program running', async () => {
   const folder = directory();
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
-  // The user's program only sleeps. Its check command reports every record as handled until the drill's final settling
-  // phase begins, and fails from then on.
+  // The user's program only sleeps. Its check command reports every record as handled once the program has started, and
+  // fails when the drill's final settling phase begins.
   const file = {
     name: 'found',
     title: 'A check that fails',
@@ -238,7 +238,8 @@ test('a drill that fails after its last step leaves no process of the user’s p
       service: {
         command: ['sh', '-c', `echo $$ > ${pidFile}; exec sleep 1000`],
         from: 'orders',
-        check: ['sh', '-c', `test -e ${overFile} && exit 1; seq -f record-%05g 1 3000`],
+        ids: 'sequential',
+        check: ['sh', '-c', `test -e ${overFile} && exit 1; test -e ${pidFile} || exit 0; seq -f record-%05g 1 3000`],
       },
     },
     steps: [{ programWorks: 'service' }],

@@ -97,7 +97,8 @@ function createFiller(program: ObservedProgram): (stuck: readonly InputRecord[],
   let [seen, sinceMs, factor] = ['', 0, 1];
   return async (stuck, progress) => {
     const nowMs = clock.monotonicMs();
-    if (progress !== seen || !program.isConnected) [seen, sinceMs, factor] = [progress, nowMs, 1];
+    const isRestarting = !program.isConnected && program.conversation.requests.size > 0;
+    if (progress !== seen || isRestarting) [seen, sinceMs, factor] = [progress, nowMs, 1];
     if (nowMs - sinceMs < factor * program.patience.idleMs) return;
     const count = program.times.paceMs > slowPaceMs ? 1 : Math.min(fillerMax, factor);
     for (const place of new Map(stuck.map((record) => [inputPartitionName(record), record])).values()) {
