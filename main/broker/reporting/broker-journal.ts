@@ -1,11 +1,12 @@
-// The event journal inside a broker. It numbers events and buffers them until telemetry collects them.
+// A broker's journal of events, such as elections and ISR changes. It numbers the events and buffers them until the
+// next telemetry report.
 
 import type { EventId, Journal, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 /**
- * The maximum number of buffered journal events. Beyond it the oldest events are dropped, which the supervisor sees as
- * a gap in their `sequence` numbers.
+ * The maximum number of buffered events. When the buffer is full, the oldest event is dropped, which leaves a gap in
+ * the `sequence` numbers that the supervisor receives.
  */
 const pendingEventsMax = 10_000;
 
@@ -16,7 +17,7 @@ export class BrokerJournal implements Journal {
   #sequence = 0;
   #pending: JournalEvent[] = [];
 
-  /** `onEvent` is called after each event, so that telemetry need not poll. */
+  /** `onEvent` is called after each event is recorded. */
   constructor(nodeId: number, clock: Clock, onEvent: (entry: JournalEntry) => void) {
     this.#source = `broker-${nodeId}`;
     this.#clock = clock;

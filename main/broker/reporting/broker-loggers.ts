@@ -1,15 +1,15 @@
-// A broker's loggers, named after Kafka's, and the mapping of journal events to them. The initial levels match Kafka's
-// log4j2.yaml.
+// Defines a broker's loggers, and which logger each kind of journal event is written to. The logger names and initial
+// levels match Kafka's log4j2.yaml.
 
 import type { JournalEntry } from '../../core/journal.ts';
 import { LoggerRegistry, type Logger } from '../../core/loggers.ts';
 import { present } from '../../core/assert.ts';
 
-/** The logger name of each component. Loggers write little at INFO, and more at DEBUG and TRACE. */
+/** The Kafka logger name for each broker component. */
 export const loggerNames = {
   /** Node startup and shutdown. */
   node: 'kafka.server.KafkaRaftServer',
-  /** The broker's services. */
+  /** General broker messages. */
   broker: 'kafka.server.BrokerServer',
   /** Logs every request at DEBUG, and includes its body at TRACE. */
   requests: 'kafka.request.logger',

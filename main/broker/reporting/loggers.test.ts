@@ -1,4 +1,4 @@
-// Tests that changed logger levels take effect immediately and do not survive a restart.
+// Tests changing a broker's log levels at run time. A change takes effect immediately and does not survive a restart.
 
 import { describe, expect, it } from 'vitest';
 import { RpcClient } from '../../wire/net/rpc-client.ts';

@@ -1,5 +1,5 @@
-// Looks up the high watermarks of partitions from their leaders. The share group coordinator needs them to compute lag,
-// and may lead none of those partitions itself.
+// Looks up the high watermarks of partitions from their leaders. The share group coordinator needs high watermarks to
+// compute lag, but the partitions may be led by other brokers.
 
 import type { PartitionEndOffsetResult } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -22,7 +22,8 @@ const latest = -1;
 const consumerId = -1;
 
 /**
- * Returns a function that looks up the high watermarks of partitions. Its results are in the same order as its input.
+ * Returns a function that looks up the high watermarks of a list of partitions, with one result per partition in the
+ * same order.
  */
 export function createHighWatermarkLookup(
   options: HighWatermarkLookupOptions,

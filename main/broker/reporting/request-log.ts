@@ -1,4 +1,4 @@
-// Logs each request in the format of Kafka's request logger, when that logger is set to DEBUG.
+// Logs each request in the format of Kafka's request logger, when that logger is set to DEBUG or TRACE.
 
 import type { Logger } from '../../core/loggers.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -47,7 +47,7 @@ function lineOf(name: string, context: RequestContext, nowMs: number, loggedBody
   });
 }
 
-/** For each API, the field that may contain a password. */
+/** The request field that may contain a password, by API name. */
 const secretFields: Readonly<Record<string, string>> = { IncrementalAlterConfigs: 'value', AlterConfigs: 'value' };
 
 /** Prepares a request for logging: byte arrays are replaced by their length, and secrets are redacted. */

@@ -8,7 +8,9 @@ import { TelemetryReporter } from './telemetry.ts';
 
 const provenance = { lastContainedOffset: 0, lastContainedEpoch: 0, lastContainedLogTimeMs: 0 };
 
-/** A node whose metadata and active controller status the test controls. */
+/**
+ * A fake node with a real TelemetryReporter. The test controls its metadata and whether it is the active controller.
+ */
 class Node {
   isActive = false;
   readonly #reports: BrokerReport[] = [];
@@ -29,7 +31,7 @@ class Node {
     (report) => this.#reports.push(report),
   );
 
-  /** Applies deletions and creations as a single metadata delta. */
+  /** Deletes and creates topics in a single metadata delta. */
   change(deletedIds: readonly string[], created: readonly { readonly name: string; readonly topicId: string }[]): void {
     const delta = new MetadataDelta(this.#image);
     for (const topicId of deletedIds) delta.replay({ name: 'RemoveTopicRecord', version: 0, value: { topicId } });

@@ -1,6 +1,6 @@
-// Sends a broker's state to its supervisor. While state is changing, it reports at most once per `intervalMs`.
-// Otherwise it reports every two seconds, to keep the CPU and memory metrics current. Each source returns only what has
-// changed since the previous report.
+// Sends a broker's state to the supervisor process. While the state is changing, a report is sent at most once per
+// `intervalMs`. An idle broker reports every two seconds, to keep its CPU and memory metrics current. A report includes
+// only the replicas, groups and topics that have changed since the previous report.
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { JournalEvent } from '../../core/journal.ts';
@@ -33,15 +33,15 @@ export type TelemetrySources = {
   groups(): { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };
   quorum(): QuorumReport | null;
   counters(): BrokerCounters;
-  /** Whether this node is the active controller, which alone reports topics and broker registrations. */
+  /** Whether this node is the active controller. Only the active controller reports topics and broker registrations. */
   isActiveController(): boolean;
   image(): MetadataImage;
 };
 
 const idleIntervalMs = 2000;
 /**
- * The maximum number of events, of replicas and of topic partitions in one telemetry report, which keeps building a
- * report to a few milliseconds. Any remaining items go into the next report.
+ * The size limit of one report, applied separately to events, replicas and topic partitions. It keeps the time to build
+ * a report at a few milliseconds. Remaining items go into the next report, but a topic is never split.
  */
 const perReportMax = 1000;
 /**
@@ -76,8 +76,8 @@ export class TelemetryReporter {
   }
 
   /**
-   * Schedules a report soon, because something visible has changed, such as an event, a leader or an offset. This is
-   * cheap if a report is already due.
+   * Schedules a report for the earliest time that `intervalMs` allows. Call it after a change that the UI shows, such
+   * as a new leader or offset. The call is cheap if a report is already due.
    */
   reportSoon(): void {
     if (this.#dueMs - this.#clock.monotonicMs() > this.#intervalMs) {
@@ -92,7 +92,10 @@ export class TelemetryReporter {
     this.#stopped = true;
   }
 
-  /** Tracks metadata changes, which are reported while this node is the active controller. */
+  /**
+   * Returns a metadata publisher that collects topic and broker changes. They are reported only while this node is the
+   * active controller.
+   */
   publisher(): MetadataPublisher {
     return {
       name: 'telemetry',
@@ -173,7 +176,8 @@ export class TelemetryReporter {
     max: number,
   ): { topics: TopicReport[]; removedTopics: string[] } {
     if (!isController) return { topics: [], removedTopics: [] };
-    // A new active controller reports everything, because its predecessor's last reports may have been lost.
+    // A new active controller reports all topics and brokers, because the previous controller's last reports may have
+    // been lost.
     if (!this.#wasActiveController) {
       this.#brokersChanged = true;
       for (const name of image.topics.byName.keys()) this.#changedTopics.add(name);
@@ -214,7 +218,10 @@ function topicReport(topic: TopicImage, image: MetadataImage): TopicReport {
   };
 }
 
-/** Lists the replicas whose log directory is offline. Brokers that are down are reported separately. */
+/**
+ * Lists the partition's replicas that are in an offline log directory. A replica is not listed merely because its
+ * broker is down.
+ */
 function withoutDirectory(
   registration: PartitionRegistration,
   { cluster }: MetadataImage,

@@ -1,5 +1,5 @@
-// Captures the bytes of a Fetch response for the request inspector. For batches from the metadata log, only the batch
-// headers are kept, however short the batches are, because metadata records contain password configs and SCRAM keys.
+// Captures the bytes of a Fetch response for the request inspector. Records of the metadata log are never captured,
+// because they contain password configs and SCRAM keys. Only their batch headers are kept.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { readResponseHeader } from '../../wire/protocol/headers.ts';
@@ -9,10 +9,7 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import type { CapturedBytes } from '../contract.ts';
 import { captureFrame } from './frame-capture.ts';
 
-/**
- * Captures a Fetch response frame. Returns null if the frame cannot be decoded, because any secrets in it could not be
- * located and removed.
- */
+/** Captures a Fetch response frame. Returns null if the frame cannot be decoded, because it might contain secrets. */
 export function captureFetchResponse(frame: Buffer, apiVersion: number): CapturedBytes | null {
   try {
     const reader = new WireReader(frame);

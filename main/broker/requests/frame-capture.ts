@@ -1,5 +1,5 @@
-// Makes size-limited copies of frames for inspection. Long record sets are reduced to their batch headers, and the rest
-// of the frame is truncated at the limit.
+// Makes size-limited copies of request and response frames for the request inspector. Of a large record set, only the
+// batch headers are copied. The copy is truncated at `keptBytesMax`.
 
 import { logOverheadBytes, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
@@ -12,8 +12,8 @@ const batchesMax = 16;
 const lengthPrefixBytes = 4;
 
 /**
- * Captures a complete frame. `records` lists the frame's record sets in order, as views into the frame. Record sets
- * shorter than `longFrom` bytes are kept in full, and longer ones are reduced to their batch headers.
+ * Captures a complete frame. `records` lists the frame's record sets in order, as views into `frame`. A record set of
+ * `longFrom` bytes or more is reduced to its batch headers.
  */
 export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom = referenceBytesMin): CapturedBytes {
   const capture = new FrameCapture();
@@ -30,8 +30,8 @@ export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom
 }
 
 /**
- * Captures an encoded response. `records` lists the response's record sets. Long record sets are separate chunks of the
- * encoded response.
+ * Captures an encoded response. `records` lists the response's record sets. The encoder puts each large record set in a
+ * chunk of its own, and those chunks are reduced to their batch headers.
  */
 export function captureResponse({ chunks }: EncodedChunks, records: readonly Buffer[]): CapturedBytes {
   const capture = new FrameCapture();
@@ -42,7 +42,10 @@ export function captureResponse({ chunks }: EncodedChunks, records: readonly Buf
   return capture.result();
 }
 
-/** Captures the start of a frame of `frameBytes` bytes, which may have been received only in part. */
+/**
+ * Captures a frame that may not have arrived completely. `frame` holds the bytes received so far, and `frameBytes` is
+ * the full size.
+ */
 export function capturePartialFrame(frame: Buffer, frameBytes: number): CapturedBytes {
   const capture = new FrameCapture();
   capture.keep(frame);
@@ -68,7 +71,7 @@ class FrameCapture {
     let at = 0;
     for (let count = 0; count < batchesMax && at + recordBatchOverheadBytes <= records.length; count++) {
       const batchBytes = records.readInt32BE(at + 8) + logOverheadBytes;
-      // Stop at an old message format, or if this is not the start of a batch.
+      // Stop unless this is a valid batch header with magic byte 2.
       if (records[at + 16] !== 2 || batchBytes < recordBatchOverheadBytes) break;
       const end = Math.min(at + batchBytes, records.length);
       this.keep(records.subarray(at, at + recordBatchOverheadBytes));
@@ -78,7 +81,7 @@ class FrameCapture {
     this.skip(records.length - at);
   }
 
-  /** Copies the captured bytes, because the frame may be modified or released afterwards. */
+  /** Returns a copy of the captured bytes, because the frame's buffer may be modified or reused later. */
   result(): CapturedBytes {
     return { size: this.#size, bytes: Buffer.concat(this.#kept).toString('base64'), gaps: this.#gaps };
   }

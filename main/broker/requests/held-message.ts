@@ -1,4 +1,4 @@
-// Builds the supervisor's report about a message that a `hold` fault has intercepted.
+// Builds the report that a broker sends to the supervisor when an injected `hold` fault pauses a request or response.
 
 import type { InterceptedMessage } from '../../runtime/faulty/message-gate.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
@@ -25,6 +25,6 @@ function keptOf({ request, message, frame, frameBytes }: InterceptedMessage): Ca
   const { apiKey, apiVersion } = request;
   if (message === 'request') return secretRequestApis.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
   if (secretResponseApis.has(apiKey)) return null;
-  // A response that a `hold` fault intercepted is always a complete frame, so a Fetch response can be decoded here.
+  // Unlike a held request, a held response is always a complete frame, so a Fetch response can be decoded.
   return apiKey === ApiKey.Fetch ? captureFetchResponse(frame, apiVersion) : capturePartialFrame(frame, frameBytes);
 }

@@ -1,4 +1,4 @@
-// Scans a decoded message for error codes and record sets, at any depth.
+// The error codes and record sets found in a decoded message, at any depth.
 
 export type MessageScanResult = {
   /** The distinct non-zero error codes. */

@@ -58,7 +58,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-test('reports existing connections, and later requests with their responses', async () => {
+test('reports connections that predate the watch, and reports new requests with their responses', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: () => ({ errorCode: ErrorCode.REBALANCE_IN_PROGRESS, throttleTimeMs: 7 }),
   });
@@ -105,7 +105,7 @@ test('reports a slow request twice: while it is in progress, and when it complet
   await until(() => requests.at(-1)?.outcome?.kind === 'lost');
 });
 
-test('captures only the batch headers of long records, as the client sent them', async () => {
+test('captures only the batch headers of a large Produce request, before the handler modifies them', async () => {
   const { server, watch, requests } = await watched({
     produce: (_context, { topicData }) => {
       // Modify the batch in place, as a leader does.
@@ -158,7 +158,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
   for (const kept of [requests[0]?.outcome?.answer, held.type === 'message-held' ? held.frame : null]) {
     const bytes = Buffer.from(kept?.bytes ?? '', 'base64');
     expect(bytes.includes('a SCRAM key')).toBe(false);
-    // Everything else is captured, including the batch header.
+    // Only the records are left out. The batch header and the rest of the frame are captured.
     expect(bytes.includes(batch.subarray(0, recordBatchOverheadBytes))).toBe(true);
     expect(kept?.size).toBe(frame.length);
     expect(kept?.gaps).toEqual([frame.indexOf('a SCRAM key') - 6, batch.length - recordBatchOverheadBytes]);
@@ -176,7 +176,7 @@ test('reports an unsupported request before its connection closes', async () => 
   expect([...connections.values()]).toMatchObject([{ errors: 1, isOpen: false }]);
 });
 
-test('counts requests beyond the reporting limit, but reports details only for those that fail', async () => {
+test('beyond the report limit, still counts every request and reports details of failed ones', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });

@@ -1,7 +1,6 @@
-// Sends reports about client requests to the supervisor while request watching is on. Every request is counted, but
-// only a limited number per interval get a detailed report, so that neither clients nor the supervisor are slowed down.
-// Failed requests have an additional allowance of detailed reports. Watching stops automatically unless the supervisor
-// renews it.
+// Reports client requests to the supervisor for the request inspector. Requests are counted per connection, but only a
+// limited number per interval are reported in detail, so that neither clients nor the supervisor are slowed down.
+// Failed requests have a separate, additional limit. Reporting stops unless the supervisor keeps calling `watch`.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { RequestTap, RequestTrace } from '../../wire/net/request-tap.ts';
@@ -24,7 +23,10 @@ const intervalMs = 100;
 const describedMax = 100;
 const describedPerConnectionMax = 30;
 const errorsDescribedMax = 20;
-/** The limit on captured base64 characters per interval. Beyond it, requests are described without their bytes. */
+/**
+ * The maximum size of the frames captured per interval, in base64 characters. Further requests are reported without
+ * their bytes.
+ */
 const keptMax = 1024 * 1024;
 
 type Watched = {
@@ -34,7 +36,7 @@ type Watched = {
   described: number;
 };
 
-/** The size of the API key, API version and correlation id. */
+/** The size of the first three request header fields: API key, API version and correlation id. */
 const headerBytesMin = 8;
 const lengthPrefixBytes = 4;
 
@@ -62,7 +64,7 @@ export class RequestMonitor implements RequestTap {
     this.#send = send;
   }
 
-  /** Starts the watch or extends it to `forMs` from now. A value of 0 stops it. */
+  /** Starts or extends reporting, until `forMs` from now. If `forMs` is 0, reporting stops. */
   watch(forMs: number, withBrokers: boolean): void {
     if (forMs === 0) return this.stop();
     this.#untilMs = this.#clock.monotonicMs() + forMs;
@@ -113,8 +115,8 @@ export class RequestMonitor implements RequestTap {
   }
 
   refused(frame: Buffer, source: RequestSource): void {
-    // Report nothing if the frame is too short to hold a request header, or if this interval's allowance for failed
-    // requests is used up.
+    // Skip a frame that is too short for a request header. Also skip it if this interval's limit on reports of failed
+    // requests is reached.
     if (frame.length < headerBytesMin || !this.reserveErrorSlot()) return;
     const { connectionId, clientAddress, principal, clientSoftware } = source;
     const client = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
@@ -169,7 +171,10 @@ export class RequestMonitor implements RequestTap {
     return kept && this.#counted(kept);
   }
 
-  /** Uses up one slot of the extra allowance for failed requests. Returns false if none is left in this interval. */
+  /**
+   * Counts one detailed report of a failed request. Returns false if this interval's limit on such reports is already
+   * reached.
+   */
   reserveErrorSlot(): boolean {
     return this.#errorsDescribed++ < errorsDescribedMax;
   }
@@ -317,7 +322,7 @@ class Trace implements RequestTrace {
     this.#watch.ended(this, this.#report({ kind: 'lost', ...durations, ...rest }));
   }
 
-  /** Returns the in-progress report, or null if it has already been sent. */
+  /** Returns a report for a request that has no response yet. Returns null if the request has already been reported. */
   inProgressReport(): RequestReport | null {
     return this.#isReported ? null : this.#report(null);
   }

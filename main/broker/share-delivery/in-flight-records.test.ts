@@ -14,7 +14,9 @@ beforeEach(() => {
   records.load(0, []);
 });
 
-/** Acquires from `count` batches of `size` records each, starting at the next fetch offset. */
+/**
+ * Acquires records for a member, as if `count` batches of `size` records each had been read at the next fetch offset.
+ */
 function acquire(
   memberId: string,
   options: { count?: number; size?: number; recordsMax?: number; isStrict?: boolean } = {},
@@ -91,7 +93,7 @@ describe('acquiring records', () => {
     expect(records.canAcquire(limits)).toBe(true);
   });
 
-  it('splits acquired ranges at the first batch boundary after the requested batch size', () => {
+  it('splits the acquired records into ranges of at least BatchSize records, at batch boundaries', () => {
     const batches = [0, 10, 20].map((firstOffset) => ({ firstOffset, lastOffset: firstOffset + 9 }));
     const wanted = {
       memberId: 'a',
@@ -126,7 +128,7 @@ describe('acquiring records', () => {
 });
 
 describe('acknowledgements', () => {
-  it('the start offset advances only over a contiguous range of finished records', () => {
+  it('the start offset does not advance past a record that is still acquired', () => {
     acquire('a', { count: 3 });
     settle('a', 10, 19, 'accept');
     expect(records.startOffset).toBe(0);
@@ -181,7 +183,7 @@ describe('acknowledgements', () => {
     expect(records.startOffset).toBe(10);
   });
 
-  it('a rolled-back record becomes available if its lock expired in the meantime', () => {
+  it('a failed acknowledgement write releases the records if their lock has expired in the meantime', () => {
     acquire('a');
     const { change } = acknowledge('a', 0, 9, 'accept');
     records.complete(change, false, lockedUntilMs, limits.deliveryCountLimit);
@@ -241,7 +243,7 @@ describe('acquisition locks', () => {
 });
 
 describe('loading state and log retention', () => {
-  it('resumes from persisted state and treats gaps as never delivered', () => {
+  it('loads persisted ranges, and treats offsets between them as never delivered', () => {
     records.load(5, [
       { firstOffset: 5, lastOffset: 7, deliveryState: 2, deliveryCount: 1 },
       { firstOffset: 10, lastOffset: 12, deliveryState: 0, deliveryCount: 2 },

@@ -15,7 +15,7 @@ export type DeliveryState = 'available' | 'acquired' | 'acknowledged' | 'archive
 type RangeState = {
   readonly state: DeliveryState;
   readonly deliveryCount: number;
-  /** The member that acquired the range, or empty if none has. */
+  /** The member that holds the acquisition lock, or '' if the range is not acquired. */
   readonly memberId: string;
   /** Monotonic time at which the acquisition lock expires. */
   readonly lockedUntilMs: number;
@@ -25,15 +25,18 @@ type Range = RangeState & {
   readonly firstOffset: number;
   readonly lastOffset: number;
   /**
-   * The number of records that this range had before it was split. If delivery keeps failing, the records are
-   * redelivered in smaller groups, whose size is a fraction of this count.
+   * The number of records in this range before any split. When deliveries keep failing, the number of records
+   * redelivered together is a fraction of this count.
    */
   readonly originalCount: number;
   readonly change: PendingShareStateWrite | null;
   readonly before: RangeState | null;
 };
 
-/** Identifies a change that is being written to the share coordinator. The affected ranges refer to this token. */
+/**
+ * A token that identifies one pending write to the share coordinator. Each range in that write stores the token until
+ * the write completes.
+ */
 export type PendingShareStateWrite = { readonly id: symbol };
 
 export type DeliveredOffsetRange = {
@@ -42,7 +45,7 @@ export type DeliveredOffsetRange = {
   readonly deliveryCount: number;
 };
 
-/** A range as it is persisted. `deliveryState` uses the ids of Kafka's `RecordState`. */
+/** An offset range in the form that the share coordinator stores. `deliveryState` is an id of Kafka's `RecordState`. */
 export type PersistedOffsetRange = DeliveredOffsetRange & { readonly deliveryState: number };
 
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
@@ -50,7 +53,7 @@ export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
 export type AcknowledgedBatch = {
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** Either one type for the whole batch, or one per offset. */
+  /** Either one acknowledge type for the whole batch, or one per offset. */
   readonly types: readonly AcknowledgeType[];
 };
 
@@ -62,7 +65,7 @@ export type AcquireRequest = {
   readonly lockedUntilMs: number;
   /** The offset that `batches` were read from. */
   readonly fetchOffset: number;
-  /** The offset bounds of the batches that were read, in order. */
+  /** The first and last offset of each record batch that was read, in log order. */
   readonly batches: readonly { readonly firstOffset: number; readonly lastOffset: number }[];
   readonly recordsMax: number;
   /**
@@ -85,7 +88,7 @@ const stateCodes: Readonly<Record<DeliveryState, number>> = {
 };
 const noMember = '';
 /**
- * The lowest delivery count at which redelivery can be throttled. Throttling means delivering fewer records together,
+ * A range is never throttled before it has been delivered this many times. Throttling redelivers fewer records at once,
  * to isolate a record that consumers cannot process.
  */
 const throttledDeliveriesMin = 2;
@@ -98,9 +101,9 @@ function endOfBatch(batches: AcquireRequest['batches'], offset: number): number 
 }
 
 export class InFlightRecords {
-  /** Delivery is complete for all offsets below this one. */
+  /** The share partition start offset. Records below it are never delivered again. */
   startOffset = 0;
-  /** No offset from this one on has been delivered yet. */
+  /** The first offset after the in-flight ranges. Records at or above it have never been delivered. */
   nextOffset = 0;
   #ranges: Range[] = [];
 
@@ -143,7 +146,10 @@ export class InFlightRecords {
     return count;
   }
 
-  /** The earliest lock expiry, or null if no records are locked. */
+  /**
+   * The time at which the next acquisition lock expires, or null if there is none. Ranges with a pending write are
+   * ignored.
+   */
   get nextUnlockMs(): number | null {
     let first: number | null = null;
     for (const { state, change, lockedUntilMs } of this.#ranges) {
@@ -154,7 +160,7 @@ export class InFlightRecords {
 
   // ── delivery ──
 
-  /** Acquires the available records within the batches that were read. */
+  /** Acquires available records from `wanted.batches`, up to the limits, and returns the acquired ranges. */
   acquire(wanted: AcquireRequest, limits: DeliveryLimits): DeliveredOffsetRange[] {
     const { batches, fetchOffset } = wanted;
     const firstRead = batches[0]?.firstOffset;
@@ -182,8 +188,8 @@ export class InFlightRecords {
   }
 
   /**
-   * Acquires available records below `nextOffset`. Returns true if delivery is throttled, in which case no further
-   * records may be acquired.
+   * Acquires available records below `nextOffset`. Returns true if it reached a range that is throttled after repeated
+   * failed deliveries. The caller must then acquire no more records.
    */
   #acquireInFlight(
     { memberId, lockedUntilMs, batches, isStrict }: AcquireRequest,
@@ -212,8 +218,7 @@ export class InFlightRecords {
         to = Math.min(to, from + throttledCount(range, throttledFrom, deliveryCountLimit) - 1);
       }
       const limit = Math.min(to, from + (room - taken) - 1);
-      // Unless the request's record limit is strict, continue acquiring up to the end of the record batch, as for
-      // records that are delivered for the first time.
+      // Unless the record limit is strict, round up to the end of the record batch.
       to = isStrict ? limit : Math.min(to, endOfBatch(batches, limit));
       const deliveryCount = range.deliveryCount + 1;
       const acquired = { state: 'acquired', deliveryCount, memberId, lockedUntilMs } as const;
@@ -313,7 +318,10 @@ export class InFlightRecords {
     return null;
   }
 
-  /** Releases all records of a departed member. Records that have reached the delivery count limit are archived. */
+  /**
+   * Releases the records that a departed member has acquired, except those with a pending write. Records that have
+   * reached the delivery count limit are archived instead.
+   */
   release(memberId: string, change: PendingShareStateWrite, deliveryCountLimit: number): PersistedOffsetRange[] {
     return this.#releaseMatching(deliveryCountLimit, change, (range) => range.memberId === memberId);
   }
@@ -339,7 +347,10 @@ export class InFlightRecords {
     return stored;
   }
 
-  /** Finishes a change: keeps it if the share coordinator stored it, and otherwise rolls it back. */
+  /**
+   * Completes a pending write to the share coordinator. If the write failed, its ranges are rolled back to their
+   * previous state.
+   */
   complete(change: PendingShareStateWrite, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
     this.#ranges = this.#ranges.map((range) => {
       if (range.change !== change) return range;
@@ -354,7 +365,7 @@ export class InFlightRecords {
     if (isStored) this.advance();
   }
 
-  /** Drops the records below a new log start offset, which can no longer be delivered. */
+  /** Drops the in-flight records below the new log start offset, because they can no longer be delivered. */
   startAt(logStartOffset: number): void {
     if (logStartOffset <= this.startOffset) return;
     this.#dropBefore(logStartOffset);
@@ -432,8 +443,8 @@ function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: R
 }
 
 /**
- * Returns how many records of a throttled range to deliver together. The number halves with each attempt, and is 1 on
- * the last.
+ * Returns how many records to redeliver at once from a range whose deliveries keep failing. The number halves with each
+ * attempt, and is 1 on the last attempt.
  */
 function throttledCount({ originalCount, deliveryCount }: Range, throttledFrom: number, limit: number): number {
   if (deliveryCount === limit - 1 && limit > throttledDeliveriesMin) return 1;
@@ -480,8 +491,8 @@ function storedOf({ firstOffset, lastOffset, state, deliveryCount }: Range): Per
 }
 
 /**
- * Converts a persisted state. Acquisitions do not survive a reload, so any state that is not terminal becomes
- * available.
+ * Converts a persisted state id to a DeliveryState. Locks do not survive a reload, so any state other than acknowledged
+ * or archived becomes available.
  */
 function stateOf(code: number): DeliveryState {
   switch (code) {

@@ -1,4 +1,5 @@
-// Parses ISO 8601 durations as Java's `Duration` writes them, such as `P1DT2H` or `PT30S`. A day is 24 hours.
+// Parses ISO 8601 durations in days, hours, minutes and seconds, such as `P1DT2H` or `PT30S`. As in Java's
+// `Duration.parse`, a day is 24 hours.
 
 const pattern = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i;
 const unitsMs = [86_400_000, 3_600_000, 60_000, 1000];

@@ -55,8 +55,8 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
     onBytesOut: () => undefined,
   });
   /**
-   * Starts a fetch on a connection named after the member. The result holds the first offset of each acquired range, or
-   * null while the fetch is waiting.
+   * Starts a share fetch. In the returned object, `offsets` is null while the fetch waits, and then lists the first
+   * offset of each acquired range.
    */
   const fetch = (memberId: string, connectionId = memberId) => {
     const member = { groupId, memberId, epoch: 0, connectionId };
