@@ -1,13 +1,13 @@
-// One-time codes that open the page. Unlike the token, a code may safely appear in the browser's history or a redirect
-// URL, because it is invalid after its first use.
+// One-time codes that let a browser open the UI. Unlike the server's access token, a code may safely appear in the
+// browser's history or a redirect URL, because it is invalid after its first use.
 
 import { randomBytes } from 'node:crypto';
 
 /** How long a code stays valid. This allows for a browser that has to start and restore many tabs. */
 const validMs = 5 * 60_000;
 /**
- * The maximum number of unused codes. When there are more, the oldest code is dropped. Creating a code requires the
- * token or access to the terminal.
+ * The maximum number of unused codes. When there are more, the oldest code is dropped. Only an authorized user can
+ * create codes, so another account cannot evict them.
  */
 const codesMax = 64;
 

@@ -1,5 +1,5 @@
-// Opens a browser without putting the page's URL on a command line, which every local account can read. The browser
-// instead opens a file that only its owner can read, and that redirects to a single-use URL.
+// Opens the UI in a browser without putting its URL on a command line, where every local account could read it. The
+// browser is given a private HTML file instead, which redirects to a single-use URL.
 
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';

@@ -70,7 +70,7 @@ test.each(['/../server.ts', '/%2e%2e/%2e%2e/etc/passwd', '/missing.js'])('does n
   expect((await get(path)).status).toBe(404);
 });
 
-/** Exchanges the code in a URL for the token, as the page does after the redirect. */
+/** Exchanges the one-time code in a URL for the access token, as the page does when it loads. */
 async function enter(address: string): Promise<{ status: number; body: string }> {
   const { searchParams } = new URL(address, url);
   const code = searchParams.get('code') ?? '';
@@ -78,7 +78,7 @@ async function enter(address: string): Promise<{ status: number; body: string }>
   return { status: answer.status, body: await answer.text() };
 }
 
-test('redirects a URL with the token to a single-use code, keeping the token out of the history', async () => {
+test('redirects a URL with the access token to a URL with a single-use code', async () => {
   const token = url.searchParams.get('token') ?? '';
   const answer = await fetch(url, { redirect: 'manual' });
   const location = answer.headers.get('location') ?? '';
@@ -169,7 +169,7 @@ test.each(['//', 'http://[', '/api?token=%ff', '/api?token', '/other', `/${'a'.r
   },
 );
 
-test('survives clients that reset a rejected upgrade', async () => {
+test('keeps serving after clients reset the connection during a rejected WebSocket upgrade', async () => {
   for (let count = 0; count < 20; count++) await raw(upgrade('//'), { reset: true });
   expect((await get('/')).status).toBe(200);
 });

@@ -1,7 +1,8 @@
-// Serves the UI to a browser on loopback: the renderer's files over HTTP and the contract over a WebSocket. To keep
-// other sites out, it checks Host and Origin and requires a token for every session. The token stays out of the address
-// bar and history: a URL with the token redirects to one with a single-use code, which the page exchanges for the
-// token.
+// Serves the UI to a browser on loopback: the renderer's files over HTTP, and the app's API over a WebSocket. To keep
+// other sites out, it checks the Host and Origin headers and requires an access token for every session.
+//
+// The token is kept out of the browser's history. A URL with the token redirects to a URL with a single-use code, and
+// the page exchanges that code for the token.
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { randomBytes, timingSafeEqual } from 'node:crypto';
@@ -16,7 +17,7 @@ import { OneTimeCodes } from './entry-codes.ts';
 import { limitUnauthenticatedConnections } from './waiting-connections.ts';
 
 export type UiServer = {
-  /** The URL with the token, for the owner's terminal and for programs. It is reusable while the app runs. */
+  /** The UI's URL, including the access token. It can be used any number of times while the app runs. */
   readonly url: string;
   /** Returns a URL that opens the page only once. */
   oneTimeUrl(): string;
@@ -32,7 +33,7 @@ const sessionsMax = 32;
 
 const headers = buildSecurityHeaders(localWebSocketOrigins);
 
-/** Serves `rendererDir` and the app on 127.0.0.1:`port` (0 picks a free one). */
+/** Serves the files in `rendererDir` and the app's API on 127.0.0.1. Port 0 picks a free port. */
 export async function startUiServer(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {
   await requirePortFreeOnOtherAddresses('127.0.0.1', options.port);
   const token = randomBytes(24).toString('base64url');
@@ -49,8 +50,8 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return void respond(405, 'GET only.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
-      // A URL with a wrong token may date from before the app restarted. Redirect such a URL to the page without a
-      // one-time code, because the browser may have stored the current token.
+      // Only the correct token earns a one-time code. An outdated token, such as one from before a restart, still leads
+      // to the page, because the browser may have stored the current token.
       const location = hasToken(address, token) ? `/?code=${codes.issue()}` : '/';
       return void response.writeHead(303, { ...headers, location }).end();
     }
@@ -58,7 +59,8 @@ export async function startUiServer(app: AppApi, options: { port: number; render
   });
   const hasShownToken = limitUnauthenticatedConnections(server);
   server.on('upgrade', (request, socket, head) => {
-    // The HTTP server no longer handles this socket's errors, so a reset would otherwise crash the process.
+    // After an upgrade request, the HTTP server no longer handles the socket's errors. Without this listener, a
+    // connection reset would crash the process.
     socket.on('error', () => socket.destroy());
     if (!mayConnect(request, port, token) || sockets.clients.size >= sessionsMax) return refuse(socket);
     hasShownToken(socket);

@@ -1,5 +1,6 @@
-// Limits the number of unauthenticated connections, which any local account can open, so that they cannot lock out the
-// user's browser. Over the limit, the oldest connection is closed, starting with those that have sent no request.
+// Limits the number of unauthenticated connections, so that another local account cannot lock out the user's browser by
+// opening many. When the limit is exceeded, the oldest connection is closed. Connections that have sent no request are
+// closed first.
 
 import type { Server } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -7,7 +8,7 @@ import type { Duplex } from 'node:stream';
 /** The maximum number of unauthenticated connections. Loading the page takes only a few dozen requests. */
 const connectionsMax = 256;
 
-/** Returns a function that exempts a connection from the limit once it has presented the token. */
+/** Installs the limit on `server`. Returns a function that exempts an authenticated socket from the limit. */
 export function limitUnauthenticatedConnections(server: Server): (socket: Duplex) => void {
   const withoutData = new Set<Duplex>();
   const withData = new Set<Duplex>();

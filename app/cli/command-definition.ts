@@ -14,12 +14,11 @@ export const helpHeadings = {
 
 export type CommandDefinition = {
   readonly task: keyof typeof helpHeadings;
-  /** The command's line in `highwater help`, at most 26 characters. */
+  /** The command's description in `highwater help`, at most 26 characters long. */
   readonly summary: string;
   /** The command's usage lines. Each has the arguments that follow the command name, and a description. */
   readonly forms: readonly (readonly [synopsis: string, description: string])[];
   readonly options: OptionDefinitions;
-  /** Whether the command accepts positional arguments. */
   readonly takesArguments?: boolean;
   /** Preformatted text that follows the options in the help. */
   readonly appendix?: string;
@@ -31,8 +30,8 @@ type Subcommand = {
   readonly operands?: string;
   readonly description: string;
   /**
-   * The options that are specific to this subcommand. An option that no subcommand lists here is accepted by every
-   * subcommand.
+   * The options that are restricted to this subcommand and any others that list them. All remaining options of the
+   * command are accepted by every subcommand.
    */
   readonly options?: readonly string[];
 };
@@ -58,7 +57,10 @@ export function defineCommandWithSubcommands<Name extends string>(
   };
 }
 
-/** Returns the subcommand, and the arguments without it. Throws UsageError for arguments that it does not accept. */
+/**
+ * Returns the subcommand's name and its parsed arguments. Throws UsageError if the subcommand is unknown or the
+ * arguments are invalid for it.
+ */
 export function parseSubcommand<Name extends string>(
   commandName: string,
   command: WithSubcommands<Name>,

@@ -91,9 +91,9 @@ export function formatAclCells(acl: AclView): readonly string[] {
 }
 
 /**
- * Returns a filter that accepts the ACLs matching every given option. As in kafka-acls, a removal matches deny ACLs
- * only with --deny and prefixed ACLs only with --prefix, so that removing a user's permissions does not also remove the
- * ACLs that restrict the user.
+ * Returns a filter that accepts the ACLs matching every given option. A removal is stricter, as in kafka-acls. It
+ * matches deny ACLs only with --deny, so that removing a user's permissions keeps the user's restrictions. If it names
+ * a resource, it matches prefixed ACLs only with --prefix.
  */
 export function createAclFilter(parsed: ParsedArguments, isRemoval: boolean): (acl: AclView) => boolean {
   if ('producer' in parsed.values || 'consumer' in parsed.values) {

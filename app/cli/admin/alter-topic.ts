@@ -1,4 +1,4 @@
-// `highwater topic alter`: changes single settings with IncrementalAlterConfigs, and adds partitions.
+// `highwater topic alter`: changes individual settings with IncrementalAlterConfigs, and adds partitions.
 
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
 import { confirmChange, printResult, type CommandConsole } from '../console.ts';
@@ -60,11 +60,11 @@ export async function alterTopic(
   return 0;
 }
 
-/** Returns the value that applies without the topic's override, or null if the cluster does not report it. */
+/** Returns the value that a setting would have without the topic's override, or null if that value is unknown. */
 function inheritedValue(config: ConfigView | undefined): string | null {
   if (config?.source !== 'topic') return config?.value ?? null;
-  // Compare the units at the end of the setting names, because the value of a broker setting such as
-  // log.retention.hours cannot be shown as the value of retention.ms.
+  // The last part of a setting's name gives its unit. An inherited value is usable only if the units match: the value
+  // of log.retention.hours cannot be shown as retention.ms.
   const unitOf = (name: string): string | undefined => name.split('.').at(-1);
   const inherited = config.synonyms.find(({ source }) => source !== 'topic');
   return inherited !== undefined && unitOf(inherited.name) === unitOf(config.name) ? inherited.value : null;

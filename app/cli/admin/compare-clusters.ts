@@ -17,7 +17,7 @@ import { UsageError } from '../usage.ts';
 
 type ClusterNames = { readonly first: string; readonly second: string };
 
-/** Returns 1 if the clusters differ, or if something could not be compared. */
+/** Returns the exit code: 1 if the clusters differ or something could not be compared, and 0 otherwise. */
 export async function runCompareCommand(parsed: ParsedArguments, io: CommandConsole): Promise<number> {
   const [first, second] = selectTargets(parsed);
   const pattern = stringOption(parsed, 'topics') ?? '';

@@ -4,8 +4,8 @@ import type { ClusterView } from '../../../main/contract/views.ts';
 import type { CommandConsole } from '../console.ts';
 
 /**
- * Prints a note for each item that the last poll could not fetch and that `isRelevant` accepts. Returns exit code 1 if
- * it printed any, and 0 otherwise.
+ * Prints a note for each relevant item that the last poll could not fetch. Returns the exit code: 1 if a note was
+ * printed, and 0 otherwise.
  */
 export function reportMissingData(
   io: CommandConsole,
@@ -17,5 +17,4 @@ export function reportMissingData(
   return gaps.length > 0 ? 1 : 0;
 }
 
-/** Formats a table cell whose value may be unknown. */
 export const formatCell = (value: string | number | null | undefined): string => String(value ?? '–');

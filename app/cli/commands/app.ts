@@ -50,7 +50,7 @@ async function runApp(parsed: ParsedArguments): Promise<number> {
   releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
-      // Leave the home cluster stopped, so that it can be started from the workspace list.
+      // Mark the default cluster as stopped, so that the user can start it from the app's list of clusters.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       void workspaces.resume({ onlyExternal: true });
       forgetEntry = open('#/workspaces');

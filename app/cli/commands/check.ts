@@ -1,4 +1,5 @@
-// `highwater check`: finds the risks of any Kafka cluster, or predicts what stops without some brokers or racks.
+// `highwater check`: reports the risks in any Kafka cluster, or predicts the effect of losing the given brokers or
+// racks.
 
 import { observeMsMax } from '../../../main/contract/endpoints/health.ts';
 import { checkNames, findingLevels } from '../../../main/contract/findings.ts';
@@ -78,7 +79,7 @@ function rehearsalSubject(parsed: ParsedArguments, without: readonly OutageTarge
 }
 
 async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: CommandConsole): Promise<number> {
-  // Run the check first, and close the connection to the source cluster before the clone starts.
+  // Read the source cluster and disconnect from it before the rehearsal starts its temporary clone.
   const { name, report } = await withCluster(
     selectTarget(parsed),
     { readOnly: true, needsView: false },
@@ -87,7 +88,7 @@ async function rehearse(subject: RehearsalSubject, parsed: ParsedArguments, io: 
       report: await client.request('health.check', { observeMs: 0 }),
     }),
   );
-  // Only a rehearsal needs the engine, so it is loaded on demand.
+  // Load the rehearsal module on demand, because it imports the cluster engine, which a plain check does not need.
   const { planRehearsals, runRehearsals } = await import('../rehearse-outage.ts');
   const plans = planRehearsals(report, subject, parsed.values['with-fix'] === true);
   const outage = summarizeOutage(report.shape, plans.original.without.map(parseTarget));

@@ -96,8 +96,8 @@ function parseCloneOptions(parsed: ParsedArguments) {
 }
 
 /**
- * If the directory holds an interrupted clone that can be resumed, returns that clone with its original plan. Returns
- * null if cloning must start from the beginning.
+ * Returns the interrupted clone in `directory` with its original plan, or null if there is no clone to resume. Throws
+ * ClusterError if the interrupted clone was started with a different source or selection.
  */
 function resumedClone(
   directory: ClusterDirectory,

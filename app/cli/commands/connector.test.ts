@@ -25,7 +25,10 @@ afterEach(async () => {
 const connector = (line: string, stdin = '') =>
   runCaptured(run, [...line.split(' '), '--connect', worker.url], { stdin });
 
-/** Saves a connection as the app does. The command never contacts its bootstrap address. */
+/**
+ * Saves a connection in the app's file format, and returns a function that runs `connector` commands against it. The
+ * bootstrap address is a dummy, because these commands never contact Kafka.
+ */
 function saveConnection(changes: Partial<ExternalSettings>) {
   const settings = { kind: 'external', ...plaintextConnection('kafka.invalid:9092').settings, ...changes } as const;
   mkdirSync(join(directory, 'highwater'));
@@ -38,7 +41,7 @@ function saveConnection(changes: Partial<ExternalSettings>) {
   return (line: string) => runCaptured(run, [...line.split(' '), '--data', directory]);
 }
 
-test('list and describe show the derived state and root cause, and no password', async () => {
+test("list and describe show a connector's overall state and the cause of its failure, and hide passwords", async () => {
   expect((await connector('list')).stdout).toMatch(
     /^db +degraded +1\/2 +source +DemoSource +IllegalStateException: no table/m,
   );
@@ -49,7 +52,7 @@ test('list and describe show the derived state and root cause, and no password',
   expect(await connector('describe nope')).toMatchObject({ code: 1, stderr: 'there is no connector nope' });
 });
 
-test('create validates first and warns about unknown keys', async () => {
+test('create rejects an invalid config and warns about unknown keys', async () => {
   const config = { 'connector.class': 'demo.DemoSource', topc: 'rows' };
   const invalid = await connector('create - new', JSON.stringify(config));
   expect(invalid.code).toBe(1);
@@ -61,7 +64,7 @@ test('create validates first and warns about unknown keys', async () => {
   expect(worker.connector('new').status.connector.state).toBe('STOPPED');
 });
 
-test('restart includes the failed tasks, and reports when there are none', async () => {
+test('restart restarts the failed tasks, or reports that none has failed', async () => {
   expect((await connector('restart db')).stdout).toContain('Restarting the failed parts of db');
   expect((await connector('restart db')).stdout).toContain('No part of db has failed');
 });

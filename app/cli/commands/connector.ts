@@ -123,7 +123,8 @@ async function confirm(
   action: string,
   effect: string,
 ): Promise<boolean> {
-  // Reject a name that the REST API cannot address before asking for confirmation.
+  // Validate the name before prompting the user. This call throws for names such as `..`, which cannot be used in a
+  // REST path.
   connectorPath(name);
   const { state } = (await target.handlers['connect.describe']({ name })).connector;
   const where = target.isProduction ? `the production cluster ${target.name}` : target.name;

@@ -70,7 +70,7 @@ async function print(client: Bridge, query: RecordLinesQuery, range: ReadRange, 
     for await (const read of readRecordLines(client, query, range)) {
       if (buffer.length < read.lines.length) buffer = Buffer.alloc(2 * read.lines.length);
       const bytes = buffer.subarray(0, buffer.write(read.lines, 'latin1'));
-      // Records are written by other programs, and must not be able to control the terminal.
+      // Escape control characters on a terminal, so that a record's content cannot control the terminal.
       const shown = io.isOutputTerminal ? Buffer.from(escapeControlCharacters(bytes.toString())) : bytes;
       if (shown.length > 0 && !(await io.write(shown))) return 0;
       report.add(read);

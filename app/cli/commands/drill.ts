@@ -1,5 +1,5 @@
-// `highwater drill list | run | incident | replay`: runs drills on a temporary cluster. Exits with 0 if every
-// expectation was met, 1 if not, and 2 for a usage error.
+// `highwater drill list | run | incident | replay`: runs failure drills on a temporary cluster. A run exits with 0 if
+// every expectation was met, and with 1 if not.
 
 import { readFileSync } from 'node:fs';
 import type { DrillProgress, DrillRunRecord, DrillStepRecord } from '../../../main/contract/drill-views.ts';
@@ -85,7 +85,10 @@ async function runOne(subject: string, parsed: ParsedArguments): Promise<number>
   return reportResult(record, parsed);
 }
 
-/** Prints the verdict before writing the reports, so that an unwritable path cannot lose it. Returns the exit code. */
+/**
+ * Prints the verdict, writes the report files and returns the exit code. The verdict comes first, so that the user sees
+ * it even if a file cannot be written.
+ */
 function reportResult(record: DrillRunRecord, parsed: ParsedArguments): number {
   if (parsed.values['json'] === true) console.log(JSON.stringify(summaryOf(record)));
   else if (record.verdict !== null) console.log(`\n${verdictText(record.verdict)}`);
@@ -93,7 +96,7 @@ function reportResult(record: DrillRunRecord, parsed: ParsedArguments): number {
   return record.verdict?.passed === true ? 0 : 1;
 }
 
-/** Runs an incident interactively: the user finds the hidden cause with any tools they like. */
+/** Runs an incident: a drill that injects a hidden fault, which the user must diagnose and repair. */
 async function incident(subject: string | undefined, parsed: ParsedArguments): Promise<number> {
   const seed = integerOption(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
   const level = stringOption(parsed, 'level') ?? null;

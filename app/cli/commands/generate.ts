@@ -1,4 +1,4 @@
-// `highwater generate`: fills a topic with generated messages, using the same plan and pacing as the app's dialog.
+// `highwater generate`: fills a topic with generated messages, using the same generator as the app.
 
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
@@ -64,7 +64,7 @@ function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
   };
 }
 
-/** Returns how to generate record values according to --template or --schema, or null if neither was given. */
+/** Returns the value generator's settings from the file in --template or --schema, or null if neither was given. */
 function filePart(parsed: ParsedArguments): Plan['value'] | null {
   rejectCombinedOptions(parsed, 'subject', 'schema', 'template');
   const template = contentOf(parsed, 'template');
@@ -90,7 +90,10 @@ function contentOf(parsed: ParsedArguments, name: string): string | null {
   }
 }
 
-/** Reads a file, but stops at the size limit. The size is not checked in advance, because the file may be a pipe. */
+/**
+ * Reads a file, and throws as soon as it exceeds the size limit. The size is not checked in advance, because the file
+ * may be a pipe.
+ */
 function readWithinLimit(file: string): Uint8Array {
   const bytes = Buffer.alloc(schemaFileBytesMax + 1);
   const descriptor = openSync(file, 'r');
@@ -107,8 +110,9 @@ function readWithinLimit(file: string): Uint8Array {
 }
 
 /**
- * Returns how to generate keys or values from the schema of `--key-subject` or `--subject`, or else from the topic's
- * own subject. Returns null if there is no such schema.
+ * Returns the generator's settings for keys or values, based on a registry schema. The subject comes from
+ * `--key-subject` or `--subject`, and defaults to TOPIC-key or TOPIC-value. Returns null if the default subject does
+ * not exist or the cluster has no registry.
  */
 async function registryPart(
   parsed: ParsedArguments,
@@ -129,7 +133,7 @@ async function registryPart(
   return { kind: 'schema', schema: { id, kind, text }, message };
 }
 
-/** Returns how to generate keys from the schema of `--key-subject`, or null for plain keys. */
+/** Returns the key generator's settings for the schema of `--key-subject`, or null if that option was not given. */
 async function keyPart(
   parsed: ParsedArguments,
   topic: string,

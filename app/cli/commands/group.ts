@@ -33,8 +33,9 @@ export async function run(args: string[], io = processConsole()): Promise<number
 const isGroupGap = (what: string): boolean => /^(?:groups|offsets of group )/.test(what);
 
 /**
- * Returns the cluster view with each group's status, such as `stalled`. Computing a status takes several polls and this
- * command polls only once, so for a local cluster the statuses are fetched from its running engine.
+ * Returns the cluster view with each group's status, such as `stalled`. A status is computed from several polls, but
+ * this command polls only once. For a local cluster, it therefore fetches the statuses from the process that runs the
+ * cluster.
  */
 async function viewWithStatuses({ client, target }: CliClusterConnection): Promise<ClusterView> {
   const { view } = await client.request('cluster.snapshot', {});

@@ -20,7 +20,7 @@ export async function run(args: string[]): Promise<number> {
   const clusters = new Map<string | undefined, ReconnectingCluster>();
   const clusterNamed = (name: string | undefined): ReconnectingCluster => {
     const select = (): ClusterTarget => (name === undefined ? selectTarget(parsed) : selectSavedTarget(name));
-    // Resolve the name now, so that an unknown cluster name throws before it is added to the cache.
+    // Validate the name now, so that an unknown cluster is never added to the cache.
     if (name !== undefined) select();
     const cluster = clusters.get(name) ?? new ReconnectingCluster(async () => open(select(), !mayChange));
     clusters.set(name, cluster);

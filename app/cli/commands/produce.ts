@@ -73,7 +73,7 @@ export async function run(args: string[], io = processConsole()): Promise<number
           writeRows(input, parsed, write, writer, io),
         );
     } catch (error) {
-      // Report the records that were written before the input failed.
+      // Reading the input failed. Finish the pending writes and report them before rethrowing the error.
       await writer.finish();
       if (writer.result.written + writer.result.unconfirmed > 0) summarize();
       throw error instanceof UnreadableFile ? new ClusterError('UNREADABLE_FILE', error.message) : error;
@@ -161,7 +161,10 @@ function requireColumns(parsed: ParsedArguments, columns: ReadonlySet<string>): 
   }
 }
 
-/** Returns the record of --value, --value-file or --tombstone, or null if the records come from the input. */
+/**
+ * Builds the single record that --value, --value-file or --tombstone specifies. Returns null if none of these options
+ * was given.
+ */
 function singleRecord(parsed: ParsedArguments): PackedRecord | null {
   const record = { key: null, value: null, headers: [], partition: null, timestamp: null };
   const [text, file] = [stringOption(parsed, 'value'), stringOption(parsed, 'value-file')];

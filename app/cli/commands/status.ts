@@ -1,4 +1,4 @@
-// `highwater status`: brokers, quorum and partitions of a running cluster.
+// `highwater status`: shows the brokers, quorum and partitions of a running cluster.
 
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
