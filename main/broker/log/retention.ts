@@ -12,8 +12,8 @@ export type RetentionOptions = {
 };
 
 /**
- * The number of oldest segments that may be deleted. It never includes an empty active segment, or a segment with
- * records at or above the high watermark, which followers may still need.
+ * Counts the oldest segments that may be deleted. An empty active segment is always kept. So is a segment with records
+ * at or above the high watermark, because followers may still need them.
  */
 export function countDeletableSegments(segments: readonly Segment[], nowMs: number, options: RetentionOptions): number {
   const { config } = options;

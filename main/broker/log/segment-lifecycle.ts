@@ -1,6 +1,6 @@
 // Creates, rolls, truncates, replaces and deletes the segments of a log, together with their producer snapshots.
-// PartitionLog decides when. Each operation orders its file changes so that recovery can handle a crash between any two
-// of them.
+// PartitionLog decides when each operation runs. Each operation orders its file changes so that recovery can handle a
+// crash at any point.
 
 import type { Offset } from '../../core/ids.ts';
 import type { RecoveryPointTracker } from './durability.ts';
@@ -47,8 +47,8 @@ export class SegmentLifecycle {
     const { segments, producers, durability, marks } = this.#options;
     const { active } = segments;
     if (active.baseOffset === baseOffset && active.sizeBytes === 0) {
-      // If the active segment is empty and already has the new base offset, remove it and create it again, so that the
-      // current log settings apply.
+      // The active segment is empty and already has the new base offset. Recreate it, so that the current log settings
+      // apply.
       segments.removeFrom(segments.all.length - 1);
       active.remove();
     } else active.seal();
@@ -97,9 +97,9 @@ export class SegmentLifecycle {
   }
 
   /**
-   * Replaces the source segments with the compacted one, in Kafka's order: rename `.cleaned` to `.swap`, delete the
-   * sources, then drop the `.swap` suffix. After a crash, recovery completes the replacement if the first rename
-   * happened, and otherwise discards the compacted segment. Resolves once the renames are synced.
+   * Replaces the source segments with the compacted one, and resolves once the renames are synced. The steps follow
+   * Kafka's order: rename `.cleaned` to `.swap`, delete the sources, then drop the `.swap` suffix. After a crash,
+   * recovery completes the replacement if it finds the `.swap` files, and discards `.cleaned` files.
    */
   replace(cleaned: Segment, sources: readonly Segment[]): Promise<void> {
     const { segments, directory, producers, marks } = this.#options;

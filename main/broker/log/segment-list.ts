@@ -21,7 +21,6 @@ export class SegmentList {
     return present(this.#segments.at(-1), 'active segment');
   }
 
-  /** Creates the deferred index files of the active segment. */
   completeFiles(): void {
     this.active.completeFiles();
   }
@@ -64,8 +63,8 @@ export class SegmentList {
   }
 
   /**
-   * Reads from the first segment with a batch at or after `startOffset` and adds the result to `into`. Returns the
-   * bytes added.
+   * Reads batches from `startOffset` on, from a single segment, and adds them to `into`. Returns the number of bytes
+   * added.
    */
   read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, into: Buffer[]): number {
     for (let index = this.floorIndex(startOffset); index < this.#segments.length; index++) {
@@ -111,7 +110,7 @@ export class SegmentList {
     return this.#segments.splice(count);
   }
 
-  /** Replaces the consecutive segments in `replaced` with `segment`. */
+  /** `replaced` must be consecutive segments of this list. */
   replace(replaced: readonly Segment[], segment: Segment): void {
     const index = this.#segments.findIndex((known) => known === replaced[0]);
     this.#segments.splice(index, replaced.length, segment);

@@ -20,7 +20,10 @@ export function zeroPaddedOffset(offset: number): string {
   return String(offset).padStart(20, '0');
 }
 
-/** Interns the file names for base offset 0, which most partitions share. */
+/**
+ * A cache of the file names for base offset 0, keyed by suffix. Most partitions have a segment at offset 0, and they
+ * share these strings to save memory.
+ */
 const firstNames = new Map<string, string>();
 
 export function segmentFileName(baseOffset: number, ending: string): string {

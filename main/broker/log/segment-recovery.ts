@@ -8,8 +8,8 @@ import type { Segment } from './segment.ts';
 import type { TimestampOffset } from './time-index.ts';
 
 /**
- * The number of bytes at the end of a segment whose checksums recovery always verifies, even if the machine has not
- * lost power.
+ * Recovery always verifies the checksums in this many bytes at the end of a segment. It verifies the rest of the
+ * segment only if the machine may have lost power.
  */
 const checkedTailBytes = 64 * 1024;
 
@@ -23,8 +23,8 @@ export type SegmentRecoveryOptions = {
 };
 
 /**
- * Whether a rolled segment ends with a complete batch whose leader epoch matches leader-epoch-checkpoint. If so, and if
- * the machine has not lost power, the checkpoint also contains all earlier epochs of the segment.
+ * Whether a rolled segment ends with a complete batch whose leader epoch matches leader-epoch-checkpoint. A match shows
+ * that the checkpoint also has all earlier epochs of the segment, provided that the machine has not lost power.
  */
 export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
   let isNamed = false;
@@ -49,8 +49,8 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
     if (lastOffset < nextOffset || !segment.canHold(lastOffset)) {
       throw corruptRecord(`a batch ends at offset ${lastOffset}, expected ${nextOffset} or higher`);
     }
-    // Check that leader epochs never decrease. A power loss can bring back truncated batches behind the newer batches
-    // that replaced them, and only their lower epoch reveals that.
+    // Check that leader epochs never decrease. After a power loss, truncated batches can reappear after the newer
+    // batches that replaced them. Their lower epoch is the only way to detect them.
     const epoch = batch.partitionLeaderEpoch;
     if (epoch >= 0 && epoch < leaderEpoch)
       throw corruptRecord(`a batch of epoch ${epoch} follows epoch ${leaderEpoch}`);
@@ -83,8 +83,8 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
 }
 
 /**
- * Visits the batches that start before position `end`, reading only their headers. Returns the position at which it
- * stopped.
+ * Visits the batches that start before position `end`, without verifying their checksums. Returns the position at which
+ * the scan stopped.
  */
 function scanHeaders(segment: Segment, end: number, visit: (batch: RecordBatch, position: number) => void): number {
   if (end <= 0) return 0;

@@ -1,9 +1,9 @@
 // One segment: a `.log` file of batches from a base offset on, with its offset, time and transaction indexes.
 // Producers, epochs and the high watermark are handled by PartitionLog and recovery.
 //
-// The `.log` file is the source of truth. The offset and time indexes have no checksums, so each index entry that is
-// used is checked against the batch that it points to, and both indexes are rebuilt on a mismatch. A corrupted entry
-// could otherwise make a read skip records, or make retention delete a segment too early.
+// The `.log` file is the source of truth. The offset and time indexes have no checksums, and a corrupted entry could
+// make a read skip records or make retention delete a segment too early. Reads and retention therefore check an entry
+// against the batch that it points to. Both indexes are rebuilt on a mismatch.
 
 import { toOffset, type Offset } from '../../core/ids.ts';
 import { assert } from '../../core/assert.ts';
@@ -81,7 +81,7 @@ export class Segment {
   #maxTimestamp: TimestampOffset | null = null;
   /** The first batch's timestamp, from which time-based rolling is measured. Null until known. */
   #firstBatchTimestamp: number | null = null;
-  /** True if the indexes may have preallocated space or lack the final time entry, so `seal` has work to do. */
+  /** True if `seal` still has to add the final time index entry and trim the index files. */
   #isUnsealed = false;
   #isPreallocated = false;
   #lacksIndexFiles = false;
@@ -140,7 +140,7 @@ export class Segment {
     return this.offsetIndex.isFull || this.timeIndex.isFull;
   }
 
-  /** Appends whole batches, which already have their final offsets, with a single write. */
+  /** Appends whole batches with a single write. The batches must already have their final offsets. */
   append(records: Buffer, lastOffset: number): void {
     assert(this.canHold(lastOffset), `${this.log.path} cannot hold offset ${lastOffset}`);
     this.#isUnsealed = true;
@@ -171,8 +171,8 @@ export class Segment {
   }
 
   /**
-   * Returns the last time index entry after comparing it with the batch that it points to, and rebuilds the indexes on
-   * a mismatch. Retention depends on this entry, and the index has no checksum.
+   * Returns the last time index entry, which retention depends on. The index has no checksum, so the entry is compared
+   * with the batch that it points to, and the indexes are rebuilt on a mismatch.
    */
   #checkedLastTime(): TimestampOffset {
     const last = this.timeIndex.lastEntry;
@@ -194,7 +194,10 @@ export class Segment {
     return timestamp >= 0 ? timestamp : Math.floor(this.#environment.pool.disk.modifiedMs(this.log.path));
   }
 
-  /** The first batch's timestamp, from which compaction lag is measured. Infinity if there is none. */
+  /**
+   * The first batch's timestamp, from which compaction lag is measured. Infinity if the segment is empty or that batch
+   * has no timestamp.
+   */
   get firstBatchTimestamp(): number {
     const timestamp = this.#loadFirstBatchTimestamp();
     return timestamp !== null && timestamp >= 0 ? timestamp : Number.POSITIVE_INFINITY;
@@ -265,8 +268,8 @@ export class Segment {
   }
 
   /**
-   * The file position at which to start scanning for `offset`. The offset index has no checksum, so a position from the
-   * index is used only if the batch there ends at or before `offset`. Otherwise the indexes are rebuilt.
+   * The file position at which to start scanning for `offset`. The offset index has no checksum, so the position is
+   * verified: it must hold a batch that ends at or before `offset`. If that check fails, the indexes are rebuilt.
    */
   positionBefore(offset: number): number {
     const position = this.offsetIndex.positionBefore(offset);
@@ -277,8 +280,8 @@ export class Segment {
   }
 
   /**
-   * Visits the headers from the index entry at or before `offset` on. Stops early at an offset that is out of order or
-   * outside this segment.
+   * Visits the batch headers, starting at the indexed position for `offset`. Stops early at a batch whose offset is out
+   * of order or outside this segment. Returns the file position at which it stopped.
    */
   #walk(offset: number, visit: (header: RecordBatch, position: number) => boolean | void): number {
     let least: number = this.baseOffset;
@@ -291,8 +294,8 @@ export class Segment {
   }
 
   /**
-   * Throws LogError CORRUPT_MESSAGE if the search for `offset` stopped at malformed bytes. Otherwise the read would
-   * silently skip the rest of the segment.
+   * Throws LogError CORRUPT_MESSAGE if the search for `offset` stopped at malformed bytes. Without this check, a read
+   * would silently skip the rest of the segment.
    */
   #throwIfDamaged(offset: number): void {
     const { endPosition } = this.#tail();
@@ -328,7 +331,8 @@ export class Segment {
 
   /** Removes the batch that contains `offset` and all later ones. Returns the number of bytes removed. */
   truncateTo(offset: number): number {
-    // If malformed bytes precede the offset, truncate there instead. Batches appended after them would be unreadable.
+    // If the search for `offset` stops at malformed bytes, truncate at those bytes. Batches appended after them would
+    // be unreadable.
     const position = this.findBatch(offset)?.position ?? this.#walk(offset, () => true);
     this.#isUnsealed = true;
     this.#changeCount++;
@@ -412,8 +416,8 @@ export class Segment {
   }
 
   /**
-   * Creates only the `.log` file of a new log's first segment, which is all that an append needs. `completeFiles`
-   * creates the index files later.
+   * Creates the `.log` file of a new log's first segment. An append needs no other file, so the index files are left
+   * for `completeFiles` to create later.
    */
   createLogFile(): void {
     this.log.get();
@@ -422,9 +426,7 @@ export class Segment {
     this.#lacksIndexFiles = true;
   }
 
-  /**
-   * True if the segment's index files are not preallocated yet. `completeFiles` must then be called after an append.
-   */
+  /** True if the index files are not preallocated yet. In that case, call `completeFiles` after an append. */
   get isIncomplete(): boolean {
     return !this.#isPreallocated;
   }
@@ -480,8 +482,8 @@ export class Segment {
   }
 
   /**
-   * Sets the modification time of the segment's files. A compacted segment inherits the modification time of its last
-   * source segment, because time-based retention uses that time if no record has a timestamp.
+   * Sets the modification time of the `.log` file and the offset and time indexes. Compaction uses this method to
+   * preserve the time of its last source segment. Retention falls back to that time if no record has a timestamp.
    */
   setModifiedMs(ms: number): void {
     const { disk } = this.#environment.pool;
@@ -573,8 +575,8 @@ function positionOf(chunk: Buffer, offset: number): number | null {
 }
 
 /**
- * The end position of the last complete batch that ends below `limitOffset` and fits into `maxBytes`. Stops at
- * malformed bytes.
+ * The position in `chunk` at which a read from `start` must end. The read covers only complete, well-formed batches
+ * below `limitOffset`, up to `maxBytes` in total. With `minOneBatch`, the first batch may be larger.
  */
 function endOfBatches(
   chunk: Buffer,

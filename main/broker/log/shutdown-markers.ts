@@ -1,9 +1,9 @@
 // Uses marker files to determine how the previous process on a log directory ended, and therefore which data recovery
 // can trust:
-// - After a clean shutdown, all records are synced. So are all other files, except those of the logs that
-//   `.highwater-logs-to-recover` lists. Those logs are recovered as in the next two cases.
 // - After a kill without a power loss, every completed write is intact, because it is still in the page cache.
-// - Otherwise, only the data below the recovery points can be trusted.
+// - After a power loss, only the data below the recovery points can be trusted.
+// - After a clean shutdown, all records are synced. A slow disk may have left other files, such as indexes, unsynced.
+// The affected logs are listed in `.highwater-logs-to-recover` and are recovered at the next start.
 //
 // A lost marker only causes a more thorough recovery. A stale marker is dangerous, because it would make recovery skip
 // torn data.
@@ -12,12 +12,12 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 const cleanShutdownName = '.kafka_cleanshutdown';
-/**
- * The marker file that shows whether the machine has kept running. The marker becomes invalid when the machine restarts
- * or loses power.
- */
+/** The power marker: a file that becomes invalid when the machine restarts or loses power. */
 const powerMarkName = '.highwater-power-mark';
-/** Lists the logs, one name per line, whose indexes, producer snapshot and leader epochs a shutdown left unsynced. */
+/**
+ * The file that lists the logs to recover at the next start, one name per line. A shutdown on a slow disk left their
+ * indexes, producer snapshots and leader epochs unsynced.
+ */
 const logsToRecoverName = '.highwater-logs-to-recover';
 
 export class ShutdownMarkers {
@@ -28,7 +28,7 @@ export class ShutdownMarkers {
   readonly #disk: Disk;
   readonly #path: string;
 
-  /** Reads and deletes the clean shutdown marker. */
+  /** Reads the markers, and deletes the clean shutdown marker and the list of logs to recover. */
   constructor(disk: Disk, path: string) {
     this.#disk = disk;
     this.#path = path;
@@ -47,8 +47,8 @@ export class ShutdownMarkers {
   }
 
   /**
-   * Writes the marker that lets the next start detect whether the machine lost power. Call it only after all logs are
-   * open. If a full recovery is interrupted, the missing marker makes the next start repeat it.
+   * Writes the marker that lets the next start detect whether the machine lost power. Call this method only after all
+   * logs are open. The marker is then missing after an interrupted recovery, so the next start repeats that recovery.
    */
   markPower(): void {
     this.#disk.markPower(this.#powerMark);
@@ -64,8 +64,8 @@ export class ShutdownMarkers {
       joinPath(this.#path, cleanShutdownName),
       Buffer.from(JSON.stringify({ version: 0, brokerEpoch })),
     );
-    // Keep the power marker if some logs need recovery. It lets the next start detect that no power was lost and skip
-    // most checksum verification.
+    // Keep the power marker file if some logs need recovery. If it shows that the machine has not lost power, the next
+    // start can skip most checksum verification.
     if (logsToRecover.length === 0) this.#disk.remove(this.#powerMark);
   }
 
@@ -99,8 +99,8 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
 }
 
 /**
- * Reads and deletes the list of logs to recover. The clean shutdown marker must be deleted first. A marker without the
- * list would make a later start trust those logs' unsynced files.
+ * Reads and deletes the list of logs to recover. Delete the clean shutdown marker before calling this function. If a
+ * crash left the marker but not the list, the next start would trust the unsynced files of the listed logs.
  */
 function takeLogsToRecover(disk: Disk, path: string): Set<string> {
   const list = joinPath(path, logsToRecoverName);

@@ -2,8 +2,8 @@
 //
 // A log has up to eight files and directories to sync, but only its `.log` file holds records. Recovery can rebuild the
 // others: the indexes, the producer snapshot and the leader epochs. On a disk that takes 20 ms per sync, as on a Mac,
-// syncing them all would take a minute for a few hundred replicas. The records are therefore synced first, and the time
-// that this takes decides whether the rebuildable files are synced too.
+// syncing them all would take a minute for a few hundred replicas. The records are therefore synced first. If that was
+// fast, all other files are synced too.
 
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -14,8 +14,8 @@ import type { PartitionLog } from './partition-log.ts';
  */
 const concurrentLogsMax = 256;
 /**
- * The disk counts as slow if syncing the records takes longer than `slowTotalMs` in total, and also longer than
- * `slowPerLogMs` per log with unsynced records.
+ * The disk counts as slow if syncing the records exceeds both of these limits: `slowTotalMs` in total, and
+ * `slowPerLogMs` for each log with unsynced records.
  */
 const slowTotalMs = 1000;
 const slowPerLogMs = 2;

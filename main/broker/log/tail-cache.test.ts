@@ -7,7 +7,7 @@ function batch(baseOffset: number): Buffer {
 }
 
 describe('TailCache', () => {
-  test("truncating inside a cached append clears the log's cache instead of leaving a gap", () => {
+  test("truncating in the middle of a cache entry clears the log's cache instead of leaving a gap", () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(Buffer.concat([batch(1), batch(2), batch(3)]), 1, 4);
@@ -19,7 +19,7 @@ describe('TailCache', () => {
     expect(Buffer.concat(held)).toEqual(batch(3));
   });
 
-  test('truncating between appends keeps the earlier entries', () => {
+  test('truncating at the boundary between two cache entries keeps the earlier one', () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2);
@@ -29,7 +29,7 @@ describe('TailCache', () => {
     expect(Buffer.concat(held)).toEqual(batch(0));
   });
 
-  test("an uncached follower append clears the log's cache instead of leaving a gap", () => {
+  test("a follower append, which is not cached, clears the log's cache instead of leaving a gap", () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2, true);
@@ -67,7 +67,8 @@ describe('TailCache', () => {
     const tail = new TailCache(budget).newTail();
     const count = 20_000;
     for (let offset = 0; offset < count; offset++) {
-      // Real batches are slices of a frame shared with other partitions, or of Node's buffer pool.
+      // Make each batch a slice of a larger buffer, as in a real broker, where it is part of a request frame or of
+      // Node's buffer pool.
       const small = batch(offset);
       const frame = Buffer.alloc(offset % 2 === 0 ? 12_000 : 4000);
       small.copy(frame, 100);

@@ -24,13 +24,11 @@ const retentionRatioMax = 2;
  */
 const slabBytes = 64 * 1024;
 /**
- * The largest request frame, as a fraction of the cache size, that the cache may keep alive instead of copying an
- * append out of it. Applies only to appends that are too large for a shared slab buffer.
+ * Caching a large append without copying it keeps its whole request frame in memory. That is allowed only if the frame
+ * is at most this fraction of the cache size.
  */
 const framePartMax = 1 / 4;
-/**
- * The queue length above which the eviction queue is rebuilt without the entries that their logs have already dropped.
- */
+/** The maximum length of the eviction queue. A longer queue is compacted and cut to at most half this length. */
 const queueEntriesMax = 65_536;
 const nothing = Buffer.alloc(0);
 
@@ -39,7 +37,7 @@ type TailEntry = {
   records: Buffer;
   readonly firstOffset: number;
   readonly nextOffset: number;
-  /** The memory that this entry adds to the total retained by the cache. */
+  /** The bytes counted against the cache's limit for this entry's records. */
   readonly heldBytes: number;
   isDropped: boolean;
 };
@@ -85,14 +83,15 @@ export class TailCache {
   }
 
   /**
-   * Returns the buffer to cache for `records`, and the bytes to count against the cache's limit. The records are copied
-   * if they would otherwise keep a much larger request frame alive. Small copies go into the cache's own slabs, which
-   * are freed whole because entries are evicted in order. When Node's shared buffer pool was used instead, the cache
-   * retained eight times its size limit.
+   * Returns the buffer to cache for `records`, and the bytes to count against the cache's limit.
    *
-   * One request frame often holds the batches of several partitions. Those batches are added and evicted consecutively,
-   * so the frame's size is counted for the first batch only, and the other batches are not copied. Copying them took a
-   * tenth of the CPU time under produce load.
+   * The records are copied if they would otherwise keep a much larger request frame in memory. Small copies go into 64
+   * KB buffers (slabs) that the cache owns. Entries are evicted in order, so each slab is soon freed as a whole. With
+   * Node's shared buffer pool instead of slabs, the cache retained eight times its size limit.
+   *
+   * One request frame often holds the batches of several partitions. If the previous entry already keeps the same frame
+   * in memory, the records are neither copied nor counted again. Copying them took a tenth of the CPU time under
+   * produce load.
    */
   own(records: Buffer): Pick<TailEntry, 'records' | 'heldBytes'> {
     const { length } = records;
@@ -161,8 +160,8 @@ export class LogTailCache {
   }
 
   /**
-   * Adds slices of the batches from `startOffset` on to `into`, with the same limits as Segment.read. Returns the bytes
-   * added, or -1 if `startOffset` is not cached.
+   * Reads cached batches, starting at `startOffset`, and adds them to `into`. The limits work as in Segment.read.
+   * Returns the bytes added, or -1 if `startOffset` is not cached.
    */
   read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, into: Buffer[]): number {
     const first = this.#entries[this.#head];
@@ -251,8 +250,8 @@ function positionOfBatch(records: Buffer, offset: number): number {
 }
 
 /**
- * The end position of the last batch from `start` on that ends below `limitOffset` and fits into `maxBytes`. With
- * `minOneBatch`, the first batch may be larger.
+ * The position in `records` at which a read from `start` must end. The read covers only whole batches below
+ * `limitOffset`, up to `maxBytes` in total. With `minOneBatch`, the first batch may be larger.
  */
 function endOfBatches(
   records: Buffer,

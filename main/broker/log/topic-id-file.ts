@@ -19,14 +19,17 @@ export class TopicIdFile {
   /** The synced ids, keyed by partition name. */
   readonly #synced = new Map<string, TopicId>();
   readonly #waiting = new Map<string, TopicId>();
-  /** The number of lines in the file. A partition name has one line for each topic id that has used the name. */
+  /**
+   * The number of entries in the file. This can exceed the number of partition names, because a recreated topic adds
+   * new entries under the same names.
+   */
   #lineCount = 0;
 
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
     this.#directory = directory;
     if (!disk.exists(this.#path)) return;
-    // The pattern requires a newline, so a partially written last line is ignored.
+    // The regular expression requires a trailing newline, so a partially written last line is ignored.
     for (const [, name = '', id = ''] of Buffer.from(disk.readFile(this.#path)).toString('latin1').matchAll(line)) {
       this.#synced.set(name, toTopicId(id));
       this.#lineCount++;
@@ -37,7 +40,7 @@ export class TopicIdFile {
     return this.#waiting.get(name) ?? this.#synced.get(name) ?? null;
   }
 
-  /** Queues a log's topic id, to be written by the next call to `syncIfQueued`. */
+  /** Queues a log's topic id. `syncIfQueued` writes it to the file. */
   note(name: string, id: TopicId): void {
     if (this.#synced.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }

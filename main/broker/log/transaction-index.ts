@@ -45,8 +45,9 @@ export class TransactionIndex {
   }
 
   /**
-   * Adds the aborted transactions that overlap the offset range [from, to). Returns true if later segments need not be
-   * searched: once an entry's last stable offset reaches `to`, every transaction that began before `to` has ended.
+   * Adds to `into` the aborted transactions that overlap the offset range [from, to). Returns true if the search can
+   * stop at this segment. That is the case once an entry's last stable offset reaches `to`, because all transactions
+   * that began before `to` have then ended.
    */
   collect(from: number, to: number, into: AbortedTransaction[]): boolean {
     if (this.#isMissing) return false;
@@ -75,7 +76,6 @@ export class TransactionIndex {
     this.#entries = kept;
   }
 
-  /** Truncates the file, if it exists. */
   reset(): void {
     this.#entries = [];
     if (!this.#isMissing && this.file.exists()) this.file.getForWrite().truncate(0);

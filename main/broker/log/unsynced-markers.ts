@@ -6,9 +6,12 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 /**
- * The file name prefix of the marker for an unsynced segment roll. The rolled segment's end offset follows the prefix.
- * Without the marker, recovery could not distinguish a segment that lost its last batches from a compacted segment. The
- * marker is created before the next segment, and a journaling file system preserves that order in a power loss.
+ * The file name prefix of the marker for an unsynced segment roll. The rest of the name is the rolled segment's end
+ * offset.
+ *
+ * Without the marker, recovery could not tell whether a segment ends early because it lost batches or because it was
+ * compacted. The marker is created before the next segment, and a journaling file system preserves that order in a
+ * power loss.
  */
 const rollPrefix = '.highwater-unsynced-to-';
 const cutName = '.highwater-unsynced-cut';
@@ -37,7 +40,7 @@ export class UnsyncedChangeMarkers {
     return this.#hasTruncation;
   }
 
-  /** Whether a rolled segment that is not yet synced has its end offset in the range (from, to]. */
+  /** Whether any unsynced rolled segment has an end offset in the range (from, to]. */
   hasEndWithin(from: number, to: number): boolean {
     return this.#ends.some((end) => end > from && end <= to);
   }
@@ -66,8 +69,8 @@ export class UnsyncedChangeMarkers {
   }
 
   /**
-   * Removes the truncation marker and the segment roll markers up to `endOffset`. The log must be synced up to
-   * `endOffset`, with no truncation after that sync.
+   * Removes the markers that a completed sync has made obsolete: the truncation marker, and the roll markers up to
+   * `endOffset`. Do not call this method if the log was truncated after the sync started.
    */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);

@@ -1,10 +1,10 @@
-// Resolves the quota that applies to a client (KIP-55), from the most specific entity to the least. No I/O.
+// Finds the quota that applies to a client (KIP-55). The most specific matching quota entity wins. No I/O.
 
 import { quotaEntityKey, type ClientQuotasImage, type QuotaEntity } from './settings-image.ts';
 
 export type QuotaClient = { readonly principal: string; readonly clientId: string | null };
 
-/** A quota value, and a key that is equal for all clients that share the quota. */
+/** A quota limit. `sharedBy` is a key that is equal for all clients whose usage counts against this limit together. */
 export type QuotaLimit = { readonly bound: number; readonly sharedBy: string };
 
 const principalPrefix = 'User:';
@@ -15,8 +15,7 @@ export function resolveQuota(image: ClientQuotasImage, key: string, client: Quot
   const { principal } = client;
   const user = principal.startsWith(principalPrefix) ? principal.slice(principalPrefix.length) : principal;
   const clientId = client.clientId ?? '';
-  // In a quota entity, a null name represents the default user or default client id. An entity that omits the user or
-  // the client id matches any value of it.
+  // In a quota entity, a null name means the default user or the default client id.
   const userAndClient = (userName: string | null, clientName: string | null): QuotaEntity => [
     { entityType: 'user', entityName: userName },
     { entityType: 'client-id', entityName: clientName },

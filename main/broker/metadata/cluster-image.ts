@@ -28,7 +28,7 @@ export type BrokerRegistration = {
    * registration.
    */
   readonly epoch: number;
-  /** A new id for each start of the broker process. */
+  /** An id that is unique to each run of the broker process. */
   readonly incarnationId: string;
   readonly endpoints: readonly Endpoint[];
   readonly features: readonly SupportedFeature[];

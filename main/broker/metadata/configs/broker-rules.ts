@@ -3,8 +3,8 @@
 const bytesPerCleanerMin = 1024 * 1024;
 
 /**
- * Returns Kafka's error message for the first violated constraint between broker settings, or null. The `number`
- * callback returns a setting's proposed value.
+ * Checks the constraints between broker settings. Returns Kafka's error message for the first violation, or null if
+ * there is none. `number` looks up the value to check for a setting.
  */
 export function findBrokerSettingsConflict(number: (name: string) => number): string | null {
   const [buffer, cleaners] = [number('log.cleaner.dedupe.buffer.size'), number('log.cleaner.threads')];

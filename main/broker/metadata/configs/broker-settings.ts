@@ -13,7 +13,7 @@ export class InvalidSettingsError extends Error {
 
 const nothing: ReadonlyMap<string, string> = new Map();
 
-/** The broker settings that are passed to logConfigFromSettings along with the topic's settings. */
+/** The broker-level settings that a log needs in addition to its topic's settings. */
 const logBrokerSettings = ['producer.id.expiration.ms', 'transaction.partition.verification.enable'] as const;
 
 export class BrokerSettings {

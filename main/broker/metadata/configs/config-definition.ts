@@ -149,7 +149,8 @@ function listError(definition: ConfigDefinition, value: string, rule: string): s
 }
 
 /**
- * Parses a validated numeric setting and clamps it to the safe integer range, which also covers Java's Long.MAX_VALUE.
+ * Parses a validated numeric setting. Values outside JavaScript's safe integer range, such as Java's Long.MAX_VALUE,
+ * are clamped to that range.
  */
 export function parseNumberSetting(value: string): number {
   const number = Number(value.trim());

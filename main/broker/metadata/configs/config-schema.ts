@@ -77,7 +77,7 @@ const minuteMs = 60_000;
 const hourMs = 3_600_000;
 /**
  * Groups of broker settings that are synonyms in different units, such as log.retention.ms and log.retention.hours.
- * Each group is in order of precedence. A setting's factor converts its value to the unit of the group's first setting.
+ * Within a group, earlier settings take precedence. `factor` converts a setting's value to milliseconds.
  */
 const unitSynonyms: readonly (readonly (readonly [name: string, factor: number])[])[] = [
   [
@@ -152,7 +152,10 @@ export function brokerConfigValue(name: string, layers: BrokerConfigLayers): str
   return set ?? brokerConfigs.get(name)?.default ?? null;
 }
 
-/** The effective value of a broker setting across all its synonyms, in the unit of the first synonym. */
+/**
+ * The effective value of a broker setting, taking its synonyms into account. For example, log.retention.hours=1 gives
+ * 3600000 for log.retention.ms.
+ */
 export function effectiveBrokerValue(name: string, layers: BrokerConfigLayers): string | null {
   const members = withFactors(name);
   for (const values of [layers.perBroker, layers.clusterWide, layers.fixed]) {
@@ -168,7 +171,7 @@ export function effectiveBrokerValue(name: string, layers: BrokerConfigLayers): 
   return null;
 }
 
-/** Converts a value to the first synonym's unit. A negative duration means "unlimited" in every unit and becomes -1. */
+/** Converts a duration in minutes or hours to milliseconds. A negative duration means "unlimited" and becomes -1. */
 function scaled(value: string, factor: number): string {
   if (factor === 1) return value;
   const number = Number(value);

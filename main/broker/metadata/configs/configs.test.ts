@@ -87,7 +87,7 @@ describe('validation', () => {
   it('accepts every default', () => {
     for (const definition of [...topicConfigs.values(), ...brokerConfigs.values()]) {
       if (definition.default === undefined || definition.default === null) continue;
-      // Some of Kafka's defaults are empty lists under a "non-empty list" rule, and must still be accepted.
+      // This includes the defaults that are empty lists although Kafka documents the setting as a "non-empty list".
       expect([definition.name, findConfigValueError(definition, definition.default)]).toEqual([definition.name, null]);
     }
   });
@@ -134,8 +134,8 @@ describe('a topic with overrides', () => {
   });
 });
 
-describe('described configs', () => {
-  it('list sources and synonyms as Kafka does', () => {
+describe('DescribeConfigs entries', () => {
+  it('include the same sources and synonyms as in Kafka', () => {
     const layers = {
       ...layersOf({ 'min.insync.replicas': '2' }),
       clusterWide: new Map([['min.insync.replicas', '3']]),
@@ -151,8 +151,8 @@ describe('described configs', () => {
         { name: 'min.insync.replicas', value: '1', source: 5 },
       ],
     });
-    // The default of retention.ms comes from a synonym in another unit (log.retention.hours), so Kafka lists no
-    // synonyms for it.
+    // Kafka lists no synonyms for retention.ms here, because its default comes from log.retention.hours, which has a
+    // different unit.
     expect(described.find((config) => config.name === 'retention.ms')).toMatchObject({
       value: '604800000',
       source: 5,

@@ -45,8 +45,8 @@ const typeNumbers: Readonly<Record<ConfigType, number>> = {
 const configTypes = Object.keys(typeNumbers) as ConfigType[];
 
 /**
- * Normalizes a config's value as Kafka's DescribeConfigs does. Among the config's synonyms, only the topic's or group's
- * own override is normalized. The other synonyms keep their values exactly as configured.
+ * Normalizes a config's value as Kafka's DescribeConfigs does, for example ` TRUE ` to `true`. If a topic or group sets
+ * the config itself, that entry in `synonyms` is normalized too. All other synonyms stay exactly as configured.
  */
 export function normalizeDescribedConfig(described: DescribedConfig): DescribedConfig {
   const { name, value, type: number, synonyms, source } = described;
@@ -65,8 +65,8 @@ function hidden(synonyms: readonly ConfigSynonym[]): DescribedConfig['synonyms']
 }
 
 /**
- * Describes topic, group or client metrics settings. Each value is the resource's own override if it has one, otherwise
- * the value of the corresponding broker setting, otherwise the default.
+ * Describes topic, group or client metrics settings. The resource's own value takes precedence over the corresponding
+ * broker setting, which takes precedence over the default.
  */
 function describeInherited(
   definitions: ReadonlyMap<string, ConfigDefinition>,
@@ -99,8 +99,8 @@ function describeInherited(
 }
 
 /**
- * Returns the synonym entry for the default of a setting that has no broker fallback. Kafka lists this entry only for
- * group configs.
+ * Returns the synonym list of a setting that inherits from no broker setting. As in Kafka, the list holds the default
+ * value for a group setting, and is empty for other resource types.
  */
 function ownDefault(definition: ConfigDefinition, source: number): ConfigSynonym[] {
   const value = definition.default ?? null;
@@ -108,7 +108,10 @@ function ownDefault(definition: ConfigDefinition, source: number): ConfigSynonym
   return [{ name: definition.name, value, source: ConfigSource.DEFAULT_CONFIG }];
 }
 
-/** Returns a filter that drops all synonyms before the first one named `name`, as Kafka does. */
+/**
+ * Returns an array filter that skips synonyms until it reaches one named `name`, and keeps the rest. Kafka's
+ * DescribeConfigs trims the synonym list in the same way.
+ */
 function startingAt(name: string): (synonym: ConfigSynonym) => boolean {
   let isStarted = false;
   return (synonym) => {
@@ -130,7 +133,6 @@ export function describeClientMetricsConfigs(set: ReadonlyMap<string, string>): 
   return describeInherited(clientMetricsConfigs, set, layers, ConfigSource.CLIENT_METRICS_CONFIG);
 }
 
-/** Describes every setting of one broker. */
 export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConfig[] {
   // Settings that Kafka does not define are listed too, because plugins may use them.
   const given = new Set([...layers.perBroker.keys(), ...layers.clusterWide.keys(), ...layers.fixed.keys()]);
@@ -155,8 +157,8 @@ export function describeClusterWideConfigs(layers: BrokerConfigLayers): Describe
 }
 
 /**
- * The names of the replication throttle rate settings. They are missing from the setting definition tables, because a
- * broker lists them only after they are set, usually by kafka-reassign-partitions.sh.
+ * The throttle rate settings, which kafka-reassign-partitions.sh usually sets. They are not in `brokerConfigs`, because
+ * DescribeConfigs lists them only while they are set.
  */
 const throttles: ReadonlySet<string> = new Set([
   'leader.replication.throttled.rate',
@@ -165,8 +167,8 @@ const throttles: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns a definition for a configured setting that is missing from the definition tables. An unknown setting is
- * treated as a password, because its value may be a secret.
+ * Returns a definition for a setting that has a value but is not in `brokerConfigs`. An unknown setting is treated as a
+ * password, because its value may be a secret.
  */
 function givenDefinition(name: string): ConfigDefinition {
   if (throttles.has(name)) return { name, type: 'LONG' };

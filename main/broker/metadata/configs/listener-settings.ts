@@ -39,7 +39,8 @@ export type ListenerSetting = {
   /** The listener name in lower case. */
   readonly listener: string;
   /**
-   * The setting's name without the listener prefix. The setting with this name provides the default for all listeners.
+   * The setting's name without the listener prefix, such as `ssl.keystore.type` for
+   * `listener.name.external.ssl.keystore.type`.
    */
   readonly base: string;
   /** The scope in which the setting can be changed dynamically, or null if a change requires a restart. */

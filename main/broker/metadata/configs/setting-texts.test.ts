@@ -16,7 +16,7 @@ it.each([TOPIC, BROKER, GROUP, CLIENT_METRICS])(
   },
 );
 
-it('there are no descriptions for undefined settings', () => {
+it("every description belongs to a defined setting, apart from the authorizer's settings", () => {
   const known = (type: number, name: string): boolean => configDefinitionsForResource(type)?.has(name) === true;
   const unknown = [
     ...Object.keys(texts.topic).filter((name) => !known(TOPIC, name)),
@@ -28,7 +28,7 @@ it('there are no descriptions for undefined settings', () => {
   expect(unknown.sort()).toEqual(['allow.everyone.if.no.acl.found', 'super.users']);
 });
 
-it('broker setting descriptions are derived from topic, group and base settings', () => {
+it("a broker setting's description is derived from the related topic, group or unprefixed setting", () => {
   expect(settingDescription(texts, BROKER, 'log.retention.ms')).toMatch(
     /^Topics use this value unless they set retention.ms\. How long/,
   );
