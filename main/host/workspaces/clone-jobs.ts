@@ -1,4 +1,5 @@
-// Builds clones in the background for the app. A job keeps its options, including the masking secret, only in memory.
+// Builds clones of clusters in the background. A job's options are kept only in memory, because they include the secret
+// that is used to mask record data.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
@@ -28,15 +29,15 @@ type Build = Pick<BuildOptions, 'source' | 'prepared' | 'records'>;
 type Job = {
   view: CloneJobView;
   /**
-   * The inputs of the build. Set to null once the job cannot be resumed, so that the masking secret does not stay in
-   * memory.
+   * The inputs of the build, kept so that it can be resumed. They include the masking secret, so they are dropped as
+   * soon as resuming is no longer possible.
    */
   build: Build | null;
   readonly cancellation: AbortController;
   ended: Promise<void>;
 };
 
-/** The code that reads, builds and compares clusters is loaded on demand. */
+/** Imported lazily, because most runs of the app never clone a cluster. */
 const loadReader = () => import('../clone/read-source.ts');
 const loadBuilder = () => import('../clone/build-clone.ts');
 const loadComparison = () => import('../clone/compare-clusters.ts');
@@ -79,8 +80,8 @@ export class CloneJobs {
   }
 
   /**
-   * Returns whether the workspace is a clone that is being built or was left incomplete. Returns undefined for any
-   * other workspace.
+   * Returns 'building' while a clone is being built in this workspace, 'incomplete' if the build did not finish, and
+   * undefined otherwise.
    */
   stateOf(id: string): WorkspaceView['clone'] {
     if (this.#jobs.get(id)?.view.state === 'running') return 'building';

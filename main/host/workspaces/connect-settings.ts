@@ -66,8 +66,8 @@ export class ConnectSettingsStore {
   }
 
   /**
-   * Reads the Kafka Connect settings. If their file is damaged, returns empty settings, so that the user can save new
-   * ones. The Connectors screen reports the damage.
+   * Reads the Kafka Connect settings, or returns null if there are none. A damaged file is read as blank settings, so
+   * that the user can still save new ones. The Connectors screen reports the damage.
    */
   #read(path: string): ConnectAccess | null {
     try {

@@ -42,15 +42,15 @@ export function writeSecrets(disk: Disk, directory: ClusterDirectory, secrets: C
 
 type Changed<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
 
-/** A saved connection with its secrets. */
 export type SavedConnection = { readonly settings: ExternalSettings; readonly secrets: ConnectionSecrets };
 /** Saved registry settings with their secrets, which may come from another connection that shares the registry. */
 export type SavedRegistry = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
 
 /**
- * Returns the secrets that an edited connection may use: the newly entered ones, plus the saved ones if the
- * connection's addresses are unchanged. Throws ClusterError if a secret must be entered again, or if TLS would be
- * turned off without the user's consent.
+ * Returns the secrets that an edited connection may use. Newly entered secrets are always used. Saved ones are reused
+ * only for the brokers that they were saved for.
+ *
+ * Throws ClusterError if a secret must be entered again, or if TLS would be turned off without the user's consent.
  */
 export function resolveConnectionSecrets(
   now: ExternalSettings,
@@ -79,8 +79,8 @@ export function resolveConnectionSecrets(
 }
 
 /**
- * Returns the registry secrets that an edited connection may use. Saved secrets are reused only if the registry's URL
- * is unchanged. A change of the cluster's address does not affect them.
+ * Returns the registry secrets that an edited connection may use. Saved secrets are reused only for the registry and
+ * login method that they were saved for. Changing the cluster's address does not affect them.
  */
 function registrySecrets(
   { registry }: ExternalSettings,

@@ -1,4 +1,5 @@
-// Copies and measures directories in small steps, so that broker telemetry is not delayed by a blocked event loop.
+// Copies directories and measures their size. A copy yields to the event loop after each chunk, so that it does not
+// delay broker telemetry.
 
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 

@@ -10,6 +10,6 @@ export type HostedCluster = {
   stop(): Promise<void>;
   api(): EngineApi;
   figures(): WorkspaceMetrics;
-  /** Publishes the page's URL for `highwater status`. */
+  /** Publishes the URL of the web UI, which `highwater status` prints. */
   setUiUrl(url: string): void;
 };

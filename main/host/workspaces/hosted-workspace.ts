@@ -8,7 +8,7 @@ import type { WorkspaceState, WorkspaceView } from '../../contract/workspace-vie
 import type { HostedCluster } from './hosted-cluster.ts';
 
 export type HostedWorkspaceOptions = {
-  /** Returns the page's URL, or null if there is none yet. */
+  /** Returns the URL of the web UI, or null if there is none yet. */
   readonly uiUrl: () => string | null;
   readonly onChange: () => void;
 };
@@ -79,7 +79,7 @@ export class HostedWorkspace {
     if (this.#isClosed || this.#opening !== opening) return cluster.stop();
     this.#opening = null;
     this.attach(cluster, 'starting');
-    // Do not wait for the cluster to start, which can take longer than this request may last. If the start fails, the
+    // Do not wait for the cluster to start, because the UI's request could time out first. If the start fails, the
     // error is shown in the workspace list.
     this.run(cluster).catch(() => undefined);
   }
@@ -103,7 +103,7 @@ export class HostedWorkspace {
   /** Starts a cluster that is already attached to this workspace. */
   async run(cluster: HostedCluster): Promise<{ readyMs: number }> {
     this.#setState('starting');
-    // The workspace may have been stopped or restarted in the meantime.
+    // False if the workspace was stopped or restarted while `cluster.start()` was pending.
     const isStarting = () => this.#cluster === cluster && this.#state === 'starting';
     try {
       const starting = cluster.start();
@@ -156,7 +156,7 @@ export class HostedWorkspace {
   }
 }
 
-/** Replaces advice about command-line options with advice that applies on the page. */
+/** Replaces an error's advice about command-line options with advice that applies in the UI. */
 function withUiAdvice(error: unknown): unknown {
   if (!(error instanceof ClusterError)) return error;
   const advice: Readonly<Record<string, string>> = {

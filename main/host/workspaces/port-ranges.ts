@@ -8,7 +8,7 @@ import type { Network } from '../../runtime/runtime.ts';
 const rangeStep = 2 * controllerPortOffset;
 const lastPort = 65_535;
 
-/** All ports of a cluster whose first client port is `first`. */
+/** Returns the client, controller and metrics ports of a cluster whose first client port is `first`. */
 export function portsInClusterRange(first: number, brokers: number): number[] {
   const clients = Array.from({ length: brokers }, (_, index) => first + index);
   return [

@@ -1,6 +1,6 @@
-// Stores the page's preferences. App-wide preferences are in the workspace root. A cluster's preferences are in its own
-// directory, so they are deleted with the cluster. A file is read again before each change, because several apps can
-// share one root.
+// Stores the UI's preferences. App-wide preferences are in the workspace root. A cluster's preferences are in its own
+// directory, so they are deleted with the cluster. A file is read again before each change, because several app
+// instances can share one root.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';

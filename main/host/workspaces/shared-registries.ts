@@ -1,5 +1,6 @@
-// Keeps shared schema registry settings in sync. Every connection stores a full copy, so that its directory and export
-// are self-contained. Connections whose registries have the same name are updated together.
+// Lets several connections share a schema registry by giving it the same name. Each connection stores a full copy of
+// the registry's settings, so that its directory and its export are self-contained. This module keeps the copies in
+// sync.
 
 import type { ConnectionSecrets, ExternalSettings } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -18,10 +19,11 @@ export class SharedRegistries {
   }
 
   /**
-   * Returns the saved registry settings and secrets that apply to a connection. Normally these are the connection's
-   * own. If the connection is starting to use a shared registry, they are taken from another connection that already
-   * uses it. `id` is null for a new connection. Throws ClusterError if another connection uses the same registry name
-   * with different settings.
+   * Returns the saved registry settings and secrets for a connection, or null if there are none. `id` is null for a new
+   * connection.
+   *
+   * A connection that is joining a shared registry gets them from a connection that already uses it. Throws
+   * ClusterError if the two connections have different settings for that registry.
    */
   savedRegistryFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#savedRegistryOf(id);
@@ -52,9 +54,9 @@ export class SharedRegistries {
   }
 
   /**
-   * Prepares an imported connection. It keeps its registry name, and so shares that registry with existing connections,
-   * only if its registry settings and secrets are identical to theirs. Otherwise the name is removed, so that an import
-   * can neither change nor obtain the secrets of other connections.
+   * Prepares an imported connection whose registry may have the same name as an existing one. If the two differ in
+   * settings or secrets, the imported registry loses its name and is not shared. This prevents an import from reading
+   * or overwriting the secrets of other connections.
    */
   imported(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;

@@ -10,9 +10,10 @@ import {
 } from '../../cluster/supervisor/topology.ts';
 
 /**
- * Builds the broker list. `known` is the existing topology, or null for a new cluster. Existing brokers keep their ids
- * and quorum roles, which their stored data depends on. Their ports are kept too, unless the cluster's first port has
- * changed.
+ * Builds the broker list. `known` is the existing topology, or null for a new cluster.
+ *
+ * If the number of brokers is unchanged, they keep their ids and quorum roles, which their stored data depends on. They
+ * also keep their ports, unless the cluster's first port has changed.
  */
 export function buildTopologyBrokers(
   first: number,

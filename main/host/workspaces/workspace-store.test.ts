@@ -37,7 +37,7 @@ test('created workspaces are read back with their own saved port ranges', async 
   ]);
 });
 
-test('the startup workspace is listed under the homeName option until the user renames it', async () => {
+test('the workspace that the app was started with is named after the homeName option until the user renames it', async () => {
   const { runtime, processes } = open();
   runtime.disk.makeDirectory('/tmp/highwater-EtcXmz/highwater');
   const home = '/tmp/highwater-EtcXmz';
@@ -76,7 +76,7 @@ test('concurrently created workspaces get distinct names and ports', async () =>
   expect(store.list().workspaces).toMatchObject([{ settings: { port: 19092 } }, { settings: { port: 19292 } }]);
 });
 
-test('a duplicated workspace gets its own ports, and resetting it deletes its data but keeps its settings', async () => {
+test('a duplicate gets its own ports; a reset deletes the data but keeps the settings', async () => {
   const { store, runtime, write } = open();
   const id = await store.create({ name: 'one', settings: local() });
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);
@@ -102,9 +102,9 @@ test('a duplicated workspace gets its own ports, and resetting it deletes its da
 
 test.each([
   ['in use while another runs it', 4711],
-  // After a crash and reboot, the pid may belong to any program.
+  // After a crash and reboot, another program may have the same pid. It does not hold the directory's lock.
   ['free when that one is gone and another program has its process id', null],
-])('a directory created by `up` is listed under its own name, and as %s', (_what, lockedBy) => {
+])('a directory created by `up` is listed under its directory name, and is shown as %s', (_what, lockedBy) => {
   const { store, write, runtime } = open({ alive: [4711], lockedBy });
   runtime.disk.makeDirectory(`${root}/mine/highwater`);
   const brokers = [{ id: 1, port: 19500, controllerPort: 19600, rack: null }];
@@ -195,7 +195,7 @@ test('deriveUniqueWorkspaceId derives a unique directory name', () => {
   expect(deriveUniqueWorkspaceId('AUX', new Set())).toBe('aux-1');
 });
 
-test('all log directories are copied and deleted, but the user’s files survive reset and deletion', async () => {
+test('every log directory is copied by duplicate and removed by reset, while unrelated user files are never deleted', async () => {
   const { world, store, runtime, write } = open();
   const { disk } = runtime;
   const id = await store.create({ name: 'one', settings: local() });

@@ -60,19 +60,22 @@ export class WorkspaceStore {
   readonly #runtime: Runtime;
   readonly #processes: Processes;
   /**
-   * The data directory that the app was started with, and the workspace id given to it. Null if that directory is
-   * inside the workspace root.
+   * The data directory that the app was started with, if it is outside the workspace root. It is listed as an extra
+   * workspace under `id`.
    */
   readonly #adopted: { readonly id: string; readonly path: string } | null;
 
-  /** Copies in progress. `ids` lists the workspaces whose data must not change meanwhile. */
+  /**
+   * The workspace duplications in progress. `ids` lists the source and target workspaces, whose data must not change
+   * during the copy.
+   */
   readonly #copies = new Set<{ readonly ids: string[]; readonly made: Promise<string> }>();
   #isClosed = false;
   #lastChange: Promise<unknown> = Promise.resolve();
 
   /**
-   * The name shown for the startup workspace until the user names it. The name of its generated directory would mean
-   * nothing to the user.
+   * The display name for the data directory that the app was started with, used until the user renames the workspace.
+   * It hides a generated directory name such as `highwater-EtcXmz`.
    */
   readonly #unnamedHome: { readonly path: string; readonly name: string } | null;
 
@@ -81,7 +84,7 @@ export class WorkspaceStore {
     runtime: Runtime;
     processes: Processes;
     home: string | null;
-    /** The display name of the startup workspace. If null, its directory name is used. */
+    /** The display name for the `home` directory. If null, the directory's own name is shown. */
     homeName?: string | null;
   }) {
     this.root = options.root;
@@ -230,8 +233,8 @@ export class WorkspaceStore {
         this.#rewriteClusterId(`${this.pathOf(copy)}/${node}/meta.properties`, clusterId);
       }
     } catch (error) {
-      // Delete the partial copy, which would otherwise start as a damaged cluster. Its log directories are deleted
-      // explicitly, because `remove` does not recognize incomplete ones.
+      // Delete the partial copy, which would otherwise start as a damaged cluster. Delete its log directories first,
+      // because `remove` skips those that were only partly copied.
       for (const node of nodes) disk.removeTree(`${this.pathOf(copy)}/${node}`);
       this.#directory(copy).remove();
       throw error;
@@ -245,9 +248,9 @@ export class WorkspaceStore {
   }
 
   /**
-   * Assigns a new free port range to a cluster that has never run, because another program may have taken its ports
-   * since it was created. Returns false and changes nothing if the user chose the ports, or if the cluster has run
-   * before, since clients may then know its ports.
+   * Moves a cluster to a new free port range, for use when another program has taken its ports. Returns false and
+   * changes nothing if the user chose the ports. The same applies if the cluster has data, because it has then run
+   * before and clients may know its ports.
    */
   reassignUnusedPorts(id: string): Promise<boolean> {
     return this.#runSerially(() => this.#reassignUnusedPorts(id));
@@ -426,8 +429,8 @@ export class WorkspaceStore {
 }
 
 /**
- * Gives a duplicated workspace the original's security settings. If the data is copied too, the duplicate also keeps
- * the broker ids, which are stored in that data.
+ * Gives a duplicated workspace the original's security settings and number of log directories. If the data is copied
+ * too, the duplicate also keeps the broker ids and quorum roles, which that data depends on.
  */
 function inheritFromOriginal(copy: Topology, { logDirs, secured, brokers }: Topology, withData: boolean): Topology {
   const copiedBrokers = copy.brokers.map((place, index) => {
@@ -442,7 +445,7 @@ function inheritFromOriginal(copy: Topology, { logDirs, secured, brokers }: Topo
   };
 }
 
-/** Returns the ports that a workspace uses when it runs. */
+/** Returns the client, controller and metrics ports of a workspace's local cluster. */
 export function listWorkspacePorts(settings: WorkspaceSettings): number[] {
   return settings.kind === 'external' || settings.port === null
     ? []

@@ -1,4 +1,4 @@
-// Tests the workspace endpoints on a simulated disk, in particular that secrets do not reach pages or exports.
+// Tests the workspace endpoints on a simulated disk, in particular that secrets do not leak to the UI or into exports.
 
 import { expect, test, vi } from 'vitest';
 import type { InputOf } from '../../contract/contract.ts';
@@ -32,7 +32,10 @@ const secured: ExternalWorkspace = {
   readOnly: false,
 };
 
-/** If `opening` returns null, the cluster opens immediately. */
+/**
+ * Creates the app on a simulated disk. `opening` lets a test delay or fail the opening of a cluster. If it returns
+ * null, the cluster opens immediately.
+ */
 function open(opening: (id: string) => Promise<HostedCluster> | null = () => null, isEphemeral = false) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
@@ -333,7 +336,7 @@ test('the next launch resumes the clusters that were running at exit, but not th
   expect(await resumedBy({ onlyExternal: false })).toEqual(['kept', 'theirs']);
 });
 
-test('a resumed connection to one of the app’s own clusters connects once that cluster has started', async () => {
+test('a resumed connection that points to a local cluster is retried after that cluster has started', async () => {
   let isListening = true;
   const { app, launch, handlers, cluster } = open((id) =>
     id === 'mine' && !isListening ? Promise.reject(new ClusterError('CLUSTER_UNREACHABLE', 'no broker answers')) : null,
@@ -354,7 +357,7 @@ test('a resumed connection to one of the app’s own clusters connects once that
   expect(stateOfConnection()).toMatch(/starting|running/);
 });
 
-test('a cluster whose stop had to kill a broker is not resumed at the next launch', async () => {
+test('a stopped cluster is not resumed at the next launch, even if a broker had to be killed', async () => {
   const { launch, handlers, cluster } = open();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   await handlers['workspaces.start']({ id });

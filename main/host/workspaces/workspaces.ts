@@ -38,7 +38,7 @@ export type WorkspacesOptions = {
   readonly isRootEphemeral: boolean;
   /** The path of the broker bundle, which is used to run brokers while a clone is built. */
   readonly brokerScript: string;
-  /** The already prepared cluster that the app was started with. */
+  /** The cluster that the app was started with. The caller has prepared it but not started it. */
   readonly home: {
     readonly dataDir: string;
     readonly ephemeral: boolean;
@@ -53,15 +53,15 @@ export type WorkspacesOptions = {
 
 type ConfigProblem = { readonly name: string; readonly message: string; readonly severity: 'error' | 'warning' };
 
-/** Loads the code for project files on demand. */
+/** Imported lazily, because most runs of the app never open a project file. */
 const loadProjects = () => import('../project/dropped-project.ts');
 
 const metricsIntervalMs = 1000;
 /** Changes to the workspace list that occur within this time are published together. */
 const coalesceMs = 50;
 /**
- * Returns the name of the app preference that marks a workspace as running. The preference stays set when the app
- * quits, so that the workspace is started again with the app.
+ * Returns the name of the preference that marks a workspace as running. The mark survives quitting the app, so that the
+ * next launch can start the workspace again.
  */
 const runningEntry = (id: string): string => `running:${id}`;
 /** The status of a workspace that has not been started since the app opened. */
@@ -115,8 +115,9 @@ export class Workspaces implements AppApi {
   }
 
   /**
-   * Starts the workspaces that were running when the app last exited. It never rejects: a workspace that cannot start
-   * shows its problem in the list. `api` lets a shell start them through its own wrapper of the endpoints.
+   * Starts the workspaces that were running when the app last exited. A workspace that fails to start shows its error
+   * in the list, and does not make this method reject. Pass `api` to start the workspaces through a wrapper of this
+   * class.
    */
   async resume({ api = this, onlyExternal = false }: { api?: AppApi; onlyExternal?: boolean } = {}): Promise<void> {
     const resumed = this.#store.list().workspaces.filter(({ id, settings, runBy }) => {
@@ -133,15 +134,14 @@ export class Workspaces implements AppApi {
     await Promise.allSettled(unreachable.filter(({ id }) => this.#hosted.get(id)?.state === 'failed').map(start));
   }
 
-  /** Returns the stored text of an app-wide preference, or null if it is not set or the file is damaged. */
+  /** Returns the stored text of an app-wide preference, or null if it is not set or the file cannot be read. */
   appPreference(name: string): string | null {
     const stored = ignorePreferenceErrors(() => this.#preferences.read(this.#preferenceLocation('app')));
     return stored?.entries.find(([each]) => each === name)?.[1] ?? null;
   }
 
   #rememberRunning(id: string, isRunning: boolean): void {
-    // Do not mark the cluster that the app was started with as running. The command that opens the app starts that
-    // cluster, so it never has to be resumed.
+    // The cluster that the app was started with needs no "running" mark, because the launch command starts it anyway.
     if (id === this.homeId && isRunning) return;
     const location = this.#preferenceLocation('app');
     ignorePreferenceErrors(() => this.#preferences.write(location, runningEntry(id), isRunning ? 'true' : null));
@@ -313,13 +313,13 @@ export class Workspaces implements AppApi {
 
   /**
    * Returns where a scope's preferences are stored. Throws ClusterError for an unknown workspace, so that an unchecked
-   * id from the page is never used in a path.
+   * id from the UI is never used in a path.
    */
   #preferenceLocation(scope: PreferenceScope): PreferenceLocation {
     const { root, isRootEphemeral, home } = this.#options;
     if (scope === 'app') return { directory: root, isEphemeral: isRootEphemeral };
     const id = scope.workspace ?? this.homeId;
-    // The directory of an ephemeral cluster is deleted when it stops, so the store may no longer list it.
+    // Do not look up an ephemeral cluster in the store, because its directory is deleted when it stops.
     if (id === this.homeId && home.ephemeral) return { directory: home.dataDir, isEphemeral: true };
     return { directory: `${this.#store.get(id).path}/highwater`, isEphemeral: isRootEphemeral };
   }
@@ -334,7 +334,7 @@ export class Workspaces implements AppApi {
     const { settings } = file;
     return this.#store.create({ name: wanted, settings }).catch((error: unknown) => {
       if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
-      // Pick free ports for an imported cluster, because the ports in the file may be in use on this machine.
+      // The ports in the imported file belong to another workspace, so pick free ones.
       return this.#store.create({ name: wanted, settings: { ...settings, port: null } });
     });
   }
@@ -385,7 +385,7 @@ export class Workspaces implements AppApi {
       uiUrl: () => this.#uiUrl,
       onChange: () => this.#changed(),
     });
-    // Pages may pass ids that do not exist, so cache only real workspaces.
+    // The UI may pass an id that does not exist, so cache only real workspaces.
     if (id === this.homeId || this.#store.list().workspaces.some((each) => each.id === id))
       this.#hosted.set(id, hosted);
     return hosted;
@@ -446,7 +446,7 @@ export class Workspaces implements AppApi {
     if (problem !== undefined) throw new ClusterError('INVALID_CONFIG', problem.message, `correct ${problem.name}`);
   }
 
-  /** Publishes the list once per second while a cluster is running and there are subscribers. */
+  /** Publishes the workspace list once per second while a cluster is running and there are subscribers. */
   #tick(): void {
     const { clock } = this.#options.runtime;
     this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), metricsIntervalMs), () => {
@@ -470,7 +470,7 @@ export class Workspaces implements AppApi {
 }
 
 /**
- * Replaces `[hidden]` placeholders in the configs with the saved values. The page never receives secret values, so it
+ * Replaces `[hidden]` placeholders in the configs with the saved values. The UI never receives secret values, so it
  * sends the placeholders back.
  */
 function restoreSecretValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {

@@ -36,7 +36,7 @@ async function trustTestAuthority(): Promise<void> {
   vi.stubEnv('NODE_EXTRA_CA_CERTS', join(directory, 'ca.pem'));
 }
 
-/** Starts a proxy that requires the login `ann:p@ss` and tunnels only to the given URL's port on loopback. */
+/** Starts an HTTP proxy that requires the login `ann:p@ss`. Every tunnel leads to the port of `target` on loopback. */
 async function startProxy(target: string, server = createServer()) {
   const tunnels: string[] = [];
   server.on('connect', ({ url = '', headers }, socket) => {

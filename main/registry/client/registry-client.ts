@@ -1,5 +1,5 @@
-// An HTTP client for Confluent's schema registry REST API. Several addresses are treated as one registry, with failover
-// to the next when one does not respond.
+// An HTTP client for Confluent's schema registry REST API. It accepts several addresses for one registry, and fails
+// over to the next address when one does not respond.
 
 import type { HttpResponse } from '../../runtime/node/node-http.ts';
 import { PacedHttpClient, parseRetryAfterMs } from '../../runtime/node/paced-http-client.ts';
@@ -34,8 +34,8 @@ const changeTimeoutMs = 20_000;
 /** The response size limit. A page of a thousand schemas can be several megabytes. */
 const responseBytesMax = 64 * 1024 * 1024;
 /**
- * HTTP statuses that a proxy returns while its registry is down or starting. The client tries the next address after
- * one of these.
+ * HTTP statuses that a proxy returns while its registry is down or starting. A GET request that receives one is retried
+ * at the next address.
  */
 const proxyUnavailableStatuses = [502, 503, 504];
 
@@ -92,7 +92,10 @@ export class RegistryClient {
     }
   }
 
-  /** Repeats the request once with a new token if the registry rejects a cached one. */
+  /**
+   * Sends a request to one address. If the registry rejects a cached OAuth token, repeats the request once with a new
+   * token.
+   */
   async #send(url: URL, method: Method, body: Json | undefined): Promise<HttpResponse> {
     for (let isRepeated = false; ; isRepeated = true) {
       const authorization = await this.#authorization();

@@ -38,8 +38,8 @@ export type RegistryAccess = {
 };
 
 /**
- * The noun and the error code that error messages use for an HTTP service. They are configurable because the Kafka
- * Connect client shares this module with the registry client.
+ * Identifies an HTTP service in errors: `noun` appears in the message, and `code` in the error code. The Kafka Connect
+ * client also uses this module, and passes its own values.
  */
 export type HttpServiceName = { readonly noun: string; readonly code: string };
 const schemaRegistry: HttpServiceName = { noun: 'schema registry', code: 'REGISTRY' };
@@ -128,8 +128,8 @@ function addressOf(text: string, { noun, code }: HttpServiceName): URL {
 }
 
 /**
- * Removes the user and password from an invalid URL before it is shown in an error. A slash in the password is enough
- * to make a URL invalid.
+ * Removes the user and password from a URL before it is shown in an error. It uses a regular expression because the URL
+ * may not be parsable, for example if the password contains a slash.
  */
 export function redactUrlCredentials(text: string): string {
   return text.replace(/^(\w+:\/\/)?.*@/s, '$1…@');

@@ -1,5 +1,5 @@
-// A loopback registry for tests: the local server without its log, with authentication, optional TLS and disabled
-// paths.
+// Runs Highwater's registry server on loopback for tests, with its state in memory instead of in a topic. It requires
+// authentication, and can use TLS and reject selected paths.
 
 import type { ServerOptions } from 'node:https';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';

@@ -6,7 +6,7 @@ afterEach(stopTestRegistries);
 
 const record = (name: string, type: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'a', type }] });
 
-test('an export follows references, keeps soft-deleted subjects, reports denied ones and sends only GET', async () => {
+test('an export includes referenced and soft-deleted subjects, reports unreadable ones, and sends only GET requests', async () => {
   const { url, asked } = await startTestRegistry({ secret: /^\/subjects\/denied\/versions\?deleted/ });
   const registry = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   for (const subject of ['part', 'skipped', 'deleted', 'denied']) {

@@ -139,7 +139,7 @@ test('reports a compatibility level that the credentials cannot read as unknown,
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).level).toBeNull();
 });
 
-test('returns the latest version of a subject with its GUID and fields for producing', async () => {
+test('schemas.forWriting returns the latest version of a subject with its GUID and fields', async () => {
   const { url } = await startTestRegistry();
   const handlers = createRemoteSchemaHandlers(createTestRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
