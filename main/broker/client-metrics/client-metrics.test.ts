@@ -164,7 +164,7 @@ describe('client telemetry', () => {
     },
   );
 
-  it('rejects a missing instance id, oversized or malformed data, an unknown codec, and pushes after termination', async () => {
+  it('rejects invalid pushes: no instance id, oversized or malformed data, unknown codec, terminated client', async () => {
     const cluster = await start({ 'metric.reporters': telemetryReceiverName, 'telemetry.max.bytes': '500' });
     await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '100' });
     const subscription = await get(cluster);
@@ -178,8 +178,8 @@ describe('client telemetry', () => {
       (await next(push(cluster, { ...subscription, clientInstanceId: zeroUuid }, metricsData(1, 1)))).errorCode,
     );
     codes.push((await next(push(cluster, subscription, Buffer.alloc(501)))).errorCode);
-    // This payload of zeros is within the size limit when compressed, but exceeds the limit when decompressed. Like
-    // Kafka, the broker checks the size again after decompression.
+    // These zeros fit the size limit while compressed, but not after decompression. Like Kafka, the broker checks both
+    // sizes.
     codes.push((await next(push(cluster, subscription, Buffer.alloc(5010), { compression: 'gzip' }))).errorCode);
     codes.push((await next(push(cluster, subscription, Buffer.from('no such message')))).errorCode);
     const unknown = { ...subscription, terminating: false, compressionType: 9, metrics: Buffer.alloc(1) };

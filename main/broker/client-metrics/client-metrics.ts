@@ -1,9 +1,9 @@
-// Client telemetry (KIP-714), modeled on Kafka's ClientMetricsManager with a built-in receiver. It hands out
-// subscriptions to client instances and accepts their pushes at the subscribed interval.
+// Client telemetry (KIP-714), modeled on Kafka's ClientMetricsManager. The broker sends each client its subscription
+// and accepts the metrics that the client pushes.
 //
-// Kafka advertises the two telemetry APIs only if a class in `metric.reporters` is a telemetry receiver, and it ships
-// none. Highwater's receiver is named `highwater.ClientTelemetryReceiver`. The APIs are served even when they are not
-// advertised.
+// As in Kafka, ApiVersions lists the two telemetry APIs only if `metric.reporters` names a telemetry receiver. Kafka
+// ships no receiver, but Highwater has one built in: `highwater.ClientTelemetryReceiver`. The APIs are served even when
+// they are not listed.
 
 import { crc32c } from '../../wire/records/crc32c.ts';
 import { decompress, isCompressionReady, prepareCompression } from '../../wire/records/compression/compression.ts';
@@ -49,8 +49,8 @@ type Instance = {
   readonly connectionId: string;
   readonly subscriptionId: number;
   /**
-   * The value that `#version` had when this client instance was matched against the subscriptions. `#version` increases
-   * whenever the subscriptions change, and an instance with an older value is recreated.
+   * The version of the subscriptions that this client instance was matched against. After the subscriptions change, the
+   * instance is recreated at its next request.
    */
   readonly subscriptionsVersion: number;
   readonly metrics: readonly string[];
@@ -202,8 +202,8 @@ export class ClientMetrics {
 
   #instance(id: string, context: RequestContext): Instance {
     const known = this.#instances.get(id);
-    // If the subscriptions have changed, replace the client instance with a new one. That resets its throttling, so the
-    // client may fetch its subscription and push again immediately.
+    // Recreate the client instance if the subscriptions have changed. The new instance is not throttled, so the client
+    // can fetch its new subscription immediately.
     const isCurrent = known?.subscriptionsVersion === this.#version;
     const instance = isCurrent ? known : this.#create(id, known?.attributes ?? attributesOf(id, context), context);
     instance.lastActiveMs = this.#options.clock.monotonicMs();

@@ -31,7 +31,6 @@ export class PushedMetrics {
     if (this.#clients.size > clientsMax && oldest !== undefined) this.#clients.delete(oldest);
   }
 
-  /** Removes all series of a client. */
   forget(clientInstanceId: string): void {
     this.#clients.delete(clientInstanceId);
   }

@@ -7,7 +7,6 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 
 export const pushIntervalMsDefault = 300_000;
-/** The wildcard that subscribes to all metrics. */
 const allMetrics = '*';
 
 /** The client attributes that a subscription's `match` can test, such as `client_id`. */
@@ -31,8 +30,8 @@ function subscriptionOf(values: ReadonlyMap<string, string>): ClientMetricsSubsc
   return {
     metrics: parseListSetting(values.get('metrics') ?? ''),
     intervalMs: Number(values.get('interval.ms') ?? pushIntervalMsDefault),
-    // Highwater's controller rejects invalid `match` patterns, but a metadata log written by Apache Kafka might contain
-    // one. An invalid pattern matches no client.
+    // A `match` pattern that does not compile matches no client. Highwater's controller rejects such patterns, but a
+    // metadata log written by Apache Kafka may contain one.
     match: parseListSetting(values.get('match') ?? '').map((pattern) => {
       const [attribute = '', expression = ''] = pattern.split('=');
       return [attribute.trim(), compileOrNothing(expression.trim())];
@@ -48,7 +47,10 @@ function compileOrNothing(expression: string): Pick<TopicRegex, 'matches'> {
   }
 }
 
-/** Merges all subscriptions that match a client: the union of their metrics, at the shortest interval. */
+/**
+ * Merges all subscriptions that match a client. The result has the union of their metrics and their shortest interval,
+ * which is capped at the default of five minutes.
+ */
 export function mergeSubscriptions(
   client: ClientAttributes,
   subscriptions: readonly ClientMetricsSubscription[],

@@ -87,7 +87,6 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): Co
   return { records, response: { throttleTimeMs: 0, filterResults } };
 }
 
-/** Returns a SECURITY_DISABLED error if no authorizer is configured, otherwise null. */
 function securityDisabled({ settings }: ControllerView): RequestItemError | null {
   if ((settings.text('authorizer.class.name') ?? '') !== '') return null;
   return { errorCode: ErrorCode.SECURITY_DISABLED, errorMessage: 'No Authorizer is configured.' };

@@ -57,15 +57,14 @@ export class BrokerHeartbeats {
     this.#brokers.set(brokerId, { lastContactMs: nowMs, isFenced, metadataOffset, controlledShutdownOffset });
   }
 
-  /** Ends the broker's session. Its next heartbeat starts a new one. */
   endSession(brokerId: number): void {
     const contact = this.#brokers.get(brokerId);
     if (contact !== undefined) contact.lastContactMs = null;
   }
 
   /**
-   * Restarts the session of a broker that the controller failed to fence. When the new session expires, the controller
-   * tries to fence the broker again.
+   * Starts a new session for a broker that is still unfenced but has no session. If the controller failed to fence the
+   * broker, it tries again when this session expires.
    */
   renewUnlessFenced(brokerId: number, nowMs: number): void {
     const contact = this.#brokers.get(brokerId);
@@ -102,7 +101,7 @@ export class BrokerHeartbeats {
     return lowest;
   }
 
-  /** Returns the unfenced brokers whose session has expired. */
+  /** Returns the ids of the unfenced brokers whose session has expired. */
   stale(nowMs: number): number[] {
     const ids: number[] = [];
     for (const [id, contact] of this.#brokers) {
@@ -131,8 +130,8 @@ export class BrokerHeartbeats {
   }
 
   /**
-   * Restarts the session of every unfenced broker that has one. Called after the controller's own process has stalled,
-   * because heartbeats may then be missing even though the brokers are healthy.
+   * Restarts the sessions of unfenced brokers. Called after the controller's own process has stalled, so that healthy
+   * brokers are not fenced for heartbeats that the controller could not read.
    */
   renewAll(nowMs: number): void {
     for (const contact of this.#brokers.values()) {

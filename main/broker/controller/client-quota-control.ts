@@ -28,7 +28,9 @@ const clientKeys: Readonly<Record<string, QuotaType>> = {
 };
 const addressKeys: Readonly<Record<string, QuotaType>> = { connection_creation_rate: 'INT' };
 
-/** As in Kafka, a value counts as an integer if its fractional part is at most this. */
+/**
+ * The tolerance for integer quotas. As in Kafka, a value with a fractional part up to this size counts as an integer.
+ */
 const fractionMax = 1e-6;
 const intMax = 2_147_483_647;
 const longMax = 2 ** 63;

@@ -107,8 +107,8 @@ export function registerBroker(
   checkFeatures(view, brokerId, request.features);
   const records: MetadataRecord[] = [];
   if (isNewIncarnation && existing !== null) {
-    // A broker reports its previous broker epoch only after a clean shutdown. If that epoch matches the existing
-    // registration, the broker has lost no data.
+    // The broker shut down cleanly, and so lost no data, if it reports the epoch of its existing registration. After a
+    // crash, a broker reports no previous epoch.
     const wasClean = request.previousBrokerEpoch === existing.epoch;
     records.push(
       ...generateLeaderAndIsrUpdates(view, wasClean ? { removed: brokerId } : { uncleanShutdown: brokerId }),
@@ -203,7 +203,10 @@ export function fenceBroker(view: ControllerView, broker: BrokerRegistration): M
   return [...generateLeaderAndIsrUpdates(view, { removed: broker.id }), registrationChange(broker, { fenced: fence })];
 }
 
-/** The normal sequence is fenced → unfenced → controlledShutdown → shutdownNow. A broker can be fenced in any state. */
+/**
+ * A broker's lifecycle state at the controller. The normal sequence is fenced → unfenced → controlledShutdown →
+ * shutdownNow.
+ */
 export type BrokerState = 'fenced' | 'unfenced' | 'controlledShutdown' | 'shutdownNow';
 
 function presentState(broker: BrokerRegistration): BrokerState {
@@ -279,8 +282,8 @@ function stateChange(view: ControllerView, broker: BrokerRegistration, next: Bro
 }
 
 /**
- * Returns the records for the log directory changes in a heartbeat. Replicas in newly offline directories leave their
- * ISRs, while cordoning a directory only updates the registration.
+ * Returns the records for the log directory changes that a heartbeat reports. Replicas in a newly offline directory
+ * leave their ISRs. Cordoning a directory only updates the broker's registration.
  */
 function directoryChanges(
   view: ControllerView,

@@ -92,14 +92,14 @@ function changeRecords(
   const records: MetadataRecord[] = [];
   let changesMinInSync = false;
   for (const [name, value] of changes) {
-    // Skip unchanged values, except for broker configs: the value may be the path of a file whose contents have
-    // changed.
+    // Write no record for an unchanged value. Broker configs are the exception: setting the same file path again must
+    // make the broker reload the file.
     if ((before.get(name) ?? null) === value && resource.type !== ConfigResourceType.BROKER) continue;
     records.push(configRecord(resource, name, value));
     if (name === minInSync) changesMinInSync = true;
   }
-  // Changing min.insync.replicas clears the eligible leader replicas (ELR), because the ELR is valid only for the value
-  // that was in effect when it was recorded.
+  // Clear the eligible leader replicas (ELR) when min.insync.replicas changes. The ELR was computed for the old value
+  // and may be unsafe with the new one.
   const clearsElr =
     changesMinInSync && isElrEnabled(view) && (resource.type === ConfigResourceType.TOPIC || resource.name === '');
   if (clearsElr) records.push(...clearedElr(view, resource.name));
@@ -108,8 +108,8 @@ function changeRecords(
 
 /**
  * Returns the records that clear the eligible leader replicas (ELR) of one topic, or of all topics if `topicName` is
- * empty. Unlike in Kafka, additional records restore the ELR of each partition where no other replica could lead (see
- * `buildElrRestoreRecord`).
+ * empty. Unlike in Kafka, a partition with an empty ISR keeps its ELR, because it would otherwise have no safe leader
+ * candidate.
  */
 function clearedElr({ image }: ControllerView, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
@@ -257,8 +257,8 @@ function isClientPattern(pattern: string): boolean {
   if (matcher === undefined || expression === undefined || rest.length > 0) return false;
   if (!clientMatchers.has(matcher.trim())) return false;
   try {
-    // Compile the pattern with the linear-time regex engine, which does not support lookaround. Clients choose the
-    // strings that the pattern is matched against, so a backtracking engine would let a client stall a broker.
+    // Brokers match these patterns against strings that clients choose, so a backtracking regex engine would let a
+    // client stall a broker. Use the linear-time engine, even though it rejects lookaround.
     compileTopicRegex(expression.trim());
     return true;
   } catch {
@@ -346,8 +346,8 @@ function threadCountError(name: string, wanted: number, present: number): string
 }
 
 /**
- * Requires min.insync.replicas to be set at the cluster level rather than per broker, because eligible leader replicas
- * (ELR) are safe only if all brokers use the same value.
+ * Rejects a per-broker min.insync.replicas, and the removal of the cluster-level value. Eligible leader replicas (ELR)
+ * are safe only if all brokers use the same value.
  */
 function checkMinInSync(resource: ConfigResource, value: string | null): void {
   if (resource.name !== '') {
@@ -416,7 +416,7 @@ export function incrementalAlterConfigs(
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, responses } };
 }
 
-/** Rejects structural errors that do not depend on specific configs, checking in the same order as Kafka. */
+/** Rejects duplicate config keys, missing values and unknown resource types, in the same order as Kafka. */
 function refuseMalformed({ resourceType, configs }: ChangedResource): void {
   if (new Set(configs.map(({ name }) => name)).size < configs.length) {
     throw invalidRequest('Error due to duplicate config keys');
@@ -488,8 +488,8 @@ export function alterConfigs(
 }
 
 /**
- * Returns a record that sets the cluster-level min.insync.replicas to this node's static value, or no record if the
- * metadata log already has that config. Eligible leader replicas (ELR) require a cluster-level value.
+ * Returns the record that copies this node's static min.insync.replicas to the cluster level, where eligible leader
+ * replicas (ELR) require it. Returns no record if a cluster-level value is already set.
  */
 export function generateClusterMinIsrRecords(view: ControllerView): MetadataRecord[] {
   const resource = { type: ConfigResourceType.BROKER, name: '' };

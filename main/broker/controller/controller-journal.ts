@@ -1,6 +1,6 @@
-// Turns committed metadata changes into journal events. Only the active controller journals them, so each change
-// appears once. Events are linked to their cause: for example, fencing a broker is the cause of the leader elections in
-// the same batch.
+// Turns committed metadata changes into events for the journal, which is the cluster's event history. Only the active
+// controller does this, so each change appears once. Each event names its cause: for example, a leader election points
+// to the fencing of the previous leader.
 
 import type { EventId, Journal, JournalEntry } from '../../core/journal.ts';
 import { hiddenSecretPlaceholder, isSecretSetting } from '../../core/secret-settings.ts';
@@ -30,8 +30,8 @@ export function journalMetadataChange(journal: Journal, change: CommittedMetadat
 }
 
 /**
- * Journals the changes to broker registrations. Returns the id of the last journal event, if any, which becomes the
- * cause of the partition events in the same batch.
+ * Adds journal events for changed broker registrations. Returns the id of the last event, or null if there was none.
+ * The caller uses that event as the cause of the partition changes in the same batch.
  */
 function journalBrokers(journal: Journal, { delta, after, cause }: CommittedMetadataChange): EventId | null {
   let causeEventId: EventId | null = null;

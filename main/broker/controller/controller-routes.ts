@@ -23,9 +23,8 @@ import type { QuorumController } from './quorum-controller.ts';
 const principalVersionBytes = 2;
 
 /**
- * Builds the controller listener's routes. `access` is null if there is no authorizer. `alsoForwarded` lists additional
- * routes that may arrive in an Envelope, such as DescribeQuorum. The caller must already have wrapped those additional
- * routes in authorization checks.
+ * Builds the controller listener's routes. `access` is null if there is no authorizer. `alsoForwarded` lists further
+ * routes that may arrive in an Envelope, such as DescribeQuorum. These must do their own authorization checks.
  */
 export function createControllerRoutes(
   controller: QuorumController,
@@ -90,7 +89,10 @@ function open(envelope: EnvelopeRequest): EnvelopedRequest | null {
   }
 }
 
-/** Decodes the principal of the client whose request was forwarded. */
+/**
+ * Decodes the principal of the client whose request was forwarded. A missing or malformed principal counts as
+ * anonymous.
+ */
 function requesterOf({ requestPrincipal }: EnvelopeRequest): Pick<Requester, 'principal' | 'isByToken'> {
   const bytes = requestPrincipal ?? Buffer.alloc(0);
   if (bytes.length < principalVersionBytes) return { principal: anonymousPrincipal };

@@ -69,7 +69,10 @@ export const noError: RequestItemError = { errorCode: ErrorCode.NONE, errorMessa
 
 export const toItemError = ({ code, errorMessage }: ApiError): RequestItemError => ({ errorCode: code, errorMessage });
 
-/** Runs the action for one item of a request, and returns a thrown ApiError as that item's error. */
+/**
+ * Runs `action` for one item of a request, such as a topic. Returns `noError` on success, or the code and message of
+ * the ApiError that it throws.
+ */
 export function captureItemError(action: () => void): RequestItemError {
   try {
     action();
@@ -84,8 +87,8 @@ export function captureItemError(action: () => void): RequestItemError {
 export const recordsPerRequestMax = 10_000;
 
 /**
- * The maximum number of records that one run of a periodic controller task writes, as in Kafka. Any remaining records
- * are written by the task's next run.
+ * The maximum number of records that one run of a periodic controller task writes, as in Kafka. The next run continues
+ * the work.
  */
 export const recordsPerPeriodicTaskMax = 1000;
 

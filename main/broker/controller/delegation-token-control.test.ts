@@ -87,7 +87,7 @@ class Controller {
 }
 
 describe('CreateDelegationToken', () => {
-  it('makes the requester the owner and caps the lifetime by the broker settings and the request', () => {
+  it('makes the requester the owner, and limits the lifetime to the requested or the configured maximum', () => {
     const controller = new Controller();
     const { tokenId, hmac, ...made } = controller.create(alice, { renewers: renewedBy('bob'), maxLifetimeMs: hourMs });
     expect(made).toMatchObject({
@@ -157,7 +157,7 @@ describe('RenewDelegationToken and ExpireDelegationToken', () => {
     expect(controller.expire(alice, hmac)).toMatchObject({ errorCode: ErrorCode.DELEGATION_TOKEN_NOT_FOUND });
   });
 
-  it('an expired token cannot be renewed or extended, and is removed by the sweep', () => {
+  it('an expired token cannot be renewed or extended, and removeExpiredTokens deletes it', () => {
     const controller = new Controller();
     const expired = controller.create(alice);
     controller.wallMs += 2 * hourMs + 1;

@@ -141,7 +141,10 @@ export function removeExpiredTokens({ image, wallMs }: ControllerView): Metadata
   return expired.slice(0, recordsPerPeriodicTaskMax).map(removal);
 }
 
-/** Returns the token with this HMAC, or an error code if it cannot be changed. */
+/**
+ * Finds the token to renew or expire by its HMAC. Returns an error code if the client may not use the token APIs,
+ * tokens are not enabled, or no token matches.
+ */
 function tokenToChange(view: ControllerView, hmac: Buffer, client: Requester): DelegationTokenRecord | number {
   if (!mayUseTokenApis(client)) return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   const access = tokenAccess(view);

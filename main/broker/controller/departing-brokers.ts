@@ -1,9 +1,9 @@
-// Removes each broker whose session has expired from its partitions, 1,000 partitions per decision. In a large cluster,
-// a single decision for all partitions would block every other controller request.
+// Fences brokers whose session has expired. A broker is removed from its partitions in steps of 1,000 partitions,
+// because one large step would block every other controller request.
 //
-// The partitions that the broker led are handled first, and their new leaders are committed before the remaining ISR
-// changes start. The fencing record is written last. If the controller fails over midway, the new controller sees an
-// unfenced broker, waits for its session to expire, and starts the removal again.
+// The partitions that the broker leads come first, so that their new leaders are committed before the other ISRs
+// change. The fencing record is written last. After a controller failover midway, the broker is therefore still
+// unfenced, and the new controller starts over when the session expires again.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -24,8 +24,8 @@ export type BrokerFencingQueueOptions = {
   /** Whether the broker has resumed heartbeating. */
   readonly hasSession: (brokerId: number) => boolean;
   /**
-   * Runs a decision function on the controller, and calls `onWritten` only if the resulting records were appended. The
-   * promise resolves once the records are committed or the decision has failed.
+   * Runs `decision` on the controller and appends its records. `onWritten` is called after a successful append. The
+   * promise resolves when the records are committed, and also on failure.
    */
   readonly decide: (
     decision: (view: ControllerView) => readonly MetadataRecord[],
@@ -42,8 +42,8 @@ export type BrokerFencingQueueOptions = {
 export class BrokerFencingQueue {
   readonly #options: BrokerFencingQueueOptions;
   /**
-   * The ids of the brokers waiting to be removed from their partitions. Brokers are processed one at a time, so that
-   * the decisions for each broker see the changes made for the previous one.
+   * The ids of the brokers waiting to be fenced. They are processed one at a time, so that each step sees the partition
+   * changes made for earlier brokers.
    */
   readonly #brokers: number[] = [];
   #remaining: BrokerPartitions | null = null;

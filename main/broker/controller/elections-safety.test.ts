@@ -97,8 +97,7 @@ class History {
       previousBrokerEpoch: how === 'clean' ? (previous?.epoch ?? -1) : -1,
     });
     if (how === 'unclean') {
-      // Simulate a power loss: the replica may lose unflushed records, in which case the model stops counting it as
-      // having every acknowledged record.
+      // Simulate a power loss: each of the broker's replicas has a 50% chance of losing acknowledged records.
       for (const model of this.#models.values()) if (this.#random.below(2) === 0) model.holders.delete(id);
     }
     this.#replay(registered.records);
@@ -156,8 +155,8 @@ class History {
     const topicId = this.image.topics.byName.get('t')?.id ?? '';
     const request = { brokerId: leader, brokerEpoch: epochOf(leader), topics: [{ topicId, partitions: [requested] }] };
     const { records } = alterPartition(this.#view, request, 3);
-    // The leader adds a replica to the ISR only after the replica has caught up. Update the model before replaying the
-    // records, because the ISR change may complete a reassignment and elect that replica immediately.
+    // A replica that joins the ISR has caught up, so it has every acknowledged record. Update the model before the
+    // replay, which may complete a reassignment and elect this replica.
     if (records.length > 0 && newIsr.includes(other)) this.#models.get(index)?.holders.add(other);
     this.#replay(records);
   }
@@ -205,8 +204,7 @@ class History {
       expect(now.eligibleLeaderReplicas.some((id) => now.inSyncReplicas.includes(id))).toBe(false);
       const isElection = now.leaderEpoch !== before.leaderEpoch && now.leader !== noLeader;
       if (isElection && now.leaderRecoveryState === 1) {
-        // An unclean election accepts the loss of records that the new leader lacks, so the new leader's log becomes
-        // the model's reference.
+        // An unclean election may lose acknowledged records. From here on, only the records of the new leader count.
         model.holders = new Set([now.leader]);
       } else if (isElection) {
         expect(

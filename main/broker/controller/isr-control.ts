@@ -1,5 +1,5 @@
-// Pure decision function for AlterPartition, in which a leader proposes a new ISR. The proposal is rejected unless the
-// leader's epochs are current and every member of the new ISR is an active broker.
+// Pure decision function for AlterPartition, in which a leader proposes a new ISR. The leader's epochs must be current,
+// and every member of the new ISR must be an active broker.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterPartitionRequest, AlterPartitionResponse } from '../../wire/protocol/messages/alter-partition.ts';
@@ -59,8 +59,8 @@ function alterOne(
   if (partition === undefined) return failed(partitionIndex, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   const error = validateIsrChange(view, brokerId, partition, requested);
   if (error !== ErrorCode.NONE) return failed(partitionIndex, error);
-  // Use Object.assign instead of an object spread, for speed. V8 takes 3 µs for each property added to a spread copy,
-  // and a request can have a thousand partitions.
+  // Object.assign is faster here than an object spread. V8 takes 3 µs per property added to a spread copy, and a
+  // request can have a thousand partitions.
   const record = buildPartitionChangeRecord(
     Object.assign(basePartitionChangeOptions(view, topic, partitionIndex, partition, rules.minInSyncReplicas), {
       election: rules.election,
@@ -116,7 +116,7 @@ function isEligible(
 ): boolean {
   const broker = view.image.cluster.brokers.get(member.brokerId);
   if (broker === undefined || broker.isFenced || broker.inControlledShutdown) return false;
-  // Reject an ISR member whose broker epoch is outdated. The broker has restarted since the fetch that the leader saw,
-  // and may have lost data.
+  // Reject a replica whose broker epoch is outdated: its broker has restarted since the leader saw it catch up, and may
+  // have lost data. Epoch -1 means unknown and is accepted.
   return member.brokerEpoch === -1 || member.brokerEpoch === broker.epoch;
 }

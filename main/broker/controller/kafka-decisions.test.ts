@@ -28,8 +28,8 @@ function viewOf(image: MetadataImage): ControllerView {
 const heartbeat = { wantFence: false, wantShutDown: false, offlineLogDirs: [], cordonedLogDirs: null };
 
 /**
- * Returns the records that this controller generates for the same broker lifecycle event as Kafka's record `trigger`.
- * Returns null if `trigger` is not a broker lifecycle record.
+ * Returns the records that Highwater's controller generates for the event behind Kafka's record `trigger`, such as a
+ * broker being fenced. Returns null if `trigger` is not a broker lifecycle record.
  */
 function decide(image: MetadataImage, trigger: MetadataRecord): readonly MetadataRecord[] | null {
   const view = viewOf(image);
@@ -61,8 +61,8 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
     for (const batch of readMetadata(`${directory}/${file}`).batches) {
       const records = batch.records.map(({ record }) => record);
       let { image } = loader;
-      // One batch in Kafka's metadata log can contain the records of several consecutive controller decisions. Compare
-      // the decisions one at a time, starting with the first.
+      // Kafka may write the records of several controller operations in one batch. Compare them one operation at a
+      // time.
       for (let at = 0; at < records.length;) {
         const found = records.slice(at).flatMap((trigger) => {
           const ours = decide(image, trigger);
@@ -90,7 +90,7 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
     }
   }
   expect(differences).toEqual([]);
-  // Check that enough broker lifecycle events were compared, including some that changed more than 100 leaders or ISRs.
+  // Guard against a vacuous pass: many events must have been compared, and some must have more than 100 records.
   expect(sameCount).toBeGreaterThan(30);
   expect(withManyRecords).toBeGreaterThanOrEqual(10);
 });

@@ -25,20 +25,19 @@ import { buildPartitionChangeRecord, type ElectionStrategy, type PartitionChange
 
 /** A change in broker availability. Each field is a broker id. */
 export type BrokerAvailabilityChange = {
-  /** The id of a broker to remove from every ISR and from every leadership. */
+  /** A broker that must give up its leaderships and leave every ISR. */
   readonly removed?: number;
-  /** The id of a broker that may now be elected leader, although the metadata image still shows it as fenced. */
-  readonly added?: number;
   /**
-   * The id of a broker that may have lost data, and must therefore leave every ISR and every set of eligible leader
-   * replicas (ELR).
+   * A broker that is being unfenced. It may be elected leader, although the metadata image still shows it as fenced.
    */
+  readonly added?: number;
+  /** A broker that may have lost data. It must leave every ISR and every set of eligible leader replicas (ELR). */
   readonly uncleanShutdown?: number;
 };
 
 /**
- * The topic configs that affect elections. Each config lookup walks all config layers, so a decision about many
- * partitions resolves them once per topic.
+ * The topic configs that affect elections. Config lookups are slow, so callers read these once per topic rather than
+ * once per partition.
  */
 export type TopicElectionConfig = { readonly minInSyncReplicas: number; readonly election: ElectionStrategy };
 
@@ -73,7 +72,6 @@ export function basePartitionChangeOptions(
 
 export type TopicPartitionEntry = readonly [TopicImage, number, PartitionRegistration];
 
-/** Iterates over all partitions of the cluster, topic by topic. */
 export function* allPartitions(view: ControllerView): Generator<TopicPartitionEntry> {
   for (const topic of view.image.topics.byId.values()) {
     for (const [index, partition] of topic.partitions) yield [topic, index, partition];
@@ -98,8 +96,8 @@ export function* filterPartitions(
 }
 
 /**
- * Returns the records that update the leader and ISR of each partition in `among` after the change in broker
- * availability. Unaffected partitions get no record.
+ * Returns the records that update leaders and ISRs after a change in broker availability. `among` limits the partitions
+ * to check. Unaffected partitions get no record.
  */
 export function generateLeaderAndIsrUpdates(
   view: ControllerView,

@@ -18,8 +18,9 @@ export function isActiveBroker(view: ControllerView, brokerId: number): boolean 
 }
 
 /**
- * Returns a predicate for whether a broker may lead the partition: the broker must be alive, and the log directory of
- * its replica must be online. Pass `isAlive` when the current decision is about to change which brokers are alive.
+ * Returns a function that checks whether a broker may lead the partition: the broker must be alive, and its replica's
+ * log directory must be online. `isAlive` overrides the metadata image, for example for a broker that is about to be
+ * fenced.
  */
 export function createLeaderEligibilityCheck(
   view: ControllerView,
@@ -52,7 +53,7 @@ function topicSetting(view: ControllerView, topic: string, name: string): string
   return set ?? brokerConfigValue(name, view.settings.layers(view.image)) ?? '';
 }
 
-/** Returns the topic's `min.insync.replicas`, capped at its replication factor. */
+/** Returns the topic's `min.insync.replicas`, capped at the replica count of its partition 0. */
 export function effectiveMinInSyncReplicas(view: ControllerView, topic: TopicImage): number {
   const replicas = topic.partitions.get(0)?.replicas.length ?? 1;
   return Math.min(Number(topicSetting(view, topic.name, 'min.insync.replicas')), replicas);

@@ -1,5 +1,5 @@
-// Tests the controller mutation quota. After a burst, clients that support THROTTLING_QUOTA_EXCEEDED (strict clients)
-// are rejected, and older clients only receive a throttle time.
+// Tests the controller mutation quota. Over the quota, newer clients are rejected with THROTTLING_QUOTA_EXCEEDED, and
+// older clients only receive a throttle time.
 
 import { expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';

@@ -1,6 +1,6 @@
 // The controller mutation quota (KIP-599) limits how many partitions per second a client may create or delete. Each
-// quota has a token bucket whose capacity is the rate multiplied by the total length of the quota windows. A burst may
-// take the bucket below zero, and the client is then throttled until the bucket has refilled to zero.
+// quota is a token bucket that holds up to rate × window count × window size tokens. A burst may take the bucket below
+// zero. The client is then throttled until the bucket is back at zero.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { resolveQuota, type QuotaClient } from '../metadata/client-quota-limits.ts';

@@ -108,13 +108,13 @@ describe('eligible leader replicas', () => {
     });
   });
 
-  it('the last known leader is the only candidate for election once there are no eligible leader replicas', () => {
+  it('when there are none, only the last known leader can be elected', () => {
     const lost = partition({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [3] });
     expect(after(lost, [1, 2])).toBeNull();
     expect(after(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
   });
 
-  it('the last ISR member becomes the last known leader if the partition already had no leader', () => {
+  it('when a leaderless partition loses its last ISR member, that member is stored as the last known leader', () => {
     // The replica's log directory is offline, so it is in the ISR but cannot lead.
     const before = partition({ leader: -1, inSyncReplicas: [1] });
     const empty = after(before, [], { inSyncReplicas: [], uncleanShutdownReplicas: [1] });
@@ -149,7 +149,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('completes even if a replica that stays assigned is down, unless the ISR would become too small', () => {
+  it('completes while an unmoved replica is down, provided that the ISR does not shrink below min.insync.replicas', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],

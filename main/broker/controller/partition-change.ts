@@ -12,8 +12,7 @@ import {
 
 /**
  * The type of a leader election:
- * - `online`: keep the current leader if possible, otherwise elect an in-sync replica (or an ELR member if the ISR is
- *   empty).
+ * - `online`: keep the current leader if possible. Otherwise try the ISR, the ELR, and then the last known leader.
  * - `preferred`: elect the first replica if it qualifies, otherwise behave like `online`.
  * - `unclean`: like `online`, but fall back to an out-of-sync replica, which may lose acknowledged records.
  */
@@ -96,8 +95,8 @@ export function buildElrRestoreRecord(
   partitionKey: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
-  // Restore the ELR only while the ISR is empty. The partition accepts no writes in that state, so the ELR members
-  // still have all committed data, and they are the only candidates for a clean election.
+  // Restore the ELR only if the ISR is empty. Such a partition accepts no writes, so the ELR members still have all
+  // committed records. No other replica can be elected safely.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
   const value = { ...emptyChange(partitionKey), eligibleLeaderReplicas, lastKnownElr };
   return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
@@ -136,9 +135,8 @@ function isNoOp(change: Change): boolean {
 /**
  * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
  *
- * The replicas that stay assigned normally need not be in sync. Completion waits for them in two cases: the replication
- * factor is being reduced, or the removal would shrink the ISR below min.insync.replicas. Kafka does not check the
- * second case.
+ * Normally the unmoved replicas may be out of sync. They must be in sync too if the reassignment lowers the replication
+ * factor. Unlike in Kafka, they must also be in sync if completion would shrink the ISR below min.insync.replicas.
  */
 function completeReassignment(target: Target, minInSyncReplicas: number): void {
   const { removing, adding } = target;
@@ -186,8 +184,8 @@ function elect(options: PartitionChangeOptions, target: Target, change: Change):
   change.leader = leader;
   if (target.eligible.includes(leader)) {
     target.inSyncReplicas = [leader];
-    // Empty the ELR if the new leader alone satisfies min.insync.replicas, because the leader will then commit records
-    // that the other ELR members lack.
+    // With min.insync.replicas of 1, the new leader commits records on its own. The other ELR members will lack those
+    // records, so empty the ELR.
     const others = target.eligible.filter((replica) => replica !== leader);
     target.eligible = options.minInSyncReplicas <= 1 ? [] : others;
   }
@@ -218,8 +216,8 @@ function electionResult(options: PartitionChangeOptions, target: Target): Electi
 }
 
 /**
- * Returns the last known leader as the election candidate if both the ISR and the ELR are empty, and null otherwise.
- * That replica is the best remaining choice, because it had the longest log.
+ * Returns the last known leader as a last resort, when both the ISR and the ELR are empty. It had the longest log when
+ * it failed. Returns null if this fallback does not apply or that broker cannot lead now.
  */
 function lastKnownLeader(options: PartitionChangeOptions, target: Target): number | null {
   const [lastKnown, ...others] = options.partition.lastKnownEligibleLeaders;
@@ -243,8 +241,8 @@ function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): 
   const { leader } = options.partition;
   const isRecorded = lastKnown.length === 1 && lastKnown[0] === leader;
   const keepsLeader = leader !== noLeader && change.leader !== noLeader;
-  // If the partition already had no leader, store the last ISR member as the last known leader. Kafka stores -1 in this
-  // case, after which no leader can be elected.
+  // If the partition already had no leader, use its last ISR member as the last known leader. Kafka stores -1 instead,
+  // which leaves no candidate for a later election.
   const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
   if (change.isr !== null && change.isr.length === 0 && !isRecorded) change.lastKnownElr = [last];
   else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];

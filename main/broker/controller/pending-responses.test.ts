@@ -24,7 +24,7 @@ function setUp() {
 }
 
 describe('pending controller responses', () => {
-  it('resolve only after the metadata records that their request wrote or read are committed', () => {
+  it('resolve only after the metadata records that they depend on are committed', () => {
     const { responses, outcomes, wait, commit } = setUp();
     wait(10, 3);
     wait(10, 3);
@@ -36,7 +36,7 @@ describe('pending controller responses', () => {
     expect(responses.count).toBe(0);
   });
 
-  it("fail with NOT_CONTROLLER only if the next leader replaced their request's records in the log", () => {
+  it('succeed if the next leader kept their records, and fail with NOT_CONTROLLER if it replaced them', () => {
     const { outcomes, wait, commit } = setUp();
     wait(10, 3);
     wait(15, 3);
@@ -45,7 +45,7 @@ describe('pending controller responses', () => {
     expect(outcomes).toEqual(['10 done', '15 not done']);
   });
 
-  it('fail with NOT_CONTROLLER if the node is re-elected and its log lacks their records, and with REQUEST_TIMED_OUT on shutdown', () => {
+  it('fail with NOT_CONTROLLER on replaced(), and with REQUEST_TIMED_OUT on abandon()', () => {
     const { responses, outcomes, wait } = setUp();
     wait(10, 3);
     responses.replaced(notController());

@@ -35,8 +35,8 @@ export class PendingResponses {
   }
 
   /**
-   * Resolves or rejects each pending response whose last record is in or before the committed batch. If the response's
-   * records were committed rather than replaced, `onDone` is called before the response is resolved.
+   * Settles the pending responses up to the end of a committed batch. A response fails if another leader replaced its
+   * records. Otherwise it is resolved, after its metadata change (if any) is passed to `onDone`.
    */
   committed(
     batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch },
@@ -47,8 +47,8 @@ export class PendingResponses {
     for (const each of this.#waiting) {
       if (each.lastOffset > batch.lastOffset) break;
       count++;
-      // In Raft, records with the same offset and leader epoch are identical. If the committed batch has a different
-      // epoch than the request's records had, another leader replaced those records, so the request had no effect.
+      // A different leader epoch at this offset means that another leader overwrote the request's records, so the
+      // request had no effect.
       if (each.epoch !== batch.epoch) {
         each.reject(replaced());
         continue;
@@ -60,8 +60,8 @@ export class PendingResponses {
   }
 
   /**
-   * Rejects all pending responses with `error`. Called when this node has become leader again and its whole log is
-   * committed. A response that is still pending at that point depends on records that another leader replaced.
+   * Rejects all pending responses with `error`. Called when this node becomes the active controller again. Its whole
+   * log is committed by then, so any response that is still pending lost its records to another leader.
    */
   replaced(error: ApiError): void {
     for (const each of this.#waiting.splice(0)) each.reject(error);

@@ -17,7 +17,7 @@ export type PeriodicTaskCallbacks = {
   /** `lateMs` is how long after its deadline the timer fired. */
   checkSessions(lateMs: number): void;
   writeNoOp(): void;
-  // This callback and those below it return true if work remains, in which case they run again after `nextRunMs`.
+  // Like the two callbacks below, returns true if work remains. The callback then runs again after `nextRunMs`.
   balanceLeaders(): boolean;
   electUncleanLeaders(): boolean;
   removeExpiredTokens(): boolean;
@@ -67,13 +67,14 @@ export class PeriodicTasks {
   /** Schedules a session check for the earliest known session expiry. */
   sessionDeadline(deadlineMs: number | null): void {
     if (deadlineMs === null || this.#isStopped) return;
-    // Keep the existing timer if it fires no later than the new deadline. Heartbeats only postpone session deadlines,
-    // and resetting the timer on every heartbeat would be wasteful.
+    // Keep the existing timer unless the new deadline is earlier. An early check is harmless, and resetting the timer
+    // on every heartbeat would be wasteful.
     if (this.#session !== null && this.#session.atMs <= deadlineMs) return;
     this.#session?.timer.cancel();
     const timer = this.#clock.at(deadlineMs, () => {
       this.#session = null;
-      // Let the event loop read the sockets first, because heartbeats may have arrived while this process was busy.
+      // Defer the check until the event loop has read the sockets, because heartbeats may have arrived while this
+      // process was busy.
       this.#soon(() => this.#actions.checkSessions(this.#clock.monotonicMs() - deadlineMs));
     });
     this.#session = { timer, atMs: deadlineMs };
@@ -104,9 +105,8 @@ export class PeriodicTasks {
 
   #scheduleNoOp(): void {
     if (this.#idleIntervalMs === null) return;
-    // Write the no-op record just before the clock reaches the next multiple of the idle interval. The Raft followers'
-    // long polls expire at that multiple anyway (see `nextAlignedTickMs`), so the no-op record is sent in their
-    // responses.
+    // The fetches of idle Raft followers time out at each multiple of the idle interval (see `nextAlignedTickMs`).
+    // Write the no-op record just before that time, so that it needs no extra fetch response.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#scheduleNoOp();

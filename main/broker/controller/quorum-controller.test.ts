@@ -78,7 +78,7 @@ describe('an idle cluster', () => {
 });
 
 describe('controller journal', () => {
-  it('records a password change with the value hidden', async () => {
+  it('hides the value when it records a password change', async () => {
     const { cluster } = await threeBrokers(8);
     const name = 'listener.name.ssl.ssl.keystore.password';
     const set = async (value: string): Promise<void> => {
@@ -184,7 +184,7 @@ describe('a broker that stops heartbeating', () => {
     expect(countIn(cluster.controller.activeImage, ({ inSyncReplicas }) => inSyncReplicas.includes(2))).toBe(2400);
   });
 
-  it('stays unfenced and in its remaining ISRs if its heartbeats resume midway', async () => {
+  it('is not fenced, and leaves no further ISRs, if its heartbeats resume during its removal', async () => {
     const { cluster, create } = await threeBrokers(6);
     await create(topicRequest('orders', 3000, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(2)?.epoch ?? -1;
@@ -200,7 +200,7 @@ describe('a broker that stops heartbeating', () => {
     expect(cluster.loader.image.cluster.brokers.get(2)?.isFenced).toBe(false);
   });
 
-  it('rejoins as a new incarnation and regains leadership in a preferred election once it is in sync', async () => {
+  it('can restart, rejoin the ISR and regain leadership in a preferred election', async () => {
     const { cluster, create, partition } = await threeBrokers(3);
     await create(topicRequest('orders', 3, 3));
     cluster.silence(2);
@@ -247,8 +247,7 @@ describe('a broker that stops heartbeating', () => {
 
   it('is not fenced if the controller itself was stalled', async () => {
     const { cluster } = await threeBrokers(4, { 'broker.session.timeout.ms': '5000' });
-    // From now on, the controller's timers fire a minute late and it receives no heartbeats, as if its process had been
-    // stopped with SIGSTOP.
+    // Simulate a controller stopped with SIGSTOP: its timers fire a minute late, and no heartbeats reach it.
     cluster.timerLagMs = 60_000;
     await cluster.world.runFor(5000);
     for (const id of [1, 2, 3]) cluster.silence(id);
@@ -299,8 +298,7 @@ describe('kraft.version', () => {
     const before = cluster.raft.logEndOffset;
     expect(await update(1, 1)).toMatchObject(noError);
     expect(cluster.raft.kraftVersion).toBe(1);
-    // The upgrade appended three records: kraft.version, the voter set, and the no-op record that the UpdateFeatures
-    // response waited for.
+    // The upgrade appends three records: kraft.version, the voter set and a no-op.
     expect(cluster.raft.logEndOffset).toBe(before + 3);
     expect(cluster.loader.image.features.finalized.has('kraft.version')).toBe(false);
     const refusal =
@@ -321,7 +319,7 @@ describe('kraft.version', () => {
 });
 
 describe('controller requests', () => {
-  it('report whether their records were committed, even if leadership is lost while they are in flight', async () => {
+  it('succeed if their records are committed after the controller has lost leadership', async () => {
     const { cluster } = await threeBrokers(6);
     const request = topicRequest('in-between', 1, 1);
     const pending = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));

@@ -74,7 +74,7 @@ export type QuorumControllerOptions = {
   readonly loader: MetadataLoader;
   /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax: number;
-  /** Terminates the process. Called when a decision violates an invariant. */
+  /** Terminates the process. Called when an assertion fails or a background task throws an unexpected error. */
   readonly fatal: (error: unknown) => void;
 };
 
@@ -125,9 +125,8 @@ export class QuorumController {
   }
 
   /**
-   * Called when Raft loads a snapshot. The controller does not read the snapshot; the metadata loader does. A snapshot
-   * does not show whether the records of pending requests were committed, so the outcome of those requests stays
-   * unknown.
+   * Called when Raft loads a snapshot. A snapshot does not show whether the records of pending requests were committed,
+   * so those requests fail with REQUEST_TIMED_OUT. The metadata loader reads the snapshot's contents.
    */
   onSnapshot(): void {
     assert(this.#active === null, 'an active controller must not load a snapshot from another leader');
@@ -149,9 +148,9 @@ export class QuorumController {
   // ── requests ───────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Runs the decision synchronously, and resolves once all records that the response depends on are committed. Rejects
-   * with an ApiError if the decision refuses the request or this node is not the active controller. `cause` identifies
-   * the request in the journal.
+   * Runs `decide` synchronously and appends its records. Resolves once all records that the response depends on are
+   * committed. Rejects with an ApiError, such as NOT_CONTROLLER, if the request fails as a whole. `cause` names the
+   * request in the journal.
    */
   perform<Response>(
     cause: string,
@@ -377,8 +376,8 @@ export class QuorumController {
     if (active === null) return;
     const { heartbeats, departing } = active;
     const nowMs = this.#options.clock.monotonicMs();
-    // A very late timer means that this process was stalled (laptop sleep, SIGSTOP), and heartbeats may be waiting
-    // unread in its sockets.
+    // A very late timer means that this process was stalled (laptop sleep, SIGSTOP). The missing heartbeats are then
+    // not the brokers' fault, so restart their sessions.
     if (lateMs > heartbeats.sessionTimeoutMs / 2) heartbeats.renewAll(nowMs);
     for (const brokerId of heartbeats.stale(nowMs)) {
       heartbeats.endSession(brokerId);
@@ -398,8 +397,8 @@ function heartbeatCause(request: BrokerHeartbeatRequest): string {
 }
 
 /**
- * Returns the first records that a newly active controller writes: the bootstrap records of a new cluster, or a record
- * that aborts a metadata transaction which the previous controller left open.
+ * Returns the first records that a newly active controller writes. In a new cluster, these are the bootstrap records.
+ * If the previous controller left a metadata transaction open, a single record aborts it.
  */
 function activationRecords(
   view: ControllerView,
