@@ -34,7 +34,7 @@ export type SharePartitionManagerOptions = {
 
 type Cached = { readonly share: SharePartition; readonly led: Partition; readonly watcher: PartitionWatcher };
 
-/** A partition that cannot be read, with the error to return for it. */
+/** A partition that a share fetch cannot read, with the error to return to the client. */
 export type UnreadablePartition = ShareSessionPartition & ShareError;
 
 export type MemberFetchRequest = Omit<ShareReadRequest, 'partitions' | 'isReadCommitted'> & {
@@ -68,8 +68,8 @@ export class SharePartitionManager {
 
   openSession(request: ShareSessionRequest): readonly ShareSessionPartition[] | number {
     const { groupId, memberId, epoch } = request;
-    // A member that opens a new share session has lost its old connection, even if this broker has not noticed yet.
-    // Cancel the member's fetches that are still waiting under the old session.
+    // Epoch 0 opens a new share session, so the member has given up its old connection, even if that is still open
+    // here. Cancel the fetches that are still waiting in the member's old session.
     const former = epoch === initialShareSessionEpoch ? this.sessions.partitionsOf(groupId, memberId) : [];
     for (const share of this.#sharesOf(groupId, former)) this.#reads.cancelFetches(share, memberId);
     return this.sessions.fetch(request);
@@ -85,8 +85,7 @@ export class SharePartitionManager {
   /** Closes a member's session and releases the records that it has acquired. */
   async closeSession(groupId: string, memberId: string): Promise<void> {
     const shares = this.#sharesOf(groupId, this.sessions.close(groupId, memberId) ?? []);
-    // Cancel the member's waiting fetches before releasing its records, or those fetches would acquire the records
-    // again.
+    // Cancel the member's waiting fetches first. Otherwise they would acquire the released records again.
     for (const share of shares) this.#reads.cancelFetches(share, memberId);
     await Promise.all(shares.map((share) => share.release(memberId)));
     if (!this.sessions.hasMembers(groupId)) this.#forgetGroup(groupId);
@@ -182,7 +181,10 @@ export class SharePartitionManager {
     return cached.led;
   }
 
-  /** Evicts a share partition. The next read reloads it from the share coordinator. */
+  /**
+   * Removes a share partition from the cache and fences it. The next fetch reloads its state from the share
+   * coordinator.
+   */
   #forget(share: SharePartition): void {
     const key = cacheKey(share.groupId, share.topicId, share.partition);
     const cached = this.#cached.get(key);

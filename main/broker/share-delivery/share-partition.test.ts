@@ -11,7 +11,7 @@ import { SharePartition } from './share-partition.ts';
 const topicId = toTopicId('fZOYrdsgQeS0sd3Y312nGQ');
 const noError = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
 
-it('an acknowledgement fails if the share partition is fenced while it is being written', async () => {
+it('an acknowledgement fails if the share partition is fenced during the state write', async () => {
   const responses: ((response: WriteShareGroupStateResponse) => void)[] = [];
   const never = (): Promise<never> => Promise.reject(new Error('unexpected call'));
   const stored = { ...noError, stateEpoch: 1, startOffset: 0, stateBatches: [] };

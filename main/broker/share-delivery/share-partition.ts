@@ -1,7 +1,8 @@
-// One share partition on its leader (KIP-932). It holds the in-flight records and persists their state through the
-// share coordinator.
+// One share partition on the partition leader (KIP-932). It holds the in-flight records and persists their state
+// through the share coordinator.
 //
-// The lifecycle is unloaded → loading → active → fenced. If loading fails, a new instance has to retry it.
+// The phases are unloaded → loading → active → fenced. If loading fails, the phase becomes `failed`, and a retry needs
+// a new instance.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
 import type { ShareGroupSettings } from '../coordinators/group/share/share-group-config.ts';
@@ -33,8 +34,8 @@ export type SharePartitionOptions = {
   /** Called when records become available or loading ends, so that waiting fetches can retry. */
   readonly onProgress: (partition: SharePartition) => void;
   /**
-   * Called when a write shows that this instance is obsolete: it was fenced, or the group or partition no longer
-   * exists.
+   * Called when the share coordinator rejects a write because this instance's epoch is stale, or because the group or
+   * partition no longer exists.
    */
   readonly onUnusable: (partition: SharePartition) => void;
 };
@@ -56,8 +57,8 @@ export class SharePartition {
   #stateEpoch = 0;
   #unlock: Timer | null = null;
   /**
-   * State changes queued behind the write in flight. Writing one request at a time ensures that the share coordinator
-   * never sees the start offset decrease.
+   * State changes that wait for the current write to finish. Only one write is in flight at a time, so that the share
+   * coordinator never sees the start offset decrease.
    */
   #unwritten: { readonly stored: readonly PersistedOffsetRange[]; readonly settle: (outcome: ShareError) => void }[] =
     [];
@@ -101,15 +102,15 @@ export class SharePartition {
     this.#options.onProgress(this);
   }
 
-  /**
-   * Whether this share partition has been fenced. Check it after every await, because the partition may be fenced
-   * during the wait.
-   */
+  /** Check this after every await, because the share partition may be fenced during the wait. */
   get #isFenced(): boolean {
     return this.phase === 'fenced';
   }
 
-  /** Retires this instance, because leadership has moved or the group no longer reads the partition here. */
+  /**
+   * Permanently deactivates this instance, for example because leadership has moved or the group has no share sessions
+   * left on this broker.
+   */
   fence(): void {
     this.phase = 'fenced';
     this.#unlock?.cancel();
@@ -142,8 +143,8 @@ export class SharePartition {
   /** Archives records of aborted transactions, which a read_committed group must not receive. */
   archiveAcquired(first: number, last: number): void {
     this.#records.archiveAcquired(first, last);
-    // Advance the start offset now, because these records will never be acknowledged. The change need not be persisted,
-    // since a later leader can see in the log that they were aborted.
+    // No consumer will acknowledge the archived records, so advance the start offset now. The change need not be
+    // persisted, because a later leader also finds the abort marker in the log.
     this.#records.advance();
   }
 
@@ -167,7 +168,7 @@ export class SharePartition {
     return this.#store(change, stored);
   }
 
-  /** Releases all records of a departed member. */
+  /** Releases the records that a departed member has acquired, and persists the change. */
   async release(memberId: string): Promise<ShareError> {
     if (this.phase !== 'active') return noError;
     const change: PendingShareStateWrite = { id: Symbol(memberId) };
@@ -218,7 +219,7 @@ export class SharePartition {
     return outcome.errorCode === ErrorCode.NONE ? noError : clientError(outcome.errorCode, outcome.errorMessage);
   }
 
-  /** Applies a new log start offset. */
+  /** Drops the in-flight records below the log start offset. */
   startAt(logStartOffset: number): void {
     this.#records.startAt(logStartOffset);
   }
@@ -239,8 +240,8 @@ export class SharePartition {
     const stored = this.#records.expire(clock.monotonicMs(), this.#limits.deliveryCountLimit);
     this.#armUnlock();
     if (stored.length === 0) return;
-    // The expired records stay available even if this state write fails. That is safe, because the next leader would
-    // redeliver them whether or not the write succeeded.
+    // The lock expiry is not rolled back if this write fails. That is safe, because locks are not persisted: the next
+    // leader treats these records as available anyway.
     void this.#write(stored).then(() => this.#records.advance());
     onProgress(this);
   }

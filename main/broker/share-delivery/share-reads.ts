@@ -1,5 +1,5 @@
 // Serves share fetches (KIP-932, Kafka's DelayedShareFetch). A fetch completes immediately if enough records are
-// available, and otherwise waits for more data, an error or its timeout.
+// available. Otherwise it waits until more records arrive, an error occurs or it times out.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { OffsetOutOfRangeError } from '../log/log-error.ts';
@@ -28,7 +28,10 @@ export type ShareReadRequest = {
   readonly isReadCommitted: boolean;
 };
 
-/** The result for one partition. A partition that cannot acquire records at the moment has no result. */
+/**
+ * A share fetch's result for one partition. There is none for a partition that is still loading or has reached its
+ * limit of in-flight records.
+ */
 export type ShareReadResult = {
   readonly partition: SharePartition;
   readonly errorCode: number;
@@ -49,7 +52,7 @@ type Found =
 
 export type ShareFetchReaderOptions = {
   readonly clock: Clock;
-  /** Returns the underlying leader partition, or an error code if it is not available. */
+  /** Returns the topic partition behind a share partition, or an error code if this broker no longer leads it. */
   readonly led: (partition: SharePartition) => Partition | number;
   readonly onBytesOut: (bytes: number) => void;
 };
@@ -91,7 +94,10 @@ export class ShareFetchReader {
     for (const each of waiting) this.#woken.add(each);
   }
 
-  /** Completes a member's waiting fetches with an empty result, so that new records go to other members. */
+  /**
+   * Completes a member's fetches that are waiting for this partition with an empty result, so that new records go to
+   * other members.
+   */
   cancelFetches(partition: SharePartition, memberId: string): void {
     for (const each of [...(this.#waiting.get(partition) ?? [])]) {
       if (each.read.memberId === memberId) this.#settle(each, []);
@@ -134,7 +140,7 @@ export class ShareFetchReader {
       if ('result' in each) bytes += each.result.sizeBytes;
       else isUrgent = true;
     }
-    // With minBytes 0, the fetch completes as soon as any partition can be served, even without data.
+    // With minBytes 0, do not wait for data. One partition that is able to acquire records is enough.
     const isEnough = read.minBytes <= 0 ? free.length > 0 : bytes > 0 && bytes >= read.minBytes;
     if (!isLastTime && !isUrgent && !isEnough) return null;
     const rows: ShareReadResult[] = failed.map((partition) => ({ partition, ...nothing, ...failureOf(partition) }));
@@ -161,7 +167,7 @@ export class ShareFetchReader {
     const led = this.#options.led(partition);
     if (typeof led === 'number') return { partition, errorCode: led, errorMessage: null };
     const limit: ReadLimit = isReadCommitted ? 'last-stable' : 'high-watermark';
-    // Retention or DeleteRecords may have removed the next records.
+    // Drop any in-flight records that retention or DeleteRecords has removed from the log.
     partition.startAt(led.log.logStartOffset);
     const offset = Math.max(partition.nextFetchOffset, led.log.logStartOffset);
     try {
@@ -203,8 +209,8 @@ export class ShareFetchReader {
     const first = acquired[0]?.firstOffset;
     const last = acquired.at(-1)?.lastOffset;
     if (first === undefined || last === undefined) {
-      // If records were acquired but all of them belonged to aborted transactions, retry the fetch right away, because
-      // later records may already be in the log.
+      // If every acquired record belonged to an aborted transaction, retry the fetch right away, because later records
+      // may already be in the log.
       if (given.length > 0) this.#options.clock.soon(() => this.wake(partition));
       return null;
     }

@@ -34,10 +34,12 @@ export type ShareRequestHandlerOptions = {
   readonly fetchBytesMax: () => number;
 };
 
-/** The connection and API version of a request. */
 export type ShareRequestSource = { readonly connectionId: string; readonly apiVersion: number };
 
-/** Authorizes access to a topic. Returns NONE, or the error code for all of its partitions. */
+/**
+ * Checks the client's authorization for a topic. Returns NONE if access is allowed, and otherwise the error code for
+ * the topic's partitions.
+ */
 export type ShareAccessCheck = (topicName: string) => number;
 
 const renewFrom = 2;
@@ -77,8 +79,8 @@ export class ShareRequestHandler {
       hasAcknowledgements: acknowledged.length > 0,
     });
     if (typeof session === 'number') {
-      // If the share session cache is full, delay the error response by the request's maximum wait, because the client
-      // would otherwise retry immediately.
+      // If the share session cache is full, wait for `maxWaitMs` before returning the error. Otherwise the client would
+      // retry immediately.
       if (session === ErrorCode.SHARE_SESSION_LIMIT_REACHED) await pause(clock, Math.max(0, request.maxWaitMs));
       return { errorCode: session };
     }
@@ -219,8 +221,8 @@ function byTopic<Row>(
 }
 
 /**
- * Whether a ShareFetch requests records. A lock renewal request must not, because the locks could expire while it waits
- * for them.
+ * Whether a ShareFetch asks for records. A request that renews locks is invalid if it does, because the locks could
+ * expire while it waits for records.
  */
 function requestsRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFetchRequest): boolean {
   return maxBytes !== 0 || minBytes !== 0 || maxRecords !== 0 || maxWaitMs !== 0;
@@ -251,8 +253,8 @@ function parsedBatches(
 }
 
 /**
- * Builds a partition result with an error code and no message. Kafka sends no message for an acknowledgement that was
- * rejected before it reached the share partition.
+ * Builds an acknowledgement result without an error message. Kafka also sends no message if an acknowledgement fails
+ * validation or authorization.
  */
 function refused(errorCode: number): Outcome {
   return { errorCode, errorMessage: null };

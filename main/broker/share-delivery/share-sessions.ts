@@ -1,5 +1,5 @@
-// Share sessions (KIP-932) remember between requests which partitions a member fetches from this broker. A session ends
-// when its connection closes or the member closes it.
+// The cache of share sessions (KIP-932). A session remembers which partitions a member fetches from this broker. It
+// ends when the member closes it or its connection closes.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 
@@ -12,8 +12,8 @@ type Session = {
   epoch: number;
   readonly partitions: Map<string, ShareSessionPartition>;
   /**
-   * Partitions that were added to the session or had an error. They are included in the next response even without
-   * records.
+   * The partitions that the next response must include even if they have no records, because they are new to the
+   * session or had an error last time.
    */
   readonly unreported: Set<string>;
 };
@@ -23,7 +23,6 @@ export type ShareSessionRequest = {
   readonly memberId: string;
   readonly epoch: number;
   readonly connectionId: string;
-  /** Partitions to add to the session. */
   readonly added: readonly ShareSessionPartition[];
   readonly forgotten: readonly ShareSessionPartition[];
   readonly hasAcknowledgements: boolean;
@@ -93,8 +92,8 @@ export class ShareSessionCache {
   }
 
   /**
-   * Whether to include a partition in a ShareFetch response. A partition with records or an error is always included.
-   * Any other partition is included once after it was added to the session, and once after an error.
+   * Whether to include a partition in a ShareFetch response. A partition with records or an error is always included. A
+   * partition with neither is included only if it is new to the session or had an error last time.
    */
   includesInResponse(
     groupId: string,
@@ -109,8 +108,8 @@ export class ShareSessionCache {
   }
 
   /**
-   * Moves the partitions that delivered records to the end of the session's order, so that a busy partition does not
-   * starve the others.
+   * Moves the partitions that just delivered records to the end of the session's fetch order, so that a busy partition
+   * does not starve the others.
    */
   delivered(groupId: string, memberId: string, partitions: readonly ShareSessionPartition[]): void {
     const session = this.#sessions.get(keyOf(groupId, memberId));
@@ -139,7 +138,7 @@ export class ShareSessionCache {
   memberOf(connectionId: string): { readonly groupId: string; readonly memberId: string } | null {
     const key = this.#byConnection.get(connectionId);
     const session = key === undefined ? undefined : this.#sessions.get(key);
-    // The member may since have opened another session on a newer connection.
+    // Compare the connection ids, because the member may have opened a newer session on another connection.
     return session?.connectionId === connectionId ? session : null;
   }
 
@@ -162,9 +161,7 @@ function nextEpoch(epoch: number): number {
   return epoch === epochMax ? 1 : epoch + 1;
 }
 
-/**
- * NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
- */
+/** Joins the ids with NUL, which does not occur in group or member ids in practice. */
 function keyOf(groupId: string, memberId: string): string {
   return `${groupId}\0${memberId}`;
 }

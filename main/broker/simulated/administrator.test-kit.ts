@@ -1,5 +1,5 @@
-// A test admin client that creates topics, adds partitions and deletes topics through each broker in turn, and records
-// incorrect responses. It works against any cluster.
+// A test workload that creates topics, adds partitions and deletes topics, and records unexpected error codes. It sends
+// its requests to the brokers round-robin, and works against any cluster.
 
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createPartitionsApi } from '../../wire/protocol/messages/create-partitions.ts';
@@ -28,8 +28,8 @@ export class TopicAdminWorkload {
   }
 
   /**
-   * Creates topics, adds a partition to each and deletes every second one. All requests are valid, so any error other
-   * than a timeout is incorrect.
+   * Creates topics, adds a partition to each, and deletes every second topic. All requests are valid, so any error
+   * other than a timeout is recorded in `wrong`.
    */
   async work(topicCount: number): Promise<void> {
     for (let index = 0; index < topicCount; index++) {
@@ -41,7 +41,10 @@ export class TopicAdminWorkload {
     }
   }
 
-  /** Runs one operation. Returns false if it failed or timed out, which leaves the topic's state unknown. */
+  /**
+   * Runs one admin request and records the topic's expected state. After an error or timeout, that state is 'unknown'
+   * and the result is false.
+   */
   async #tryOperation(name: string, after: ExpectedTopic, send: () => Promise<number | undefined>): Promise<boolean> {
     this.requestCount++;
     const code = await send();

@@ -1,5 +1,5 @@
-// Injects seeded random faults into complete nodes while a producer writes with acks=all. Afterwards, every replica
-// must be in sync, the controller must work, and no acknowledged record may be missing.
+// Injects seeded random faults into a simulated cluster while a producer writes with acks=all. Afterwards, every
+// replica must be in sync, the controller must work, and no acknowledged record may be missing.
 
 import { expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -10,7 +10,10 @@ import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
 const rounds = 6;
 const partitionCount = 4;
 
-/** Injects one random fault, waits, and repairs it. Killing a node does not lose its unsynced writes. */
+/**
+ * Injects one random fault, waits, and repairs it. A kill ends only the process, so writes that were not fsynced
+ * survive.
+ */
 async function injectRandomFault(cluster: SimulatedCluster): Promise<string> {
   const { world } = cluster;
   const id = 1 + world.random.below(3);

@@ -63,7 +63,10 @@ async function countWritten(act: () => Promise<unknown>): Promise<number[]> {
   return (await logEnds()).map((end, index) => end - (before[index] ?? 0));
 }
 
-/** Builds a request with one entry in every list, in which every name is that of the topic `sample`. */
+/**
+ * Builds a sample request from a schema. Each list gets one entry, and each string is 'sample', the name of a test
+ * topic.
+ */
 function sampleOf(fields: Fields, version: number): Record<string, unknown> {
   const entries = Object.entries(fields).flatMap(([name, { kind, element, versions, tagged }]): [string, unknown][] => {
     if (!includesVersion(parseVersions(versions), version) || tagged !== null || name.startsWith('forgotten'))
@@ -89,18 +92,18 @@ function listErrorCodes(value: unknown): unknown[] {
 
 const advertised = listKafkaAdvertisedVersions('broker');
 
-test('every API that clients send after authentication supports error faults', () => {
+test('error faults can be injected into every client API except the SASL ones', () => {
   const names = advertised.map(({ api }) => api.name);
   expect(names.filter((name) => !errorFaultApis.includes(name) && !/^Sasl|ShareGroupState/.test(name))).toEqual([]);
 });
 
-// ShareFetch and ShareAcknowledge need a share session, and the offset APIs need an existing group. The test therefore
-// injects only whole-request faults for these APIs.
+// A per-topic fault would need a share session or an existing group for these APIs, so the test injects only faults
+// that fail the whole request.
 const needsSession = /^Share(Fetch|Acknowledge)$/;
 const needsGroup = /^(OffsetFetch|DescribeShareGroupOffsets)$/;
 
 test.each(advertised.filter(({ api }) => errorFaultApis.includes(api.name)))(
-  'every version of $api.name returns the injected error code and is counted as one failed request',
+  'every version of $api.name returns the injected error code, and the fault counts the failure',
   async ({ api, versions }) => {
     const max = api.key === ApiKey.AddPartitionsToTxn ? 3 : versions.max;
     const code = needsSession.test(api.name) ? ErrorCode.SHARE_SESSION_NOT_FOUND : errorCode;
@@ -117,7 +120,7 @@ test.each(advertised.filter(({ api }) => errorFaultApis.includes(api.name)))(
   },
 );
 
-test('a fault for one topic fails that topic and writes the others', async () => {
+test('a fault for one topic fails only that topic in a Produce request', async () => {
   inject({ topic: 'orders' });
   const both = async () => expect(await produce(['orders', 'audit'])).toEqual({ orders: errorCode, audit: 0 });
   expect(await countWritten(both)).toEqual([0, 1]);
@@ -130,10 +133,11 @@ test('a fault that fails only the response still writes the record', async () =>
   ]);
 });
 
-test('counts only failed requests, and applies a second fault for the same topic after the first is used up', async () => {
+test('a fault ends after its count of failed requests, and the next fault for the topic takes over', async () => {
   const added = inject({ topic: 'orders', count: 2 }, { topic: 'orders', count: 1, errorCode: 7 });
   const codes = [await produce(['audit']), await produce(['orders'])];
-  // The supervisor sends all faults again whenever one changes, possibly with an outdated total.
+  // Whenever one fault changes, the supervisor resends all of them, possibly with outdated failure counts. That must
+  // not reset the counts.
   faults.apply(added);
   for (let index = 0; index < 3; index++) codes.push(await produce(['orders']));
   expect(codes.flatMap((each) => Object.values(each))).toEqual([0, errorCode, errorCode, 7, 0]);
@@ -145,7 +149,7 @@ test('two faults for different topics both apply to the same request', async () 
   expect(await produce(['orders', 'audit', 'sample'])).toEqual({ orders: errorCode, audit: 7, sample: 0 });
 });
 
-test("faults never apply to brokers, to Highwater's own clients, or to a client id other than the fault's", async () => {
+test("faults ignore brokers and Highwater's own clients, and a fault with a client id ignores other clients", async () => {
   inject({}, { clientId: 'highwater-ui' });
   for (const id of ['broker-2-fetcher-0', 'highwater-ui', 'highwater-supervisor', 'highwater-drill']) {
     expect(faults.matching(ApiKey.Produce, id)).toEqual([]);
@@ -154,7 +158,7 @@ test("faults never apply to brokers, to Highwater's own clients, or to a client 
   expect(await produce(['orders'])).toEqual({ orders: 0 });
 });
 
-test('an incremental fetch fails a topic that is in its session but not in the request, and the session stays valid', async () => {
+test('a fault applies to a topic that an incremental fetch omits, and the fetch session stays valid', async () => {
   const { sessionId } = await cluster.sendVersion(1, fetchApi, 12, { sessionEpoch: 0, topics: [fetched('orders')] });
   inject({ apiKey: ApiKey.Fetch, topic: 'orders', count: 1 });
   const next = (sessionEpoch: number) => cluster.sendVersion(1, fetchApi, 12, { sessionId, sessionEpoch });
@@ -171,7 +175,7 @@ test('a fault fails each partition of a ShareFetch, and the share session epoch 
   expect(await cluster.send(1, shareFetchApi, { ...member, shareSessionEpoch: 1 })).toMatchObject(failed);
 });
 
-test('a failed write with acks=0 closes the connection after writing the other topics', async () => {
+test('with acks=0, a fault for one topic closes the connection, but the other topics are written', async () => {
   inject({ topic: 'orders' });
   const written = await countWritten(async () => {
     await expect(produce(['orders', 'audit'], 0)).rejects.toThrow(NetworkError);

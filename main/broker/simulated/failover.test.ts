@@ -1,4 +1,4 @@
-// Simulates complete nodes whose leaders and controllers crash, freeze, shut down cleanly and restart.
+// Tests failover in a simulated cluster whose leaders and controllers crash, freeze, shut down cleanly and restart.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -26,7 +26,7 @@ async function clusterWithTopic(
 const others = (cluster: SimulatedCluster, id: number): number[] => cluster.ids.filter((each) => each !== id);
 
 describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
-  it('moves leadership when a dead broker’s session expires, and restores the ISRs after it restarts', async () => {
+  it('moves leadership when a dead broker’s session expires, and restores the ISRs after the broker restarts', async () => {
     const cluster = await clusterWithTopic(seed);
     const [victim = 1] = others(cluster, cluster.controllerId);
     const [witness = 1] = others(cluster, victim);
@@ -98,7 +98,7 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     expect(await isInSync()).toBe(false);
   });
 
-  it('without a quorum, metadata changes fail but live leaders keep serving, and the cluster recovers', async () => {
+  it('without a controller quorum, topic creation fails but a surviving leader still accepts writes', async () => {
     const cluster = await clusterWithTopic(seed);
     const [survivor = 1] = others(cluster, cluster.controllerId);
     const alone = { name: 'alone', numPartitions: -1, replicationFactor: -1, configs: [] };

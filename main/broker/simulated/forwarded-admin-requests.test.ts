@@ -1,5 +1,5 @@
-// Tests forwarded admin requests when the controller's responses are delayed, lost or duplicated. Each client must get
-// either the true outcome or a timeout.
+// Tests admin requests that brokers forward to the controller, while the controller's responses are delayed, lost or
+// duplicated. A client must get either its request's actual result or a timeout.
 
 import { describe, expect, test } from 'vitest';
 import { TopicAdminWorkload, type RoundRobinSend } from './administrator.test-kit.ts';
@@ -38,13 +38,13 @@ async function administer(seed: number, trouble: ResponseFaults) {
 }
 
 describe('forwarded admin requests', () => {
-  test('return the true outcome, never that of a retry, when responses are delayed', async () => {
+  test('succeed when the controller’s responses are delayed, without errors caused by retries', async () => {
     const result = await administer(1, { late: 0.1, lost: 0, doubled: 0, lateMsMax: 2000 });
     expect(result).toMatchObject({ wrong: [], misreported: [], unknown: 0, requests: 850 });
     expect(result.counts.late).toBeGreaterThan(50);
   });
 
-  test('return the true outcome or a timeout when responses are delayed, lost or duplicated', async () => {
+  test('either succeed or time out when the controller’s responses are delayed, lost or duplicated', async () => {
     const result = await administer(2, { late: 0.05, lost: 0.03, doubled: 0.03, lateMsMax: 3000 });
     expect(result).toMatchObject({ wrong: [], misreported: [] });
     expect(result.unknown).toBeGreaterThan(0);

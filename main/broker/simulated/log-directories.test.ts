@@ -45,7 +45,7 @@ async function create(cluster: SimulatedCluster, name: string, numPartitions: nu
 
 type ReplicaLocation = { readonly partition: number; readonly isFuture: boolean; readonly lag: number };
 
-/** Returns the topic's replicas in each of a broker's directories, or null for an offline directory. */
+/** Returns the test topic's replicas on a broker, by log directory. The value is null for an offline directory. */
 async function describeLocations(
   cluster: SimulatedCluster,
   id: number,
@@ -77,7 +77,7 @@ async function alter(cluster: SimulatedCluster, id: number, path: string, partit
   return results.flatMap((each) => each.partitions.map(({ errorCode }) => errorCode));
 }
 
-/** Waits until the broker has no future replicas left. */
+/** Waits until the broker has finished all moves between log directories, and returns the replica locations. */
 async function untilMoved(
   cluster: SimulatedCluster,
   id: number,
@@ -105,7 +105,7 @@ describe('new replicas', () => {
       const locations = await describeLocations(cluster, id);
       expect([locations[first]?.length, locations[second]?.length]).toEqual([3, 3]);
     }
-    // After a restart, no replica has to be moved or recreated.
+    // After a restart, the broker still has each replica exactly once.
     await cluster.stop(2);
     await cluster.start(2);
     const locations = await describeLocations(cluster, 2);
@@ -113,7 +113,7 @@ describe('new replicas', () => {
     await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
   });
 
-  it('are placed in the directory that an earlier AlterReplicaLogDirs requested', async () => {
+  it('are placed in the directory that AlterReplicaLogDirs requested before the topic existed', async () => {
     const cluster = await start(2, 1, 1, 1);
     expect(await alter(cluster, 1, second, [0, 1, 2], 'later')).toEqual([
       ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
@@ -148,7 +148,7 @@ describe('moving a replica between log directories', () => {
     for (const [partition, values] of writer.acknowledged.entries()) {
       expect(read[partition]).toEqual(expect.arrayContaining(values));
     }
-    // The old logs are scheduled for deletion, and after a restart the replicas are in the new directory.
+    // After a restart, the replicas must still be in the new directory.
     for (const id of cluster.ids) {
       await cluster.stop(id);
       await cluster.start(id);
@@ -162,7 +162,7 @@ describe('moving a replica between log directories', () => {
     'survives a crash at any point without losing records of the only replica (seed %i)',
     async (seed) => {
       const losesPower = seed % 3 === 0;
-      // A single replica keeps only synced data across a power loss, so sync after every record.
+      // With only one replica, a power loss destroys unflushed records, so flush after every record.
       const cluster = await start(seed, 1, 2, 1, losesPower ? { 'log.flush.interval.messages': '1' } : {});
       const writer = cluster.writer(topic, 2);
       writer.start();
@@ -183,7 +183,7 @@ describe('moving a replica between log directories', () => {
     },
   );
 
-  it('lets a former leader with an empty log rejoin the ISR', async () => {
+  it('on a new leader with an empty log does not keep the former leader out of the ISR', async () => {
     const cluster = await start(4, 3, 1, 3);
     const { partitions } = await cluster.until(1, topic, (each) => each.length === 1);
     const former = partitions[0]?.leaderId ?? 0;
@@ -195,11 +195,11 @@ describe('moving a replica between log directories', () => {
     await alter(cluster, leader, locations[first]?.length === 1 ? second : first, [0]);
     await untilMoved(cluster, leader);
     cluster.world.healAll();
-    // The former leader now fetches with the leader epoch in which it led, and must still be able to rejoin the ISR.
+    // The former leader first fetches with its old leader epoch. It must still be able to rejoin the ISR.
     await cluster.until(leader, topic, ([each]) => each?.isrNodes.length === 3);
   });
 
-  it('can be redirected or reversed while in progress', async () => {
+  it('leaves exactly one copy if it is reversed while in progress', async () => {
     const cluster = await start(4, 1, 1, 1);
     const [home = first, away = second] =
       (await describeLocations(cluster, 1))[first]?.length === 1 ? [first, second] : [second, first];
@@ -209,7 +209,7 @@ describe('moving a replica between log directories', () => {
     expect(indexesIn(locations[home]).length + indexesIn(locations[away]).length).toBe(1);
   });
 
-  it('preserves duplicate detection for earlier batches, not only the last one', async () => {
+  it('keeps the producer state, so that a retry of an older batch is still deduplicated', async () => {
     const cluster = await start(8, 1, 1, 1);
     const { topicId } = await cluster.metadata(1, topic);
     const produce = async (baseSequence: number) => {
@@ -345,7 +345,7 @@ describe('a log directory failure', () => {
       const { disk } = runtime;
       const rename = disk.rename.bind(disk);
       disk.rename = (from, to) => {
-        // Fail at the moment when the finished copy replaces the current log.
+        // Make the disk fail just as the future replica is renamed to replace the current log.
         if (from.startsWith(second) && from.endsWith('-future'))
           Object.assign(simulated, { faultUnder: second, fault: 'io' });
         rename(from, to);
@@ -372,7 +372,7 @@ describe('a log directory failure', () => {
     writer.start();
     await cluster.world.runFor(500);
     await cluster.world.settle(writer.stop(), 30_000);
-    // Restart first, or recent records would be served from memory.
+    // Restart the broker, so that the fetch below reads from disk instead of from memory.
     await cluster.stop(1);
     await cluster.start(1);
     const broken = indexesIn((await describeLocations(cluster, 1))[second]);
@@ -422,41 +422,38 @@ describe('a log directory failure', () => {
   it.each([
     { when: 'had failed before the topic was deleted', failsBefore: true },
     { when: 'fails as the topic is deleted', failsBefore: false },
-  ])(
-    'a broker keeps running, and can restart, with logs of a deleted topic in a directory that $when',
-    async ({ failsBefore }) => {
-      const cluster = await start(7, 3, 4, 3);
-      const victim = 3;
-      const disk = cluster.world.disk(victim);
-      disk.faultUnder = second;
-      disk.fault = 'io';
-      // The broker detects the fault when it writes a record.
-      const writer = cluster.writer(topic, 4);
-      if (failsBefore) {
-        writer.start();
-        await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
-        await cluster.world.settle(writer.stop(), 30_000);
-      }
-      const deleted = await cluster.ask(1, deleteTopicsApi, {
-        topics: [{ name: topic }],
-        topicNames: [],
-        timeoutMs: 5000,
-      });
-      expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
-      await cluster.world.runFor(1000);
-      expect(cluster.world.failures).toEqual([]);
-      expect((await describeLocations(cluster, victim))[second]).toBeNull();
-      // Recreate the topic. On the victim, all of its replicas are placed in the remaining directory.
-      await create(cluster, topic, 4, 3);
-      disk.fault = null;
-      disk.faultUnder = null;
-      await cluster.stop(victim);
-      await cluster.start(victim);
-      await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
-      const locations = await describeLocations(cluster, victim);
-      expect([indexesIn(locations[first]), indexesIn(locations[second])]).toEqual([[0, 1, 2, 3], []]);
-    },
-  );
+  ])('a broker survives deleting a topic, and restarts, if a log directory $when', async ({ failsBefore }) => {
+    const cluster = await start(7, 3, 4, 3);
+    const victim = 3;
+    const disk = cluster.world.disk(victim);
+    disk.faultUnder = second;
+    disk.fault = 'io';
+    // The broker detects the fault when it writes a record.
+    const writer = cluster.writer(topic, 4);
+    if (failsBefore) {
+      writer.start();
+      await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
+      await cluster.world.settle(writer.stop(), 30_000);
+    }
+    const deleted = await cluster.ask(1, deleteTopicsApi, {
+      topics: [{ name: topic }],
+      topicNames: [],
+      timeoutMs: 5000,
+    });
+    expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
+    await cluster.world.runFor(1000);
+    expect(cluster.world.failures).toEqual([]);
+    expect((await describeLocations(cluster, victim))[second]).toBeNull();
+    // Recreate the topic. The broker with the failed directory places all of its replicas in the other directory.
+    await create(cluster, topic, 4, 3);
+    disk.fault = null;
+    disk.faultUnder = null;
+    await cluster.stop(victim);
+    await cluster.start(victim);
+    await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
+    const locations = await describeLocations(cluster, victim);
+    expect([indexesIn(locations[first]), indexesIn(locations[second])]).toEqual([[0, 1, 2, 3], []]);
+  });
 
   it('the broker survives a directory failure during stray-log deletion at startup', async () => {
     const cluster = await start(10, 3, 4, 3);
@@ -465,7 +462,7 @@ describe('a log directory failure', () => {
     const deletion = { topics: [{ name: topic }], topicNames: [], timeoutMs: 5000 };
     expect((await cluster.ask(1, deleteTopicsApi, deletion)).responses[0]?.errorCode).toBe(ErrorCode.NONE);
     const started = cluster.launch(victim);
-    // The broker has opened its logs, but has not yet learned which of them were deleted.
+    // Fail the disk after the broker has opened its logs, but before it learns that the topic was deleted.
     const disk = cluster.world.disk(victim);
     disk.faultUnder = second;
     disk.fault = 'io';
@@ -482,7 +479,8 @@ describe('a log directory failure', () => {
     const disk = cluster.world.disk(victim);
     disk.faultUnder = second;
     disk.fault = 'io';
-    // No records are produced, so writing the new leader epochs is the first operation to hit the fault.
+    // Force leader elections. No records are produced, so the first write to the failed directory is a leader epoch
+    // checkpoint.
     cluster.world.kill(1);
     await cluster.until(victim, topic, (each) => each.every(({ leaderId }) => leaderId === 2 || leaderId === victim));
     await cluster.world.runFor(10_000);

@@ -1,4 +1,4 @@
-// Tests that a producer idle for `producer.id.expiration.ms` is removed by the very next expiration check.
+// Tests that the first expiration check after `producer.id.expiration.ms` removes an idle producer's state.
 
 import { expect, it } from 'vitest';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';

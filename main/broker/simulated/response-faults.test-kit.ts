@@ -1,5 +1,5 @@
-// A network wrapper for tests that delays, drops or duplicates the controller's responses to forwarded requests. TCP
-// never duplicates data, but a proxy might.
+// A network wrapper for tests that delays, drops or duplicates the controller's responses to forwarded requests. A
+// response is dropped by closing its connection. Duplicates model a faulty proxy.
 
 import type { Connection, Network, Runtime, Timer } from '../../runtime/runtime.ts';
 import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
@@ -12,7 +12,7 @@ export type ResponseFaults = {
   readonly lateMsMax: number;
 };
 
-/** How many responses each fault has affected so far. */
+/** How many responses have been delayed, dropped and duplicated so far. */
 export type ResponseFaultCounts = { late: number; lost: number; doubled: number };
 
 const apiKeyOffset = 4;

@@ -1,5 +1,5 @@
-// Simulates share groups (KIP-932) on complete nodes while brokers crash. Every record must be processed, and no record
-// may be redelivered after its acceptance was confirmed.
+// Tests share groups (KIP-932) in a simulated cluster while brokers crash. Every record must be processed, and a record
+// must never be redelivered once the broker has confirmed its ACCEPT acknowledgement.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -63,7 +63,8 @@ async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | 
   await cluster.world.settle(writer.stop(), 30_000);
   const written = writer.acknowledged.flatMap((values, partition) => values.map((value) => `${partition}:${value}`));
   const missing = (): string[] => written.filter((id) => !ledger.accepted.has(id) && !ledger.unknown.has(id));
-  // An acquisition lock lasts 30 s, after which the records of a member that lost its session are available again.
+  // Allow time for the 30 s acquisition locks to expire, because a member that lost its session may still hold some
+  // records.
   await until(
     cluster,
     () => missing().length === 0,

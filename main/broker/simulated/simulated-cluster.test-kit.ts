@@ -1,5 +1,5 @@
-// A complete test cluster in one process. It runs the real `startBroker` on a simulated network, disk and clock. The
-// client is a separate simulated node that uses the wire protocol.
+// A complete cluster in one process, for tests. It runs the real broker code on a simulated network, disk and clock.
+// Tests talk to it through a simulated client that uses the Kafka protocol.
 
 import type { JournalEvent } from '../../core/journal.ts';
 import { NodeConnections } from '../../wire/net/node-connections.ts';
@@ -43,11 +43,14 @@ export class SimulatedCluster {
   readonly #properties: Readonly<Record<string, string>>;
   readonly #brokers = new Map<number, RunningBroker>();
   readonly #client: NodeConnections;
-  /** The cluster id for brokers started from now on. Changing it also requires different `log.dirs`. */
+  /**
+   * The cluster id for brokers that start from now on. A test that changes it must also change `log.dirs`, because the
+   * old directories store the old id.
+   */
   clusterId = 'simulated-cluster-id-1';
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
   wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
-  /** Lets a test supply each broker's registry of `error` faults. */
+  /** Lets a test give each broker an ErrorFaultRegistry, which makes requests fail with chosen error codes. */
   errorFaultsOf: (runtime: Runtime) => ErrorFaultRegistry | null = () => null;
   /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;
@@ -85,16 +88,19 @@ export class SimulatedCluster {
     return this.start(...this.#ids);
   }
 
-  /** Starts the brokers concurrently, because a quorum may need several of them. */
+  /**
+   * Starts the brokers concurrently, because a broker cannot finish starting until the controller quorum has a
+   * majority.
+   */
   async start(...ids: readonly number[]): Promise<void> {
-    // Loading a codec takes real time, during which virtual timeouts would expire, so load it beforehand.
+    // Load the compression codecs first. Loading takes real time, during which simulated timeouts would expire.
     await prepareCompression();
     await this.world.settle(Promise.all(ids.map((id) => this.#start(id))), 30_000);
   }
 
   /**
-   * Starts a broker without advancing the simulation, so it can be called while the simulation runs. `properties` apply
-   * to this broker only.
+   * Starts a broker without advancing simulated time, so a test can call this from inside a running simulation.
+   * `properties` apply to this broker only.
    */
   launch(id: number, properties: Readonly<Record<string, string>> = {}): Promise<void> {
     return this.#start(id, properties);

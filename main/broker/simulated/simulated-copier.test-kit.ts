@@ -1,5 +1,6 @@
-// A simulated read-process-write application for tests. It copies numbers from one topic to every partition of another,
-// committing each batch together with its offsets in a transaction. After a fatal error, it restarts from the committed
+// A simulated read-process-write application for tests. It copies consecutive numbers, which represent the offsets of
+// an input topic, to every partition of an output topic. Each batch and its input offset are written in one
+// transaction, and about a quarter of the transactions are aborted. After a fatal error, it restarts from the committed
 // offset.
 
 import { TransactionalProducer, type CoordinatorKey } from '../../wire/net/transactional-producer.ts';
@@ -19,8 +20,8 @@ import { NetworkError, type Clock, type Random } from '../../runtime/runtime.ts'
 export type CopierOptions = {
   readonly transactionalId: string;
   /**
-   * The transaction version. With 1, the client adds partitions itself. With 2, the brokers add them and every
-   * transaction bumps the epoch (KIP-890).
+   * The transaction protocol version. In version 1, the client sends AddPartitionsToTxn. In version 2 (KIP-890),
+   * brokers add the partitions, and every transaction bumps the producer epoch.
    */
   readonly version: 1 | 2;
   readonly input: string;
@@ -48,7 +49,7 @@ const retriable: ReadonlySet<number> = new Set([
   ErrorCode.NETWORK_EXCEPTION,
 ]);
 
-/** A step has failed permanently, so the application restarts. */
+/** Thrown when a request fails permanently. The copier then restarts from its committed offset. */
 class Refused extends Error {}
 
 export class SimulatedCopier {
@@ -157,7 +158,10 @@ export class SimulatedCopier {
     return isCommit ? to : from;
   }
 
-  /** Retries until the attempt succeeds. An attempt returns an error code, or null if there was no response. */
+  /**
+   * Retries `attempt` until it returns NONE. `attempt` returns an error code, or null if there was no response. Throws
+   * Refused after a non-retriable error or too many attempts.
+   */
   async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();

@@ -1,5 +1,5 @@
-// A simulated share group member for tests. It sends heartbeats, fetches from the leaders of its assigned partitions,
-// and accepts every record, occasionally after releasing it once. It records the outcomes in a ledger.
+// A simulated share group member for tests. It sends heartbeats, fetches from its assigned partitions and accepts the
+// records, except that it releases some of them once. It records the results in a ShareDeliveryHistory.
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -25,17 +25,16 @@ type Held = { readonly key: string; readonly offset: number; readonly value: str
 
 /** The deliveries and acknowledgement outcomes of all members of a group. */
 export class ShareDeliveryHistory {
-  /** Values whose acceptance was confirmed. */
+  /** The records whose ACCEPT the broker confirmed, as `partition:value`. */
   readonly accepted = new Set<string>();
   /**
-   * The accepted records as `partition:offset`. Values are not unique, because a producer retry may write one twice.
+   * The confirmed records as `partition:offset`. Unlike a value, an offset is unique even if a producer retry wrote a
+   * duplicate.
    */
   readonly acceptedPositions = new Set<string>();
-  /**
-   * The values of records that a member accepted, but whose acknowledgement got no response because the broker died.
-   */
+  /** The records whose ACCEPT got no response because of a network error, as `partition:value`. */
   readonly unknown = new Set<string>();
-  /** The records that were delivered again after the broker had confirmed their acceptance. */
+  /** The records that were delivered again after the broker had confirmed their ACCEPT, as `partition:offset`. */
   readonly redeliveredAfterAccept: string[] = [];
   deliveries = 0;
 }

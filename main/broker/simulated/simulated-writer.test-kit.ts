@@ -25,8 +25,8 @@ export class SimulatedWriter {
   #isStopped = false;
   #loops: Promise<void>[] = [];
   /**
-   * The number of Metadata requests sent so far. It selects the next broker round-robin, so that a dead broker is not
-   * queried forever.
+   * Counts Metadata requests, to send them to the brokers round-robin. Otherwise the writer could keep querying a dead
+   * broker.
    */
   #requestCount = 0;
 

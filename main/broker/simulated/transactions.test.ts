@@ -1,5 +1,5 @@
-// Simulates transactions on complete nodes under seeded random faults. A read_committed consumer must see every record
-// exactly once, regardless of which broker fails when.
+// Tests transactions in a simulated cluster under seeded random faults. A read_committed consumer must see every record
+// exactly once, whichever broker fails.
 
 import { describe, expect, it } from 'vitest';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
@@ -46,7 +46,7 @@ function killBrokersMidRequest(
     const inMs = (delayMs: number, action: () => void): void => {
       clock.at(clock.monotonicMs() + delayMs, action);
     };
-    // The random delay makes the kill land before, during or after the request's processing.
+    // The random delay kills the broker before, while or after it handles the request.
     inMs(world.random.below(12), () => world.kill(id));
     inMs(100 + world.random.below(1500), () => {
       void cluster.launch(id).then(() => (isBrokerDown = false));
@@ -88,7 +88,7 @@ async function injectRandomFault(cluster: SimulatedCluster): Promise<void> {
 }
 
 describe.each([1, 2] as const)('transaction version %i', (version) => {
-  it('without faults, no request fails and aborted records are invisible', async () => {
+  it('without faults, the copier never restarts and read_committed hides aborted records', async () => {
     const cluster = await clusterWithTopics(1);
     const program = copier(cluster, version);
     await cluster.world.settle(program.run(), 120_000);

@@ -1,6 +1,6 @@
-// Creates missing topics on demand: those that clients name in Metadata requests, and the internal topics with their
-// special configs. At most one request per topic is in flight. Clients get an error meanwhile and are expected to
-// retry.
+// Creates missing topics on demand: topics that clients name in Metadata requests, and internal topics such as
+// `__consumer_offsets`. At most one CreateTopics request per topic is in flight. Until the topic exists, clients get a
+// retriable error.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -11,9 +11,12 @@ import type { ControllerChannel } from '../registration/controller-channel.ts';
 
 type CreatableTopic = CreateTopicsRequest['topics'][number];
 
-/** The limit on topics being created at once. Further topics are skipped until there is room. */
+/**
+ * The maximum number of topics being created at once. A topic beyond the limit is skipped until a client requests it
+ * again.
+ */
 const inFlightMax = 1000;
-/** The number of failures to remember. When it is exceeded, all are forgotten and may be logged again. */
+/** The maximum size of `#failures`. A full map is cleared, so the same failures may be logged again. */
 const failuresMax = 1000;
 const timeoutMs = 30_000;
 
@@ -26,8 +29,8 @@ export class AutoTopicCreation {
   readonly #failures = new Map<string, string>();
 
   /**
-   * `warn` writes creation failures to the broker's log. Clients never see the cause, only an unknown topic or an
-   * unavailable coordinator.
+   * `warn` logs why a topic could not be created. The log is the only place that shows the cause, because clients just
+   * see an unknown topic or an unavailable coordinator.
    */
   constructor(channel: Pick<ControllerChannel, 'send'>, settings: BrokerSettings, warn: (text: string) => void) {
     this.#channel = channel;

@@ -1,5 +1,6 @@
-// Creates the missing repartition and changelog topics of streams applications (KIP-1071). At most one request per
-// topic is in flight. Failures are cached for a while, so that heartbeat responses can report them.
+// Creates the missing repartition and changelog topics of Kafka Streams applications (KIP-1071). At most one
+// CreateTopics request per topic is in flight. Failures are cached for a while, so that heartbeat responses can report
+// them.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { InternalTopic } from '../coordinators/group/streams/topology.ts';
@@ -9,7 +10,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
 
 const requestTimeoutMs = 30_000;
-/** The number of cached failures. The oldest is evicted first. */
+/** The maximum number of cached failures. The oldest is evicted first. */
 const failuresMax = 1000;
 
 type Failure = { readonly message: string; readonly untilMs: number };
@@ -26,8 +27,8 @@ export class StreamsTopicCreation {
   }
 
   /**
-   * Starts creating the topics, except those already in progress or that failed within `retryAfterMs`. Returns the
-   * cached failures by topic name.
+   * Starts creating the topics. Skips a topic if its creation is in progress or failed within the last `retryAfterMs`.
+   * Returns the messages of those recent failures by topic name.
    */
   request(topics: readonly InternalTopic[], retryAfterMs: number): ReadonlyMap<string, string> {
     const nowMs = this.#clock.monotonicMs();

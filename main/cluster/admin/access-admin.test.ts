@@ -37,7 +37,7 @@ test('setPassword creates credentials for both SCRAM mechanisms, and deleteUser 
   expect(await settle(handlers['access.users']({}))).toEqual([]);
 });
 
-test('changing a password keeps the user’s existing SCRAM mechanisms, and creating an existing user fails', async () => {
+test('changing a password keeps the user’s SCRAM mechanisms, and creating a user that exists fails', async () => {
   const { handlers, settle, client, random } = await adminOf();
   const [, sha512] = scramMechanisms;
   if (sha512 === undefined) throw new Error('no such mechanism');
@@ -67,7 +67,7 @@ test('quotas can be set for named and default entities, and removed', async () =
   await expect(settle(wrong)).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
 });
 
-test('removing a default quota returns promptly even if another entity type has the same quota', async () => {
+test('removing the default client quota returns promptly while a default user quota also exists', async () => {
   const { handlers, settle, clock } = await adminOf();
   const setQuota = handlers['access.setQuota'];
   const set = (entity: Parameters<typeof setQuota>[0]['entity'], percent: number | null) =>

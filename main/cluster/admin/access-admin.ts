@@ -1,5 +1,5 @@
-// Handlers of the Access screen: ACLs, SCRAM users and client quotas. They use the Kafka protocol, like kafka-acls and
-// kafka-configs, and pass Kafka's error messages through unchanged.
+// Backend for the Access screen, which manages ACLs, SCRAM users and client quotas. It uses the Kafka protocol, like
+// kafka-acls and kafka-configs, and passes Kafka's error messages through unchanged.
 
 import {
   aclOperations,
@@ -37,8 +37,8 @@ import { pollUntil } from '../client/poll-until.ts';
 
 const matchAny = 1;
 /**
- * In DescribeUserScramCredentials, an empty list selects all users. A null list means the same, but if the client is
- * unauthorized, Kafka never responds to a request with a null list.
+ * In DescribeUserScramCredentials, both an empty list and null select all users. Use the empty list, because Kafka
+ * never responds to an unauthorized request with null.
  */
 const allUsers: readonly { readonly name: string }[] = [];
 const entityTypes = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;
