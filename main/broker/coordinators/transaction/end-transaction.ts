@@ -1,8 +1,9 @@
 // Pure decision functions for EndTxn and for the aborts that the coordinator initiates. They return the next state or
-// throw the error code.
+// throw CoordinatorError.
 //
 // Before transaction version 2, ending a transaction keeps the producer epoch. From version 2 on (KIP-890), every
-// commit or abort bumps it, so a retry is recognized by an epoch that is one below the stored one:
+// commit or abort bumps the epoch, so a request whose epoch is one below the stored epoch is a retry. The table shows
+// the version 2 result of each request (columns) in each state without an open transaction (rows):
 //
 //                    retried abort    abort         retried commit   commit
 //   Empty            fenced           bumps epoch   fenced           invalid state
