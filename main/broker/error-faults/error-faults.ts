@@ -6,8 +6,8 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
 
 /**
- * The interval at which the number of failed requests is reported for a fault that has no count limit. Such a fault can
- * fail thousands of requests per second, too many to report individually.
+ * How often a fault without a count limit reports its number of failed requests. Such a fault can fail thousands of
+ * requests per second, too many to report individually.
  */
 const reportIntervalMs = 100;
 /**
@@ -32,9 +32,9 @@ export class ErrorFaultRegistry {
   }
 
   /**
-   * Replaces the set of faults. Each fault carries the supervisor's count of the requests that it has failed, which may
-   * be outdated. That count is used only for a fault that this process does not know yet, so that counting continues
-   * after a broker restart.
+   * Replaces the set of active faults. A fault that is new to this process starts counting failed requests at the
+   * supervisor's count, so the count survives a broker restart. A known fault keeps its local count, which is more
+   * recent.
    */
   apply(faults: readonly BrokerErrorFault[]): void {
     this.#faults = faults;

@@ -7,7 +7,10 @@ import { mapResponse, type HandlerResult } from '../access/guards/guard.ts';
 /** The error that a fault injects. `errorMessage` reaches the client only if the response has a field for it. */
 export type InjectedError = { readonly errorCode: number; readonly errorMessage: string };
 
-/** An entry of a request or response that refers to a topic. The APIs use different field names for this. */
+/**
+ * A topic entry in a request or response. All fields are optional, because each API identifies its topics with
+ * different fields.
+ */
 export type TopicReference = {
   readonly name?: string | null | undefined;
   readonly topic?: string | undefined;
@@ -19,20 +22,19 @@ export type TopicReference = {
 
 export type FetchSessionPartition = { readonly topicId: string; readonly topic: string; readonly index: number };
 
-/** One request, and the `error` fault that matches its API and sender. */
+/** The input of an error rule: one request, and the error that a matching fault injects into it. */
 export type ErrorInjection<Request, Response> = {
   readonly context: RequestContext;
   readonly request: Request;
   readonly error: InjectedError;
   /** True if the fault names no topic, and so fails the whole request. */
   readonly isWhole: boolean;
-  /** True if the request is carried out and only its response reports the error. */
+  /** True if the broker must execute the request normally and put the error only into the response. */
   readonly isCarriedOut: boolean;
   readonly selects: (topic: TopicReference) => boolean;
   /**
-   * Counts this request as failed by the fault. Repeated calls count it only once. Returns false if the fault has
-   * reached its count limit. A rule must call this function exactly when the client will get the error, or the count
-   * would be wrong.
+   * Adds this request to the fault's count of failed requests, at most once. Returns false if the fault has reached its
+   * count limit, in which case the request must not fail. Call it only when the client will get the error.
    */
   readonly claim: () => boolean;
   readonly serve: (request: Request, context?: RequestContext) => HandlerResult<Response>;
@@ -56,8 +58,8 @@ export function defineErrorRule<Request, Response>(
 }
 
 /**
- * Returns the given error response instead of the handler's response. The handler still runs if the fault fails only
- * the response. If the fault has reached its count limit, the request is served normally.
+ * Fails the whole request by returning the error response `response`. If `isCarriedOut` is set, the request is executed
+ * first. Once the fault has reached its count limit, the request is served normally.
  */
 export function failWholeRequest<Request, Response>(
   { request, isCarriedOut, claim, serve }: ErrorInjection<Request, Response>,
@@ -67,7 +69,7 @@ export function failWholeRequest<Request, Response>(
   return isCarriedOut ? mapResponse(serve(request), () => response) : response;
 }
 
-/** The rule for an API whose response has one error code. */
+/** The error rule for APIs whose response has a single, top-level error code. */
 export const topLevelErrorRule: ErrorRule = (injection) => failWholeRequest(injection, injection.error);
 
 /** Builds the rule for an API whose response repeats the error for each item of the request, such as each group. */

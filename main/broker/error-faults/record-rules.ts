@@ -41,8 +41,9 @@ const fetchSessionErrors: ReadonlySet<number> = new Set([
 ]);
 const fetchSessionsFrom = 7;
 
-// The error rule for Fetch. The handler always runs, so that the broker's fetch session stays consistent with the
-// client's. The partitions of the fault's topics are then replaced with errors in the response.
+// The error rule for Fetch. It runs the handler even for failed topics, so that the broker's fetch session stays in
+// step with the client's, and then replaces those topics with errors. An injected fetch session error fails the whole
+// request instead.
 export const fetchErrorRule = defineErrorRule(fetchApi, (injection) => {
   const { request, context, error, isWhole, selects, claim, serve } = injection;
   const { errorCode } = error;
@@ -78,7 +79,7 @@ function listFetchedTopics(
   fetchSession: ErrorInjection<unknown, unknown>['fetchSession'],
 ): FetchedTopic[] {
   const remembered = sessionEpoch === 0 || sessionEpoch === -1 ? [] : fetchSession(sessionId, sessionEpoch);
-  // The handler rejects a request whose session is invalid.
+  // The fetch session is invalid, so fail no topics and let the handler reject the request.
   if (remembered === null) return [];
   const named = topics.flatMap(({ topic, topicId, partitions }) =>
     partitions.map(({ partition }): FetchSessionPartition => ({ topic, topicId, index: partition })),
@@ -105,8 +106,8 @@ const shareSessionErrors: ReadonlySet<number> = new Set([
 
 /**
  * Fails the fault's topics in a ShareFetch or ShareAcknowledge, so that their records are neither acquired nor
- * acknowledged. The handler still runs, because it must advance the share session epoch. It learns from the request
- * context which topics to fail.
+ * acknowledged. The handler must still run to advance the share session epoch, so it is given the errors through
+ * `context.injectedTopicError`.
  */
 function refuseShareTopics<Request, Response>(injection: ErrorInjection<Request, Response>): HandlerResult<Response> {
   const { request, context, error, selects, claim, serve } = injection;

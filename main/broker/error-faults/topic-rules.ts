@@ -75,8 +75,8 @@ const metadataRule = defineErrorRule(metadataApi, (injection) => {
   const others = named.filter((topic) => !selects(topic));
   return mapResponse(serve(isCarriedOut ? request : { ...request, topics: others }), (response) => ({
     ...response,
-    // If every requested topic failed, ignore the topics in the handler's response. Metadata version 0 treats the empty
-    // list as a request for all topics.
+    // If every requested topic failed, the handler was given an empty list. Ignore the topics that it returned, because
+    // in Metadata version 0 an empty list means all topics.
     topics: [...(others.length === 0 ? [] : (response.topics ?? []).filter((topic) => !selects(topic))), ...failed],
   }));
 });
@@ -163,8 +163,8 @@ const describeShareGroupOffsetsRule = defineErrorRule(describeShareGroupOffsetsA
 
 const electLeadersRule = defineErrorRule(electLeadersApi, (injection) => {
   const { request, context, error, isWhole } = injection;
-  // An ElectLeaders request for all partitions has no partition list to fail, so return a top-level error. Version 0 is
-  // excluded, because it has no top-level error code.
+  // A request for all partitions lists no topics that could carry the error, so return a top-level error. ElectLeaders
+  // has a top-level error code from version 1 on.
   if (isWhole && request.topicPartitions === null && context.apiVersion > 0) return failWholeRequest(injection, error);
   return failTopics(injection, ['topicPartitions', 'replicaElectionResults'], ({ topic, partitions }) => ({
     topic,

@@ -72,8 +72,9 @@ async function serve(
 }
 
 /**
- * Returns null if all partitions exist. Otherwise the whole request fails, and the returned function gives each
- * partition's error: UNKNOWN_TOPIC_OR_PARTITION if it is missing, or else OPERATION_NOT_ATTEMPTED.
+ * Returns null if all partitions exist. Otherwise no partition is added, and the result is a function that gives each
+ * partition's error code: UNKNOWN_TOPIC_OR_PARTITION for missing partitions, and OPERATION_NOT_ATTEMPTED for the
+ * others.
  */
 function missingCodes(partitions: TransactionPartitions, { topics }: MetadataImage): CodeOf | null {
   const exists = (topic: string, partition: number): boolean =>

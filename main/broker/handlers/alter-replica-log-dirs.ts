@@ -4,10 +4,12 @@
 // Errors:
 // - LOG_DIR_NOT_FOUND: the path is not a log directory.
 // - REPLICA_NOT_AVAILABLE: the partition is hosted only on other brokers.
-// - UNKNOWN_TOPIC_OR_PARTITION: the partition does not exist. For this error and the previous one, the directory is
-//   remembered and used if the replica is created later.
+// - UNKNOWN_TOPIC_OR_PARTITION: the partition does not exist.
 // - KAFKA_STORAGE_ERROR: the replica or the directory is offline.
 // - INVALID_REPLICA_ASSIGNMENT: the directory is cordoned (KIP-1066).
+//
+// If this broker has no replica of the partition yet, it remembers the requested directory and creates the replica
+// there later.
 
 import { toPartitionId } from '../../core/ids.ts';
 import type { Handler } from '../../wire/net/handler.ts';

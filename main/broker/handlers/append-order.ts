@@ -2,8 +2,8 @@
 // requests on the same connection wait until all batches of the earlier request are in the log.
 
 /**
- * A Produce request whose appends have begun. `appended` settles once all of the request's batches are in the log, and
- * is undefined if they were appended synchronously.
+ * A Produce request that has started appending its batches. `appended` settles once all the batches are in the log. It
+ * is undefined if they were all appended synchronously.
  */
 export type StartedAppend<Response> = {
   readonly response: Response | Promise<Response>;
@@ -14,7 +14,10 @@ export class ProduceAppendSequencer<Response> {
   /** For each connection, the latest request whose batches are not all in the log yet. */
   readonly #unfinished = new Map<string, Promise<void>>();
 
-  /** Calls `begin` immediately, or once the connection's earlier requests have been appended. */
+  /**
+   * Calls `begin` to start a request's appends, as soon as the connection's earlier requests have finished theirs.
+   * Returns the request's response.
+   */
   take(connectionId: string, begin: () => StartedAppend<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
     const { response, appended } = before === undefined ? begin() : flattenStartedAppend(before.then(begin));

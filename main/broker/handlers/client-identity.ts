@@ -8,7 +8,7 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 export function getClientIdentity(context: RequestContext, access: AccessControl | null = null): ClientIdentity {
   return {
     clientId: context.clientId ?? '',
-    // Java formats an address without a host name with a leading slash.
+    // Kafka reports the host in Java's InetAddress format, which has a leading slash, such as `/127.0.0.1`.
     clientHost: `/${context.clientAddress}`,
     apiVersion: context.apiVersion,
     mayDescribe: access === null ? null : (topic) => access.topic(context, AclOperation.DESCRIBE, topic),

@@ -106,8 +106,8 @@ export function wrapRoutesForLoggerLevels(
 }
 
 /**
- * Splits a request's resources into those that this node has already rejected or applied, with their results, and those
- * that remain for the controller.
+ * Splits a config request into the results that this node produced itself and the remaining request for the controller.
+ * A resource goes to the controller if `outcomeOf` returns null.
  */
 function splitLocalResults(
   request: Request,
@@ -169,10 +169,7 @@ function validateLocally(options: ConfigChangesOptions, resource: Resource, repl
   return problem === null ? null : invalid(`Validation of dynamic config update of SSLFactory failed: ${problem}`);
 }
 
-/**
- * Builds the error for an invalid dynamic config with Kafka's exact wording. Kafka's message has the exception text
- * where the config value belongs, and "Invalid dynamic configuration" where the config name belongs.
- */
+/** Builds the error for an invalid dynamic config. The message looks garbled, but it is exactly what Kafka returns. */
 function invalid(message: string): Outcome {
   const error = `org.apache.kafka.common.config.ConfigException: ${message}`;
   return refused(`Invalid value ${error} for configuration Invalid dynamic configuration`);

@@ -31,8 +31,7 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
         resources: [],
       };
     }
-    // Detect unknown resource type, pattern type, operation or permission codes in the filter. Kafka closes the
-    // connection in that case, since its own clients never send unknown codes.
+    // Reject a filter that contains an unknown enum code with INVALID_REQUEST. Kafka closes the connection instead.
     const isUnknown =
       !isKnownEnumCode(ResourceType, request.resourceTypeFilter) ||
       !isKnownEnumCode(PatternType, request.patternTypeFilter) ||

@@ -53,7 +53,7 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
       return { results: refused };
     }
     const respond = (texts: SettingDescriptions | null): Response => {
-      // A repeated resource gets a result for each occurrence, but is looked up only once.
+      // If the request lists a resource several times, look it up once and repeat the result.
       const known = new Map<string, Result>();
       const results = request.resources.map((resource) => {
         const key = `${resource.resourceType} ${resource.configurationKeys?.join() ?? ''} ${resource.resourceName}`;

@@ -30,7 +30,7 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
     if (!mayUseTokenApis(context)) return { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
     const secret = readDelegationTokenSecret(settings);
     if (secret === null) return { errorCode: ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED };
-    // Null selects all owners, and an empty list selects none.
+    // A null `owners` list selects all tokens, and an empty list selects none.
     const requested = owners?.map((owner) => `${owner.principalType}:${owner.principalName}`) ?? null;
     const found = [...image().delegationTokens.values()].filter(
       (token) => requested === null || requested.some((owner) => isOwnerOrRenewer(token, owner)),

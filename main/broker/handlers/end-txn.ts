@@ -24,7 +24,7 @@ export function createEndTxnHandler({
 }
 
 /**
- * Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH if the API version is below `knownFrom`, the first version that
+ * Converts PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for older clients. `knownFrom` is the first API version that
  * supports PRODUCER_FENCED.
  */
 export function fencedErrorForVersion(errorCode: number, apiVersion: number, knownFrom: number): number {

@@ -1,5 +1,5 @@
-// The error that rejects a coordinator operation with a Kafka error code, and the mapping of log errors to response
-// errors.
+// Defines CoordinatorError, which fails a coordinator operation with a Kafka error code. Also maps log errors to the
+// error codes of coordinator responses.
 
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 
@@ -13,7 +13,7 @@ export class CoordinatorError extends Error {
   }
 }
 
-/** Maps a log or replication error to the coordinator error that clients expect from these APIs. */
+/** Maps a log or replication error code to the code that clients expect from a coordinator. */
 export function toCoordinatorErrorCode(code: number): number {
   switch (code) {
     case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:

@@ -42,7 +42,10 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
   readonly batchBytesMax: number;
   /** Bytes per read while loading. */
   readonly loadBytes: number;
-  /** How long an operation waits for the high watermark to pass its records (`offsets.commit.timeout.ms`). */
+  /**
+   * How long an operation waits for its records to be replicated. For the group coordinator, this is
+   * `offsets.commit.timeout.ms`.
+   */
   readonly writeTimeoutMs: number;
   /** Called if the log cannot be read or replayed. The partition has no coordinator until the next election. */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
@@ -50,13 +53,13 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
 
 export type CompletionCallback<Response> = (errorCode: number, response: Response | null) => void;
 
-/** Identifies the client transaction that records are written in. */
+/** Identifies the producer's transaction that a write belongs to. */
 export type TransactionContext = {
   readonly producerId: number;
   readonly producerEpoch: number;
   /**
-   * Shows that the transaction coordinator has verified the transaction. Null if the transaction is already open in
-   * this partition's log.
+   * Proof that the transaction coordinator has verified the transaction. Null if no verification was needed, for
+   * example because the transaction is already open in this partition.
    */
   readonly verificationGuard: VerificationGuard | null;
 };
@@ -94,7 +97,9 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   #machine: M | null = null;
   #stopWatching: () => void = () => {};
   #highWatermark = 0;
-  /** Offset of the next record, counting the records in the open batch. */
+  /**
+   * The offset of the next record to be written. Records that are batched but not yet appended already have offsets.
+   */
   #nextOffset = 0;
   /**
    * The log end offset when the partition was loaded. Read operations wait until the high watermark reaches this
@@ -170,8 +175,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { host, topic } = this.#options;
     this.#nextOffset = endOffset;
     this.#readableFrom = endOffset;
-    // Mark everything that was loaded as committed. Reads still wait until the high watermark reaches `#readableFrom`,
-    // so clients never see uncommitted state.
+    // Treat all loaded records as committed, although the last ones may not be replicated yet. Clients cannot see such
+    // records, because responses wait until the high watermark reaches the end of the loaded log.
     machine.commitUpTo(endOffset);
     this.#stopWatching = host.onHighWatermark(topic, this.partition, (offset) => this.#raiseHighWatermark(offset));
     const { highWatermark } = host.read(topic, this.partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
@@ -190,7 +195,10 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     if (!(error instanceof ReplicationError)) this.#options.onLoadFailed?.(this.partition, error);
   }
 
-  /** Called when this broker no longer leads the partition. All pending operations fail with NOT_COORDINATOR. */
+  /**
+   * Unloads the partition, normally because this broker no longer leads it. All pending operations fail with
+   * NOT_COORDINATOR.
+   */
   close(): void {
     if (this.state === 'closed') return;
     const wasActive = this.state === 'active';
@@ -246,8 +254,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /**
-   * Like `write`, but puts the records in their own transactional batch. The log may reject the batch, for example if
-   * the producer is fenced, so the records are replayed only after the append and never need a rollback.
+   * Like `write`, but appends the records at once, in a transactional batch of their own. The records are applied to
+   * the state machine only after the append, so nothing needs a rollback if the log rejects the batch.
    */
   writeInTransaction<Response>(
     transaction: TransactionContext,
@@ -284,7 +292,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { transactionVersion, ...rest } = marker;
     const timestampMs = this.#options.clock.wallMs();
     try {
-      // The log assigns the offset and leader epoch.
+      // The offset and leader epoch are placeholders, which the log overwrites on append.
       const batch = buildEndTransactionMarker({ ...rest, baseOffset: 0, partitionLeaderEpoch: -1, timestampMs });
       machine.replayEndTransactionMarker(marker.producerId, marker.type, this.#append(batch, { transactionVersion }));
     } catch (error) {
@@ -294,8 +302,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /**
-   * Appends a batch to the log immediately and returns its first offset. The caller must first flush the batch that is
-   * being accumulated. Errors from the log propagate to the caller.
+   * Appends a batch to the log immediately and returns its first offset. Call `#flush` first, so that earlier records
+   * are appended before this batch. Throws if the log rejects the batch.
    */
   #append(records: Buffer, transaction: TransactionalAppendOptions): number {
     const { host, topic } = this.#options;
@@ -316,16 +324,16 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   #settleWhenCommitted(machine: M, settle: (errorCode: number) => void): void {
-    // Pass the current high watermark to the state machine again, because the append may have advanced it before the
-    // appended records were replayed.
+    // The append may have advanced the high watermark before the state machine received the new records. Report the
+    // high watermark again, so that the state machine marks those records as committed.
     machine.commitUpTo(this.#highWatermark);
     this.#await(settle);
     this.#commits.release(this.#highWatermark);
   }
 
   /**
-   * Runs a read-only operation, normally at once. Just after the partition was loaded, the operation waits until the
-   * high watermark reaches `#readableFrom`.
+   * Runs a read-only operation. The operation runs at once, unless the high watermark has not yet reached the end of
+   * the log that was loaded.
    */
   read<Response>(query: (machine: M) => Response, settle: CompletionCallback<Response>): void {
     const now = (errorCode: number): void => {
@@ -360,8 +368,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { batchBytesMax } = this.#options;
     const room = batchBytesMax - (this.#batch?.builder.sizeInBytes ?? new BatchBuilder().sizeInBytes);
     if (bytes > room && this.#batch !== null) {
-      // This operation's records do not fit in the current batch, so append that batch first. If that append fails,
-      // fail this operation too, because it may depend on the records in that batch.
+      // The current batch has no room for this operation's records, so append the batch now. If the append fails, fail
+      // this operation too, because its result may depend on the lost records.
       const { waits } = this.#batch;
       let failure: number = ErrorCode.NONE;
       waits.push((errorCode) => void (failure = errorCode));
@@ -457,8 +465,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    */
   #commitFailed(error: unknown): void {
     if (!(error instanceof ReplicationError)) throw error;
-    // NOT_ENOUGH_REPLICAS_AFTER_APPEND means that the high watermark did pass the records, although the ISR was smaller
-    // than `min.insync.replicas`. As in Kafka, nothing is rolled back.
+    // Keep the partition open after NOT_ENOUGH_REPLICAS_AFTER_APPEND, as Kafka does. With this error the records are
+    // committed, although the ISR was smaller than `min.insync.replicas`.
     if (error.code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) return;
     this.close();
   }

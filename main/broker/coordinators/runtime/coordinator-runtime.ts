@@ -1,5 +1,5 @@
-// Manages the replicated state machines of all partitions of one internal topic that this broker leads. The metadata
-// publisher reports elections and resignations, and each operation names its partition.
+// Manages one coordinator state machine for each partition of an internal topic that this broker leads. The coordinator
+// reports leadership changes through `onElection` and `onResignation`.
 
 import { toPartitionId, type LeaderEpoch } from '../../../core/ids.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -50,7 +50,8 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
   }
 
   /**
-   * Called when another broker becomes the leader. `leaderEpoch` is null if the partition was removed from this broker.
+   * Called when this broker stops leading the partition. `leaderEpoch` is null if the partition was removed from this
+   * broker.
    */
   onResignation(partition: number, leaderEpoch: LeaderEpoch | null): void {
     const known = this.#partitions.get(partition);
@@ -80,7 +81,9 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     else known.read(query, settle);
   }
 
-  /** Writes the records in their own batch within a client's transaction. See CoordinatorPartition. */
+  /**
+   * Writes an operation's records as part of a producer's transaction. See `CoordinatorPartition.writeInTransaction`.
+   */
   writeInTransaction<Response>(
     partition: number,
     transaction: TransactionContext,
@@ -92,7 +95,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     else known.writeInTransaction(transaction, operation, settle);
   }
 
-  /** Ends a client's transaction in this partition. */
+  /** Appends the commit or abort marker of a producer's transaction to the partition. */
   endTransaction(partition: number, marker: TransactionMarker, settle: (errorCode: number) => void): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR);

@@ -22,7 +22,7 @@ export type LoaderOptions<R extends CoordinatorRecordShape> = {
   readonly partition: PartitionId;
   readonly family: CoordinatorRecordFamily<R>;
   readonly machine: StateMachine<R>;
-  /** Bytes per read (`offsets.load.buffer.size`). */
+  /** The maximum number of bytes to read in one event-loop iteration. */
   readonly loadBytes: number;
   /**
    * Returns false once the result of the load is no longer needed. The loader then stops without calling `onLoaded` or
@@ -42,12 +42,11 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
     this.#options = options;
   }
 
-  /** Starts loading. Even the first chunk is read asynchronously. */
+  /** Starts loading the partition in the background. Nothing is read before this method returns. */
   start(): void {
     const { host, topic, partition, clock } = this.#options;
     clock.soon(() =>
       this.#guarded(() => {
-        // Read past the end of the log to learn the log start offset without loading any records.
         const { logStartOffset } = host.read(topic, partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
         this.#position = logStartOffset;
         this.#readChunk();
@@ -91,7 +90,8 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
     const cursor = new RecordCursor(batch);
     while (cursor.next()) {
       this.#recordCount++;
-      // The first batch of a read may start before the requested offset.
+      // Skip records below the requested offset. A read returns whole batches, so its first batch may contain such
+      // records.
       if (cursor.offset < this.#position) continue;
       const key = cursor.key();
       if (key === null) continue;

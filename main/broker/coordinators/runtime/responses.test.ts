@@ -16,7 +16,7 @@ test('returns a plain value when settled synchronously, and a promise otherwise'
   expect(await later).toBe('done');
 });
 
-test('uses only the first reply', () => {
+test('responseFromReplyCallback ignores every reply after the first', () => {
   const response = responseFromReplyCallback<number>((reply) => {
     reply(1);
     reply(2);

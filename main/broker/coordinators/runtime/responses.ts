@@ -22,7 +22,10 @@ export function responseFromCompletionCallback<Response>(
   );
 }
 
-/** Runs `start` and returns its first reply: directly if it is synchronous, otherwise as a promise. */
+/**
+ * Calls `start` with a reply callback and returns the first reply. Returns a promise if `start` does not reply
+ * synchronously.
+ */
 export function responseFromReplyCallback<Response>(
   start: (reply: (response: Response) => void) => void,
 ): MaybePromise<Response> {

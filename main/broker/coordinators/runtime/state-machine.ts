@@ -9,8 +9,8 @@ export type CoordinatorResult<Record, Response> = {
   readonly records: readonly Record[];
   readonly response: Response;
   /**
-   * Whether the runtime replays the records to update the state. Defaults to true. Set it to false if the operation has
-   * already changed the state, or will change it in `onSettled`.
+   * Whether the runtime applies the records by passing them to the state machine's `replay`. Defaults to true. Set it
+   * to false if the operation updates the state itself.
    */
   readonly isReplayed?: boolean;
   /**
@@ -18,7 +18,10 @@ export type CoordinatorResult<Record, Response> = {
    * be split across batches.
    */
   readonly isAtomic?: boolean;
-  /** Called before the response is sent, with NONE if the records were committed or else with the log's error code. */
+  /**
+   * Called before the response is sent, with NONE if the records were committed, or otherwise with the reason for the
+   * failure.
+   */
   readonly onSettled?: (errorCode: number) => void;
 };
 
@@ -27,7 +30,10 @@ export type StateMachine<R extends CoordinatorRecordShape> = {
   replay(record: R, offset: number, producerId: number): void;
   /** Applies the marker that ends a producer's transaction. `offset` is the log offset of the marker. */
   replayEndTransactionMarker(producerId: number, type: 'COMMIT' | 'ABORT', offset: number): void;
-  /** Marks everything below `offset` as committed. It may be returned to clients and is never rolled back. */
+  /**
+   * Marks the records below `offset` as committed. Their effects may now be returned to clients and are never rolled
+   * back.
+   */
   commitUpTo(offset: number): void;
   /** Rolls back all records from `offset` on, because they could not be appended. */
   revertFrom(offset: number): void;
@@ -44,7 +50,10 @@ export type StateMachine<R extends CoordinatorRecordShape> = {
 export type StateMachineServices<Record, M> = {
   readonly partition: number;
   readonly timers: KeyedTimers;
-  /** Runs an operation from a timer. The result is discarded, so the operation must handle failures in `onSettled`. */
+  /**
+   * Runs an operation that no client is waiting for, such as one started by a timer. To detect a failed write, the
+   * operation must set `onSettled`.
+   */
   readonly run: (operation: (machine: M) => CoordinatorResult<Record, null>) => void;
   /** Returns the offset that the current operation's next record will get. */
   readonly nextOffset: () => number;

@@ -42,7 +42,7 @@ import { ShareStateMachine, type ShareStateError, type ShareStateResult } from '
 import type { SharePartitionKey, ShareState } from './share-state.ts';
 
 export const shareStateTopic = '__share_group_state';
-/** Bytes read and replayed per event-loop iteration while loading. */
+/** The maximum number of bytes replayed per event-loop iteration while a coordinator partition is loading. */
 const loadChunkBytesMax = 256 * 1024;
 
 export type ShareCoordinatorOptions = {
@@ -55,8 +55,8 @@ export type ShareCoordinatorOptions = {
   readonly journal: Journal;
   readonly image: () => MetadataImage;
   /**
-   * Returns false if this broker may have lost partition leadership without knowing it. In that case, the coordinator
-   * responds to a state read only after replicating a record, which proves that it is still the leader.
+   * Returns false if this broker may have lost leadership without knowing it. The coordinator then writes a record
+   * before it responds to ReadShareGroupState, because only the real leader can get that record replicated.
    */
   readonly isLeadershipCertain?: () => boolean;
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
@@ -282,8 +282,8 @@ export class ShareCoordinator {
    */
   #prune(): void {
     for (const partition of this.#runtime.partitions) {
-      // Run this as a write operation without records, which completes only when all earlier records are replicated.
-      // Old records are thus deleted only after the snapshots that supersede them are safe.
+      // Use an empty write to wait until all earlier records are replicated. Old records must not be deleted before the
+      // snapshots that replace them are replicated.
       this.#runtime.write(
         partition,
         (machine) => ({ records: [], response: machine.redundantBefore }),

@@ -25,7 +25,7 @@ export type ShareStateMachineOptions = {
   readonly image: () => MetadataImage;
 };
 
-/** The error for one share partition. */
+/** The error code and message returned for one share partition. */
 export type ShareStateError = { readonly errorCode: number; readonly errorMessage: string };
 export type ShareStateResult<Result> = ShareStateError | (Result & { readonly errorCode: typeof ErrorCode.NONE });
 type ShareDecision<Result> = CoordinatorResult<ShareCoordinatorRecord, ShareStateResult<Result>>;
@@ -194,15 +194,15 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
   }
 
   /**
-   * Returns new snapshots for partitions that have not had one for a long time, so that the log before them can be
-   * pruned.
+   * Returns a new snapshot record for each share partition whose last snapshot is older than
+   * `share.coordinator.cold.partition.snapshot.interval.ms`. An old snapshot would keep the log from being pruned.
    */
   coldSnapshots(): ShareCoordinatorRecord[] {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // Write nothing if the latest snapshot of every share partition is already a periodic (cold) snapshot. Further
-    // snapshots would not allow more of the log to be pruned.
+    // If the two timestamps differ, the share partition's latest snapshot came from this method. If that holds for
+    // every share partition, all are idle, and more snapshots would not free any space in the log.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
@@ -252,9 +252,8 @@ export class ShareStateMachine implements StateMachine<ShareCoordinatorRecord> {
 }
 
 /**
- * Returns the write request with its start offset raised to the stored start offset, if necessary. A lower start offset
- * means that the request was delayed and later writes of the same leader have overtaken it. The request's state batches
- * beyond the stored start offset still apply.
+ * Keeps a delayed write from moving the start offset backwards. If the write's start offset is below the stored one,
+ * returns the write with the stored start offset and `deliveryCompleteCount` instead.
  */
 function clampStartOffset(
   { startOffset, deliveryCompleteCount }: ShareState,

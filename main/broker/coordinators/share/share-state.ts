@@ -20,13 +20,16 @@ export type ShareState = {
   readonly deliveryCompleteCount: number;
   readonly batches: readonly StateBatch[];
   /**
-   * The time of the last regular snapshot. A periodic snapshot of an idle partition (a cold snapshot) updates only
-   * `writeTimestampMs`.
+   * The time of the last snapshot that a request caused. The periodic snapshots of idle share partitions keep this time
+   * and update only `writeTimestampMs`.
    */
   readonly createTimestampMs: number;
   readonly writeTimestampMs: number;
   // ── not persisted ──
-  /** The highest leader epoch seen so far. It is tracked separately because a later record may carry a lower epoch. */
+  /**
+   * The highest leader epoch in any record for this share partition. It can exceed `leaderEpoch`, which comes from the
+   * latest record.
+   */
   readonly leaderEpochMax: number;
   readonly stateEpochMax: number;
   /**

@@ -11,8 +11,8 @@ export type StateBatch = {
 };
 
 /**
- * Overlays `added` on `existing` and drops offsets below `startOffset`, unless that is −1. Both `existing` and the result are
- * sorted and free of overlaps.
+ * Merges `added` into `existing` and drops the offsets below `startOffset` (−1 drops nothing). `existing` must be
+ * sorted and free of overlaps, and so is the result.
  */
 export function combineStateBatches(
   existing: readonly StateBatch[],

@@ -35,9 +35,10 @@ export type EndTransactionRequest = {
 type NextProducerId = number | null;
 
 /**
- * Decides an EndTxn request. Returns the next transaction state, or null if the request is a retry that has already
- * completed. `isPending` is true while a state change is being written or a prepared transaction is not complete yet.
- * Throws CoordinatorError.
+ * Returns the transaction's next state after an EndTxn request, or null for a retry of a request that has already
+ * completed. Throws CoordinatorError if the request is rejected.
+ *
+ * `isPending` is true while a state change or the transaction's markers are still being written.
  */
 export function decideEndTransaction(
   current: TransactionMetadata,
@@ -51,7 +52,10 @@ export function decideEndTransaction(
     : decideWithoutEpochBump(current, isPending, request, nowMs);
 }
 
-/** Aborts an ongoing transaction whose producer was replaced or has timed out. */
+/**
+ * Returns the PrepareAbort state for an open transaction whose producer was replaced or has timed out. The epoch is
+ * bumped, which fences that producer.
+ */
 export function decideFencingAbort(
   current: TransactionMetadata,
   transactionVersion: number,

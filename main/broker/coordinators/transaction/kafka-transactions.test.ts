@@ -23,7 +23,10 @@ const logs = readTarGz(readFileSync('tests/conformance/vectors/datadir/clean-nod
   ({ name, bytes }) => name.includes('/__transaction_state-') && name.endsWith('.log') && bytes.length > 0,
 );
 
-/** Applies to `before` the state transition that `next` represents. */
+/**
+ * Runs this coordinator's transition from the state `before` to the state named in Kafka's record `next`, and returns
+ * the result.
+ */
 function step(before: TransactionMetadata | null, next: TransactionMetadata): TransactionMetadata {
   const { transactionalId, producerId, timeoutMs, lastUpdateMs: nowMs, clientVersion, nextProducerId } = next;
   const known = before ?? newTransactionMetadata(transactionalId, producerId, timeoutMs, nowMs);

@@ -34,7 +34,7 @@ describe('InitProducerId', () => {
     expect(await harness.init(null, 1000, '')).toMatchObject({ errorCode: ErrorCode.INVALID_REQUEST });
   });
 
-  it('bumps the epoch only for the current producer or its retry, and fences any other producer', async () => {
+  it('bumps the epoch for the current producer, returns the same epoch to its retry, and fences other producers', async () => {
     const harness = await TransactionHarness.create();
     const first = await harness.init();
     const second = await harness.init(first);
@@ -231,8 +231,8 @@ describe('timeouts, expiry and write failures', () => {
     await harness.world.runFor(2000);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
-    // The transaction timeout bumped the producer epoch. As in Kafka, an EndTxn with the previous epoch is treated as a
-    // retry. This one requests a commit although the transaction was aborted, so it gets INVALID_TXN_STATE.
+    // The timeout aborted the transaction and bumped the epoch. As in Kafka, an EndTxn with the old epoch now counts as
+    // a retry, and a commit cannot be a retry of an abort.
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
   });

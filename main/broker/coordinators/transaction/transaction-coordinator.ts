@@ -36,7 +36,7 @@ import type { TransactionMetadata, TransactionPartitions } from './transaction-m
 import type { TransactionCoordinatorResult } from './transaction-records.ts';
 
 export const transactionsTopic = '__transaction_state';
-/** Bytes read and replayed per event-loop iteration while loading. */
+/** The maximum number of bytes replayed per event-loop iteration while a coordinator partition is loading. */
 const loadChunkBytesMax = 256 * 1024;
 /** Delay before retrying a failed operation that the coordinator initiated itself. */
 const retryBackoffMs = 100;
@@ -245,9 +245,9 @@ export class TransactionCoordinator {
   // ── background operations ──
 
   /**
-   * Starts sending the markers of a prepared transaction, after the current call stack has finished. This method is
-   * called while the state machine is applying replicated records. Without the delay, a transaction that has no
-   * partitions would complete at once and write a new record in the middle of that work.
+   * Starts sending the markers of a prepared transaction. The start is deferred because the caller is the state
+   * machine, which is in the middle of committing records and must not be re-entered. A transaction without partitions
+   * would otherwise complete at once and write another record.
    */
   #prepared(partition: number, metadata: TransactionMetadata): void {
     this.#options.clock.soon(() => {
@@ -256,9 +256,8 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Resumes sending the markers of prepared transactions after the partition was loaded. It first waits until the high
-   * watermark has passed the loaded log, because markers must not be sent for a prepare record that could still be
-   * truncated.
+   * Resumes sending the markers of prepared transactions after a partition was loaded. `#read` waits until the loaded
+   * log is replicated, so no marker is sent for a prepare record that could still be truncated.
    */
   #resume(partition: number): void {
     void this.#read(partition, (machine) => machine.prepared()).then(({ errorCode, value }) => {
@@ -341,13 +340,13 @@ export class TransactionCoordinator {
 
 function settled<T>(code: number, value: T | null): OperationResult<T> {
   if (code !== ErrorCode.NONE) return { errorCode: toCoordinatorErrorCode(code), value: null };
-  // Cast instead of checking for null, because null is a valid response of a successful operation.
+  // `value` may be null even on success, because some operations have no response.
   return { errorCode: ErrorCode.NONE, value: value as T };
 }
 
 /**
- * Whether an operation that failed with this error should be retried. These errors do not indicate that this broker has
- * lost the partition.
+ * Whether the coordinator should retry one of its own operations after this error. NOT_COORDINATOR is not retried,
+ * because the new coordinator takes over the work.
  */
 function isRetriable(errorCode: number): boolean {
   return (

@@ -7,8 +7,7 @@ import type { Clock } from '../../../runtime/runtime.ts';
 import type { TransactionMetadata, TransactionPartitions } from './transaction-metadata.ts';
 
 /**
- * The maximum number of transactions per second that are journaled in full, across all transactional ids of one
- * partition.
+ * The number of new transactions per second, in each `__transaction_state` partition, whose every step is journaled.
  */
 const sampledPerSecond = 4;
 /** A transaction that stays open this long has blocked read_committed consumers, so its end is always journaled. */
@@ -32,8 +31,8 @@ export class TransactionJournal {
   }
 
   /**
-   * Stores the cause of a transaction's end, such as a timeout or a new producer instance, for the transaction's
-   * journal event. Without this call, the event names the client as the cause.
+   * Records why the coordinator is aborting a transaction: a timeout or a new producer instance. By default, the
+   * journal event says that the client ended the transaction.
    */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#of(transactionalId).by = by;
@@ -93,8 +92,8 @@ export class TransactionJournal {
   }
 
   #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
-    // Detect whether a new producer instance fenced the old one. If `lastProducerEpoch` is set, the same producer
-    // bumped its own epoch, so no instance was fenced.
+    // A new producer instance leaves `lastProducerEpoch` unset, and fences the old instance. A producer that bumps its
+    // own epoch sets the field, and fences no other instance.
     const isSuccessor = before !== null && before.producerEpoch >= 0 && after.lastProducerEpoch < 0;
     if (!isSuccessor || before.producerEpoch === after.producerEpoch) return;
     const { transactionalId, producerId, producerEpoch } = after;
@@ -123,7 +122,7 @@ function identityOf({ transactionalId, producerId, producerEpoch }: TransactionM
   return { transactionalId, producerId, producerEpoch };
 }
 
-/** Lists the partitions that are not in `before`. */
+/** Converts `partitions` to the sorted list format of journal events, omitting the partitions in `before`. */
 function listed(partitions: TransactionPartitions, before: TransactionPartitions | null) {
   return [...partitions]
     .map(([topic, numbers]) => ({

@@ -1,6 +1,6 @@
-// The state machine of one `__transaction_state` partition, which holds transactional ids. A state change takes effect
-// only when its record is committed. Until then the id has a pending transition and, as in Kafka, further changes fail
-// with CONCURRENT_TRANSACTIONS.
+// The state machine of one `__transaction_state` partition. It holds the transaction state of each transactional id. A
+// state change takes effect only when its record is committed. Until then, further changes to the same id fail with
+// CONCURRENT_TRANSACTIONS, as in Kafka.
 
 import { assert } from '../../../core/assert.ts';
 import type { Journal } from '../../../core/journal.ts';
@@ -72,7 +72,7 @@ type Entry = {
 };
 
 const noProducer = { producerId: -1, producerEpoch: noProducerEpoch };
-/** The maximum number of ids expired in one operation. Their tombstones share a batch. */
+/** The maximum number of transactional ids that one operation expires. All their tombstones must fit into one batch. */
 const expiredMax = 1000;
 
 export class TransactionStateMachine implements StateMachine<TransactionCoordinatorRecord> {
@@ -80,7 +80,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   readonly #partition: number;
   readonly #journal: TransactionJournal;
   readonly #entries = new Map<string, Entry>();
-  /** The ids with an uncommitted record, in offset order. */
+  /** The transactional ids that have an uncommitted record, in offset order. */
   #uncommitted: { readonly transactionalId: string; readonly offset: number }[] = [];
   #isLoaded = false;
 
@@ -165,8 +165,8 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   }
 
   /**
-   * Returns the committed state of an id. Throws CONCURRENT_TRANSACTIONS while a state change is pending or markers are
-   * being written.
+   * Returns the committed state of a transactional id, or null if the id is unknown. Throws CONCURRENT_TRANSACTIONS
+   * while a state change or the transaction's markers are being written.
    */
   #requireIdle(transactionalId: string): TransactionMetadata | null {
     const entry = this.#entries.get(transactionalId);
@@ -212,8 +212,8 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     if (isExhausted && (expected === null || expected.producerEpoch === known.producerEpoch)) {
       return this.#begin(rotateProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
     }
-    // The stored epoch is exhausted and differs from the epoch in the request, so a newer producer instance owns this
-    // transactional id. Fence the requester instead of allocating a new producer id.
+    // The request has an outdated epoch, and the stored epoch cannot be bumped any further. Fence the producer instead
+    // of giving it a new producer id.
     if (isExhausted) throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     return this.#begin(bumpProducerEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
   }
@@ -249,7 +249,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
 
   // ── EndTxn, timeouts and completion ──
 
-  /** Whether ending the transaction at this version needs a fresh producer id. */
+  /** Whether ending the transaction needs a new producer id, because the epoch must be bumped but is exhausted. */
   endNeedsProducerId(transactionalId: string, transactionVersion: number): boolean {
     const known = this.#entries.get(transactionalId)?.committed ?? null;
     return known !== null && needsNewProducerId(known, transactionVersion);
@@ -269,7 +269,7 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
     const isPending = entry?.pending !== null || isPrepared(current);
     const nowMs = this.#options.clock.wallMs();
     const next = decideEndTransaction(current, isPending, request, freshId, nowMs);
-    // The id and epoch that the producer continues with. The id is new if the epoch is exhausted.
+    // The producer id and epoch that the client must use for its next transaction.
     const { producerId, producerEpoch } = next === null ? current : transitionToCompleted(next, nowMs);
     if (next === null) return { records: [], response: { producerId, producerEpoch } };
     return this.#step(next, { producerId, producerEpoch });
@@ -285,8 +285,8 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
   }
 
   /**
-   * Aborts a timed-out transaction, unless the transaction has changed since the timeout check took the snapshot
-   * `seen`.
+   * Aborts a timed-out transaction. `seen` is the state that `timedOut` returned. Does nothing if the state has changed
+   * since then.
    */
   abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionCoordinatorResult<boolean> {
     const entry = this.#entries.get(seen.transactionalId);
@@ -306,7 +306,10 @@ export class TransactionStateMachine implements StateMachine<TransactionCoordina
 
   // ── expiry of transactional ids ──
 
-  /** Removes up to `expiredMax` idle transactional ids. The response is true if more remain. */
+  /**
+   * Removes up to `expiredMax` idle transactional ids. The operation's `response` is true if more ids are due to
+   * expire.
+   */
   expire(): TransactionCoordinatorResult<boolean> {
     const before = this.#options.clock.wallMs() - this.#options.config.transactionalIdExpirationMs;
     const expired: string[] = [];
@@ -341,9 +344,8 @@ function checked(current: TransactionMetadata | null, producerId: number, produc
 }
 
 /**
- * Whether the request carries the transactional id's current producer id. The previous producer id is also accepted if
- * the request has an exhausted epoch, because the coordinator switches to a new producer id when the epoch is
- * exhausted.
+ * Whether the producer id in an InitProducerId request belongs to this transactional id. The previous producer id also
+ * counts if the request's epoch is exhausted, because the client may have missed the switch to a new id.
  */
 function isKnownProducer(
   known: TransactionMetadata,

@@ -22,7 +22,7 @@ export type TransactionMarkerSenderOptions = {
   readonly onComplete: (partition: number, decided: TransactionMetadata) => void;
 };
 
-/** The markers of one prepared transaction. */
+/** Tracks the sending of one prepared transaction's markers. */
 type Job = {
   readonly partition: number;
   readonly decided: TransactionMetadata;
@@ -78,7 +78,10 @@ export class TransactionMarkerSender {
     }
   }
 
-  /** Returns the partitions that still need a marker, for DescribeTransactions. */
+  /**
+   * Returns the partitions that still need a marker, for DescribeTransactions. Returns null if no markers are being
+   * sent for this id.
+   */
   remainingOf(transactionalId: string): ReadonlyMap<string, ReadonlySet<number>> | null {
     return this.#jobs.get(transactionalId)?.remaining ?? null;
   }

@@ -10,7 +10,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 
 /**
- * The transaction states, indexed by their id in the log. The last two are never stored, but are valid in
+ * The transaction states, indexed by their id in the log. Dead and PrepareEpochFence are never stored, but are valid in
  * ListTransactions filters.
  */
 export const transactionStates = [
@@ -43,8 +43,8 @@ export type TransactionMetadata = {
   /** The producer epoch, or −1 until the first one is assigned. */
   readonly producerEpoch: number;
   /**
-   * The epoch that the producer had before it last requested an epoch bump, used to recognize a retry of that request.
-   * −1 if there is none. Not persisted.
+   * The epoch before the last bump, or −1. An InitProducerId request with this epoch is treated as a retry. This field
+   * is not stored in the log.
    */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
@@ -53,7 +53,7 @@ export type TransactionMetadata = {
   /** The start time of the transaction, or −1 if none has started. */
   readonly startMs: number;
   readonly lastUpdateMs: number;
-  /** The transaction version of the latest request that added partitions or ended the transaction. */
+  /** The transaction version (KIP-890) that was used to add the latest partitions or to end the transaction. */
   readonly clientVersion: number;
 };
 
@@ -193,8 +193,8 @@ export function transitionToPrepared(before: TransactionMetadata, options: Prepa
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;
   const bump = supportsEpochBump(transactionVersion);
-  // Keep the epoch if it is already at the maximum. Only an abort can start from the maximum epoch, and that abort must
-  // succeed, or the transaction could never end.
+  // Never bump the epoch beyond its maximum. A transaction that is already at the maximum keeps its epoch, so that it
+  // can still be aborted.
   const nextEpoch = bump && producerEpoch < producerEpochMax ? producerEpoch + 1 : producerEpoch;
   return transition(before, {
     state: type === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort',
@@ -208,7 +208,8 @@ export function transitionToPrepared(before: TransactionMetadata, options: Prepa
 }
 
 /**
- * Bumps the epoch to fence a producer that uses transaction version 0 or 1. The abort markers then carry the new epoch.
+ * Bumps the epoch to fence a producer under transaction version 0 or 1, where an abort does not bump the epoch by
+ * itself. The abort markers then carry the new epoch.
  */
 export function bumpEpochForLegacyFencing(before: TransactionMetadata): TransactionMetadata {
   const producerEpoch = Math.min(before.producerEpoch + 1, producerEpochMax);

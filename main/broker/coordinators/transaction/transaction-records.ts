@@ -15,8 +15,8 @@ import {
 } from './transaction-metadata.ts';
 
 /**
- * A transaction record with an extra in-memory field. `lastProducerEpoch` is passed from the operation to the replay of
- * its record, and is not written to the log.
+ * A `__transaction_state` record plus `lastProducerEpoch`. The log format has no such field, so the value survives only
+ * until the partition is reloaded.
  */
 type LiveRecord = TransactionCoordinatorRecord & { readonly lastProducerEpoch: number };
 
@@ -127,7 +127,6 @@ function lastProducerEpochOf(record: TransactionCoordinatorRecord): number {
   return record.lastProducerEpoch;
 }
 
-/** Converts the topic list of a request to TransactionPartitions. */
 export function toTransactionPartitions(
   topics: readonly { readonly name: string; readonly partitions: readonly number[] }[],
 ): TransactionPartitions {

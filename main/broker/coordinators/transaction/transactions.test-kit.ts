@@ -38,7 +38,6 @@ export class TransactionHarness {
   nextProducerId = 1000;
   coordinator: TransactionCoordinator;
   readonly #properties: Readonly<Record<string, string>>;
-  /** The journal entries recorded so far. */
   readonly events: JournalEntry[] = [];
   #epoch = 0;
 
@@ -112,7 +111,10 @@ export class TransactionHarness {
     this.coordinator.onElection(0, this.log.leaderEpoch);
   }
 
-  /** Replaces the coordinator with a new one, which has only the log up to `keptEndOffset`. */
+  /**
+   * Simulates a coordinator failover. If `keptEndOffset` is given, the new coordinator's log is truncated at that
+   * offset.
+   */
   async failOver(keptEndOffset?: number): Promise<void> {
     this.log.loseLeadership(keptEndOffset);
     this.coordinator.onResignation(0, toLeaderEpoch(++this.#epoch));
