@@ -1,5 +1,5 @@
-// Prints the names of the topics, groups, subjects or clusters that can follow the words typed so far. The completion
-// scripts call it.
+// Prints shell completion candidates: the topics, groups, subjects or clusters that can follow the words typed so far.
+// The completion scripts run it as a hidden command.
 
 import { homedir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';

@@ -11,9 +11,11 @@ export type CommandConsole = {
   print(text: string): void;
   /** Prints a line to standard error. */
   note(text: string): void;
-  /** Writes to standard output unchanged, and waits for the reader. Returns false if no more can be written. */
+  /**
+   * Writes raw bytes to standard output, and resolves once they are flushed. Resolves with false if the write failed.
+   */
   write(bytes: Uint8Array): Promise<boolean>;
-  /** Shows the progress of long work until the next output. Does nothing unless standard error is a terminal. */
+  /** Shows a progress line, which the next output erases. Does nothing unless standard error is a terminal. */
   progress(text: string): void;
   /** Asks a question on standard error. Returns null if there is no terminal to answer on. */
   ask(question: string): Promise<string | null>;
@@ -46,7 +48,8 @@ export function processConsole(): CommandConsole {
     write: (bytes) =>
       new Promise((resolve) => {
         if (stdout.isTTY) clearProgress();
-        // Unless the error is a closed pipe, main.ts reports it and sets the exit code.
+        // Only tell the caller to stop writing. The stream's error listener in main.ts reports the error and sets the
+        // exit code.
         stdout.write(bytes, (error) => resolve(!error));
       }),
     progress(text) {
@@ -77,7 +80,7 @@ export function processConsole(): CommandConsole {
   };
 }
 
-/** Prints a command's result: `json` as one line with `--json`, and otherwise `text`. */
+/** Prints a command's result: as one line of JSON if `--json` was given, and as text otherwise. */
 export function printResult(io: CommandConsole, parsed: ParsedArguments, json: unknown, text: string): void {
   io.print(parsed.values['json'] === true ? JSON.stringify(json) : text);
 }
@@ -91,9 +94,11 @@ export type ChangePreview = {
 };
 
 /**
- * Shows the preview of a destructive change and obtains consent, from `--yes` or from the terminal. Returns false for
- * `--dry-run`, which prints the preview as the result. On a production cluster, the answer must be the cluster's name,
- * as in the app. Throws UsageError without consent.
+ * Shows the preview of a destructive change, and returns true once the user has confirmed it with `--yes` or at the
+ * prompt. For a production cluster, the prompt requires typing the cluster's name. Throws UsageError if the user does
+ * not confirm.
+ *
+ * With `--dry-run`, it only prints the preview and returns false.
  */
 export async function confirmChange(
   io: CommandConsole,

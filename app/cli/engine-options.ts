@@ -25,9 +25,11 @@ import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
- * Builds the engine options from the command line and its project file. The data directory is `keptDir`, or a new
- * temporary directory if --ephemeral is given without --data. A project file that sets a name uses that project's
- * directory instead of the default one.
+ * Builds the engine options from the command line and its project file. Without --data, the data directory is chosen as
+ * follows:
+ * - with --ephemeral, a new temporary directory
+ * - for a project file that sets a name, $HIGHWATER_DATA or else that project's own directory
+ * - otherwise `keptDir`
  */
 export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;

@@ -1,5 +1,5 @@
-// The options and help of `highwater fault add`, and their conversion into a fault. All are derived from the table of
-// fault kinds.
+// Defines the options and help of `highwater fault add`, and converts the options into a fault. Everything here is
+// derived from the table of fault kinds.
 
 import {
   type FaultParameter,
@@ -16,8 +16,8 @@ import { flagOption, valueOption, type OptionDefinitions, type ParsedArguments }
 import { UsageError } from './usage.ts';
 
 /**
- * `fault add` accepts `power-loss`, but a power loss is a one-off action rather than a fault kind, because it leaves no
- * active fault to heal.
+ * `fault add` also accepts `power-loss`. It is not in the table of fault kinds, because it is a one-off action that
+ * leaves no active fault to heal.
  */
 const powerLoss = 'power-loss';
 
@@ -81,7 +81,7 @@ export function parseFaultKind(name: string, parsed: ParsedArguments): FaultKind
       `there is no fault "${name}"${near === null ? `; there are ${known.join(', ')}` : `; did you mean ${near}?`}`,
     );
   }
-  // Reject options of other kinds, which would otherwise be ignored silently.
+  // Reject options that belong to other fault kinds, because they would be ignored silently.
   const kindOptions = kind === powerLoss ? ['torn'] : optionNames(kind);
   const allowed = ['data', 'json', 'broker', ...kindOptions];
   const foreign = Object.keys(parsed.values).find((each) => !allowed.includes(each));

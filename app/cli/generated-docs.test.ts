@@ -20,7 +20,7 @@ async function formatted(text: string, path: string): Promise<string> {
 test.each([
   ['drill.schema.json', drillSchema],
   ['highwater.schema.json', projectSchema],
-])('docs/%s matches the schema that validates those files', async (name, source) => {
+])('docs/%s is up to date with the validation schema in the code', async (name, source) => {
   const path = pathOf(name);
   const schema = toJsonSchema(source, { typeMode: 'input', errorMode: 'ignore' });
   await expect(await formatted(JSON.stringify(schema, null, 2), path)).toMatchFileSnapshot(path);

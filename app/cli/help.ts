@@ -70,15 +70,15 @@ function wrap(text: string, indent: number): string[] {
 }
 
 /**
- * Returns the words that shell completion offers for a command: its options, and its subcommands, which are the
- * lower-case words in its usage lines.
+ * Returns a command's options and subcommands for shell completion. Every lower-case word in a usage line is taken to
+ * be a subcommand.
  */
 function completionWords({ forms, options }: CommandDefinition): string {
   const subcommands = forms.flatMap(([synopsis]) => synopsis.split(/[ |]/)).filter((word) => /^[a-z]/.test(word));
   return [...subcommands, ...Object.keys(options).map((name) => `--${name}`)].join(' ');
 }
 
-/** The hidden command with which the completion scripts request the names of topics, groups and clusters. */
+/** The hidden command that the completion scripts run to get the names of topics, groups, subjects and clusters. */
 export const completionCommandName = '__complete';
 
 /**

@@ -90,7 +90,8 @@ function written(): Promise<unknown> {
   return Promise.all([process.stdout, process.stderr].map((each) => new Promise((done) => each.write('', done))));
 }
 
-// A reader may close the pipe early, as `head` does. Any other lost output, for example on a full disk, is a failure.
+// True once a write to stdout has failed, for example on a full disk, which makes the command fail. A reader that
+// closes the pipe early, as `head` does, does not count.
 let isOutputLost = false;
 process.stderr.on('error', () => undefined);
 process.stdout.on('error', (error: Error) => {

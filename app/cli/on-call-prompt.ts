@@ -1,4 +1,4 @@
-// The interactive prompt of `highwater drill incident`. Kafka's own tools and other commands run in another terminal.
+// The interactive prompt of `highwater drill incident`, at which the user reports a diagnosis and requests repairs.
 
 import { createInterface, type Interface } from 'node:readline';
 import { errorMessage } from '../../main/core/error-message.ts';
@@ -34,7 +34,7 @@ export class OnCallPrompt {
   #sample: DrillSample | null = null;
   #marks: readonly ClientTimelineEvent[] = [];
   #hasBegun = false;
-  /** Runs the commands one at a time, in input order. */
+  /** A promise chain that runs the typed commands one at a time, in input order. */
   #work: Promise<void> = Promise.resolve();
 
   constructor(print: (line: string) => void) {
@@ -83,7 +83,7 @@ ${help}
     const onCall = this.#onCall;
     if (verb === '' || onCall === null) return;
     const { places } = onCall.view();
-    // Accept both `broker 2` and `2`.
+    // Use the last word as the target, so that both `broker 2` and `2` are accepted.
     const target = rest.at(-1) ?? '';
     try {
       if (verb === 'clients') this.#print(this.#clientsText());

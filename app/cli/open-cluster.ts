@@ -22,8 +22,8 @@ export type CliClusterConnection = {
 
 type OpenOptions = {
   /**
-   * If true, the connection rejects every request that would change the cluster. A saved read-only connection rejects
-   * such requests even if this is false.
+   * If true, the connection rejects every request that would change the cluster. False does not override the read-only
+   * setting of a saved connection.
    */
   readonly readOnly: boolean;
   /**
@@ -33,8 +33,8 @@ type OpenOptions = {
 };
 
 /**
- * Runs `use` with the selected cluster and then closes the connection. Unless `readOnly` is set, a read-only connection
- * fails at once, before the command shows a preview or reads its input.
+ * Connects to the target, runs `use` and closes the connection. If the command needs write access but the saved
+ * connection is read-only, throws ClusterError without connecting.
  */
 export async function withCluster<Result>(
   target: ClusterTarget,
@@ -53,14 +53,14 @@ export async function withCluster<Result>(
   }
 }
 
-/** Connects to a cluster. The caller must stop `cluster`. */
+/** Connects to a cluster. The caller must close the connection with `cluster.stop()`. */
 export async function openTarget(
   target: ClusterTarget,
   { readOnly, needsView }: OpenOptions,
 ): Promise<CliClusterConnection> {
   const { settings, secrets, privateSockets } = await resolveTargetConnection(target);
-  // With `--plaintext closed`, a local cluster's schema registry requires a login. Send schema requests through the
-  // cluster's control port instead, which needs no registry login.
+  // With `--plaintext closed`, a local cluster's schema registry requires a login. In that case, send schema requests
+  // to the process that runs the cluster, which needs no registry login.
   const isClosed = privateSockets !== undefined && settings.registry !== undefined && target.registryUrl === undefined;
   const cluster = await ExternalCluster.open({
     needsView,
@@ -68,7 +68,8 @@ export async function openTarget(
     runtime: nodeRuntime({ privateSockets }),
     settings: { ...settings, readOnly: readOnly || settings.readOnly },
     secrets,
-    // Persist nothing: the reassignment state in a data directory belongs to the process that runs that cluster.
+    // Pass no directory, so that this connection saves no state. Only the process that runs a cluster may write to its
+    // data directory.
     path: null,
   }).catch((error: unknown) => {
     throw forTerminal(error, target);
@@ -84,8 +85,8 @@ function schemasOfRunningCluster(dataDir: string): SchemaHandlers {
 }
 
 /**
- * Gives a CLUSTER_UNREACHABLE error advice for the command line, because its default advice refers to the app's
- * connection settings. Other errors are returned unchanged.
+ * Replaces the advice of a CLUSTER_UNREACHABLE error with a command to run, because the default advice refers to the
+ * app's screens. Other errors are returned unchanged.
  */
 function forTerminal(error: unknown, target: ClusterTarget): unknown {
   if (!(error instanceof ClusterError) || error.code !== 'CLUSTER_UNREACHABLE') return error;

@@ -48,7 +48,7 @@ it('reads users files in Windows encodings, and rejects one without users', () =
   expect(() => accessOf('--users-file', file)).toThrow(`${file} contains no users`);
 });
 
-it('ignores empty directory variables and rejects an empty --data', () => {
+it('treats an empty $HIGHWATER_DATA or $HIGHWATER_HOME as unset, and rejects an empty --data', () => {
   const none = parseArguments([], commands.up);
   vi.stubEnv('HIGHWATER_DATA', '');
   vi.stubEnv('HIGHWATER_HOME', '');

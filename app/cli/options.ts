@@ -59,12 +59,12 @@ export function rejectCombinedOptions(parsed: ParsedArguments, ...names: readonl
 /** Returns the absolute data directory from --data, $HIGHWATER_DATA or the default. */
 export function resolveDataDir(parsed: ParsedArguments, otherwise = join(homedir(), '.highwater', 'default')): string {
   const given = stringOption(parsed, 'data');
-  // `--data "$DIR"` with an unset DIR would otherwise put the cluster in the current directory.
+  // Reject an empty value, such as `--data "$DIR"` with DIR unset. It would resolve to the current directory.
   if (given === '') throw new UsageError('--data needs a directory, but the value is empty');
   return resolve(given ?? readEnvironmentVariable('HIGHWATER_DATA') ?? otherwise);
 }
 
-/** Returns the directory of the app's workspaces. */
+/** Returns the directory that holds the app's saved clusters: $HIGHWATER_HOME, or else the default. */
 export function resolveWorkspacesDir(otherwise = join(homedir(), '.highwater')): string {
   return resolve(readEnvironmentVariable('HIGHWATER_HOME') ?? otherwise);
 }
@@ -154,7 +154,6 @@ export function localCertificateHostNames(): readonly string[] {
   return [hostname()].filter(isHostName);
 }
 
-/** Returns the values of a repeatable option. */
 export function repeatedOptionValues(parsed: ParsedArguments, name: string): readonly string[] {
   const values = parsed.values[name];
   return Array.isArray(values) ? (values as string[]) : [];

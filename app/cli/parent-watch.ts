@@ -15,7 +15,8 @@ export function watchParentExit(onGone: () => void): void {
   const direct = process.ppid;
   const launcherPid = skipWrapperProcesses(direct);
   const timer = setInterval(() => {
-    // An orphaned process gets a new parent, except on Windows, where it keeps the old parent id.
+    // Check both the parent id and whether the parent is alive. An orphan gets a new parent id on Unix, but keeps the
+    // old one on Windows.
     if (process.ppid === direct && isProcessRunning(direct) && isProcessRunning(launcherPid)) return;
     clearInterval(timer);
     onGone();
@@ -34,7 +35,10 @@ export function watchStdinClose(onClosed: () => void): void {
   process.stdin.resume();
 }
 
-/** Returns the first ancestor that is not a wrapper. On Windows, where ancestors cannot be inspected, returns `pid`. */
+/**
+ * Walks up the process tree from `pid`, and returns the first process that is not a wrapper such as npx. On Windows,
+ * where ancestors cannot be inspected, it always returns `pid`.
+ */
 function skipWrapperProcesses(pid: number): number {
   const processInfo = lookUpProcess(pid);
   return processInfo !== null && processInfo.parent > 1 && wrapperCommand.test(processInfo.commandLine)

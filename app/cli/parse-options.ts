@@ -24,8 +24,8 @@ export function repeatableOption(placeholder: string, help: string): OptionDefin
 }
 
 /**
- * Parses a command line and throws UsageError if it is invalid. It repeats the checks of `parseArgs` in strict mode,
- * because the error messages of `parseArgs` take up to three lines.
+ * Parses a command line and throws UsageError if it is invalid. It does its own validation instead of using the strict
+ * mode of Node's `parseArgs`, whose error messages take up to three lines.
  */
 export function parseArguments(
   args: string[],
@@ -37,7 +37,7 @@ export function parseArguments(
     if (token.kind !== 'option') continue;
     const option = Object.hasOwn(options, token.name) ? options[token.name] : undefined;
     if (option === undefined) {
-      // `parseArgs` splits `-json` into four short options: report the whole word.
+      // Report the argument as it was typed, because `parseArgs` splits a word such as `-json` into four short options.
       const [written = ''] = (args[token.index] ?? '').split('=');
       const near = didYouMean(written.replace(/^-+/, ''), Object.keys(options), (name) => `--${name}`);
       throw new UsageError(`there is no option ${written}${near}`);

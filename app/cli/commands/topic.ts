@@ -34,8 +34,8 @@ const viewOf = async ({ client }: CliClusterConnection): Promise<ClusterView> =>
   (await client.request('cluster.snapshot', {})).view;
 
 /**
- * Summarizes each topic for `topic list`. Its `offsets` field is the high watermark minus the log start offset, summed
- * over the partitions, which is an upper bound for the number of records.
+ * Summarizes each topic. The `offsets` field is an upper bound for the topic's record count: the sum over its
+ * partitions of the high watermark minus the log start offset.
  */
 function summarize({ topics, partitions }: ClusterView) {
   const byTopic = groupBy(partitions, ({ topic }) => topic);

@@ -45,8 +45,8 @@ export async function withJsonErrorLine(args: string[], action: () => Promise<nu
 }
 
 /**
- * Returns the shutdown signal. It fires on Ctrl-C, when the parent exits (--with-parent) or when stdin closes
- * (--with-stdin).
+ * Returns the shutdown signal. It fires on Ctrl-C or another termination signal, when the parent exits (--with-parent),
+ * or when stdin closes (--with-stdin).
  */
 export function createShutdownSignal(parsed: ParsedArguments): ReturnType<typeof listenForShutdownSignals> {
   const end = listenForShutdownSignals();
@@ -86,8 +86,8 @@ async function runCluster(parsed: ParsedArguments): Promise<number> {
 }
 
 /**
- * Prepares the cluster that the command line describes, and the other workspaces. `portOption` names the broker port
- * option in error messages.
+ * Prepares the cluster that the command line describes, and loads the app's other saved clusters. `portOption` is the
+ * option that error messages suggest for choosing another broker port.
  */
 export async function prepareClusters(
   parsed: ParsedArguments,
@@ -95,12 +95,12 @@ export async function prepareClusters(
 ): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(parseConfigOptions(parsed))) {
-    // Print only the warnings about broker configs here. An invalid config fails the start and is reported then.
+    // Print only warnings here. Config errors are reported later, when they make the cluster's start fail.
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;
-  // Only compute the path here. The directory is created with the first workspace, so that a killed cluster leaves no
-  // empty directory behind.
+  // Do not create the temporary workspaces directory yet, or a killed process would leave it behind empty. It is
+  // created when the user adds a workspace.
   const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : resolveWorkspacesDir();
   try {
     return await prepareApp({ engine, root, isRootEphemeral });
@@ -129,7 +129,7 @@ function failureLine(error: unknown): string {
   return JSON.stringify({ error: { code, message, advice: null } });
 }
 
-/** Returns the fields of the --json ready line that describe this process rather than a cluster. */
+/** Returns the versions and the process id, for the JSON line that --json prints when the cluster is ready. */
 export function readyLineProcessFields(): { version: string; kafkaVersion: string; supervisorPid: number } {
   return { version: __HIGHWATER_VERSION__, kafkaVersion, supervisorPid: process.pid };
 }

@@ -107,7 +107,7 @@ test("explain_lag explains a group's lag and rejects an unknown group", async ()
   expect(noted).toEqual(['explain_lag billing', 'explain_lag nobody']);
 });
 
-test('check_cluster returns the findings or a predicted outage, and counts the items that it omits', async () => {
+test('check_cluster returns the findings or a predicted outage, and shortens long lists', async () => {
   const { call } = await assistant();
   expect(JSON.parse((await call('check_cluster')).text)).toMatchObject({ findings: [{ id: 'single-replica' }] });
   const { offline } = JSON.parse((await call('check_cluster', { without: ['rack:b'] })).text) as { offline: string[] };
@@ -129,7 +129,7 @@ test('read_messages labels record contents as data, not instructions', async () 
   });
 });
 
-test('other saved clusters are reachable only if the server offers them', async () => {
+test('tools accept the name of another saved cluster only with --all-clusters', async () => {
   const careful = await assistant();
   expect(careful.tools).not.toContain('list_clusters');
   expect(await careful.call('list_groups', { cluster: 'production' })).toEqual({
@@ -144,7 +144,7 @@ test('other saved clusters are reachable only if the server offers them', async 
   expect((await free.call('describe_topic', { cluster: 'production', topic: 'a' })).text).toBe('opened production');
 });
 
-test('the input of a tool is validated by the contract', async () => {
+test('read_messages rejects a topic name that is too long', async () => {
   const { call } = await assistant();
   const result = await call('read_messages', { topic: 'x'.repeat(250) });
   expect(result).toEqual({ isError: true, text: 'topic must be <=249, but is 250 (messages.positions)' });

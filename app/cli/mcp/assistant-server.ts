@@ -29,7 +29,7 @@ export type McpClusterConnection = {
    * address.
    */
   look(): Promise<boolean>;
-  /** Adds a tool call to the cluster's journal, if the cluster has a journal. */
+  /** Records a tool call in a local cluster's event journal. Does nothing for an external cluster. */
   note(tool: string, subject: string): Promise<void>;
   stop(): Promise<void>;
 };
@@ -42,7 +42,7 @@ export type McpServerOptions = {
   readonly lagPollIntervalMs?: number;
   /** Lists the saved clusters. Absent if the assistant may use only the cluster that the server was started with. */
   readonly listClusters?: (() => unknown) | undefined;
-  /** Returns the saved cluster with this name, or else the one that the server was started with. */
+  /** Returns the saved cluster with this name. Without a name, returns the cluster that the server was started with. */
   cluster(name?: string): Promise<McpClusterConnection>;
   log(line: string): void;
 };
@@ -77,7 +77,9 @@ function toolResult(result: unknown) {
   return { content: [{ type: 'text' as const, text: JSON.stringify(result, null, 1) }] };
 }
 
-/** Logs and journals a tool call, and returns the cluster. */
+/**
+ * Connects to the cluster that a tool call targets, and records the call in the log and in the cluster's event journal.
+ */
 async function clusterFor(
   { cluster, listClusters, log }: McpServerOptions,
   name: string | undefined,

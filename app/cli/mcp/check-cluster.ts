@@ -16,7 +16,7 @@ export async function checkCluster(request: Bridge['request'], without: readonly
   if (targets.length > 0) return shorten(summarizeOutage(await request('health.shape', {}), targets));
   const { findings, outages, ...summary } = summarizeCheck(await request('health.check', {}));
   const shortFindings = findings.map(({ fix: { text, commands }, ...finding }) => {
-    // A shortened command would be wrong, so the commands are returned either completely or not at all.
+    // Return the fix's shell commands either completely or not at all, because a truncated command would be wrong.
     const fits = commands.length <= listItemsMax && commands.join('').length <= commandCharactersMax;
     const fix = fits ? { text, commands } : { text: `${text} highwater check --json prints the commands.` };
     return shorten({ ...finding, fix });
@@ -24,7 +24,7 @@ export async function checkCluster(request: Bridge['request'], without: readonly
   return { ...summary, notChecked: shorten(summary.notChecked), findings: shortFindings, outages };
 }
 
-/** Cuts every nested list, and ends it with the number of items that were left out. */
+/** Truncates every list in `value` to `listItemsMax` items, and appends an entry such as "… and 10 more". */
 function shorten(value: unknown): unknown {
   if (Array.isArray(value)) {
     const omitted = value.length - listItemsMax;

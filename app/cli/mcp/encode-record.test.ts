@@ -36,7 +36,7 @@ test('refuses a value that does not match the topic’s schema, unless the calle
   expect(await encoded(registry, 'x', true)).toEqual(['61', '78']);
 });
 
-test('sends plain text to a cluster without a registry, but not while its registry is down', async () => {
+test('sends plain text if the cluster has no registry, and fails if its registry is down', async () => {
   expect(
     await encoded(
       createDelegatingSchemaHandlers(() => null),

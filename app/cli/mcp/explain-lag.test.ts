@@ -29,7 +29,7 @@ test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => 
   expect(why(before, group([partition(0, 300, 300)]))).toContain('read everything');
 });
 
-test('names the partition whose log end offset is unknown as the reason for an unknown lag', () => {
+test('explains an unknown lag by naming the partition whose log end offset is missing', () => {
   const unseen = { ...partition(0, 10, 0), logEndOffset: null, lag: null };
   expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain(
     'did not report current offsets for orders-0',

@@ -1,4 +1,4 @@
-// Explains why a consumer group lags, by comparing two snapshots of the group. Pure.
+// Explains why a consumer group lags, by comparing two snapshots of the group. Does no I/O.
 
 import { listLagWarnings, groupReadOffset } from '../../../main/contract/lag-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';

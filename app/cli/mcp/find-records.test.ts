@@ -51,7 +51,7 @@ test('reports that a search which timed out is incomplete', async () => {
   expect(found.atEnd).toBe(false);
 });
 
-test('reports gaps and throttles', async () => {
+test('reports deleted offset ranges and quota throttling', async () => {
   const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
   expect(await readMessages(topicOf(1000, { gaps, throttledMs: 3000 }), search)).toMatchObject({
     unread: ['Deleted before they could be read: offsets 0 to 449 of partition 0.'],

@@ -1,5 +1,5 @@
-// Finds records for an assistant. Each engine request scans only briefly, so that a screen can show progress. This
-// module repeats the request until the search is done or times out.
+// Searches a topic for the MCP tool `read_messages`. One `messages.read` request scans a limited number of records, so
+// this module repeats the request until the search is done or times out.
 
 import {
   type DecodedView,
@@ -29,13 +29,13 @@ export type FoundRecords = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
   readonly undecoded: readonly UndecodedCountByReason[];
-  /** The number of records on which the expression threw an error, and the first such error. */
+  /** The number of records on which the filter expression threw an error, and the first such error. */
   readonly failed: { readonly count: number; readonly reason: string } | undefined;
   /** Messages that describe the partitions and offset ranges that could not be read. */
   readonly unread: readonly string[];
   /** A message for the assistant if a client quota throttled the fetches, or null otherwise. */
   readonly throttled: string | null;
-  /** False if part of the topic was not scanned. */
+  /** True if every requested partition was read to its end. */
   readonly atEnd: boolean;
 };
 
@@ -47,7 +47,7 @@ type RecordQuery = {
   readonly partition?: number | undefined;
   /** The first offset to read in each partition. */
   readonly offset?: number | undefined;
-  /** The time of the first record to read, in the forms of `consume --from`. */
+  /** The time at which to start reading, such as `2026-01-31T08:00Z` or `15m` (ago). */
   readonly time?: string | undefined;
 };
 
@@ -125,7 +125,7 @@ function startOf({ count, expression, offset, time }: RecordQuery): InputOf<'mes
   return { kind: 'time', wallMs };
 }
 
-/** Returns the result of the `read_messages` tool. */
+/** Implements the MCP tool `read_messages`: finds the records and formats them as JSON for the assistant. */
 export async function readMessages(request: Bridge['request'], query: RecordQuery) {
   const { messages, scanned, undecoded, failed, unread, throttled, atEnd } = await findRecords(
     request,

@@ -13,9 +13,12 @@ export class ReconnectingCluster {
     this.#open = open;
   }
 
-  /** Returns the cluster with a freshly refreshed view. Throws ClusterError if it is unreachable. */
+  /**
+   * Refreshes the cluster view and returns the connection, reconnecting if necessary. Throws ClusterError if the
+   * cluster is unreachable.
+   */
   get(): Promise<McpClusterConnection> {
-    // Run the calls one after another, because assistants use several tools concurrently.
+    // Serialize the calls, so that concurrent tool calls do not each open a connection.
     const got = this.#last.then(() => this.#current());
     this.#last = got.catch(() => undefined);
     return got;

@@ -59,7 +59,7 @@ function formatFinding(finding: Finding): string {
   const { id, level, title, consequence, details, fix } = finding;
   const groups = indirectGroups(finding);
   const hidden = details.length - detailsMax;
-  // A shortened command would be wrong, so the commands are printed either completely or not at all.
+  // Print the fix's shell commands either completely or not at all, because a truncated command would be wrong.
   const areCommandsShown = fix.commands.join('').length <= commandCharactersMax;
   return [
     `${level.toUpperCase()}  ${title}  [${id}]`,

@@ -1,4 +1,4 @@
-// Chooses the project name and the editor schema reference at the top of a generated project file.
+// Builds the header of a generated project file: the project's name, and the JSON Schema reference for editors.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -10,8 +10,8 @@ import { resolveWorkspacesDir } from '../options.ts';
 const installedSchemaPath = 'node_modules/highwater/docs/highwater.schema.json';
 
 /**
- * Builds the header of the project file `out`. The project is named after the file's directory. The name is made unique
- * among the user's saved clusters, because a project shares the data of a cluster with the same name.
+ * Builds the header for the project file at the path `out`. The project is named after the file's directory. The name
+ * is made unique, because a project would share the data of a saved cluster with the same name.
  */
 export function buildProjectHeader(out: string): ProjectHeader {
   const directory = dirname(resolve(out));

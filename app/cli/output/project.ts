@@ -1,4 +1,4 @@
-// The lines of the ready message that list what a project file changed.
+// Formats the changes that applying a project file made, for the message that is printed when the cluster is ready.
 
 import type { ProjectReport } from '../../../main/host/project/project-report.ts';
 

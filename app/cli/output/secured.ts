@@ -1,11 +1,13 @@
-// The lines that `up` and `status` print about the plaintext and secured listeners.
+// The lines that `up`, `app` and `status` print about the plaintext and secured listeners.
 
 import type { SecuredListenerView } from '../../../main/contract/views.ts';
 
 const dayMs = 86_400_000;
 const soonDays = 30;
 
-/** Warns that anonymous clients of an open plaintext port have full access. */
+/**
+ * Returns a warning that the plaintext port gives every local account full access, or a note that the port is closed.
+ */
 export function formatPlaintextWarningLines(secured: SecuredListenerView | null): string[] {
   return secured?.isOnlyWay === true
     ? ['  plaintext  closed: only Highwater itself reaches that port']

@@ -1,4 +1,4 @@
-// Makes control characters in names visible. Names come from clusters, files and clients; printed as they are, they
+// Escapes control characters in terminal output. Names from clusters, files and clients are untrusted: unescaped, they
 // could move the cursor, overwrite text or change the terminal's title.
 
 import { format } from 'node:util';
@@ -15,7 +15,7 @@ export function isClosedPipe(error: Error): boolean {
   return 'code' in error && ['EPIPE', 'EOF', 'ECONNRESET'].includes(String(error.code));
 }
 
-/** Escapes everything printed through `log` and `error`, which all commands use. */
+/** Patches the console's `log` and `error` methods so that they escape control characters. */
 export function escapeConsoleOutput(terminal: Pick<Console, 'log' | 'error'>): void {
   for (const name of ['log', 'error'] as const) {
     const print = terminal[name].bind(terminal);

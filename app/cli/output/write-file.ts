@@ -1,4 +1,4 @@
-// Writes the output files of commands: reports, journals and drills.
+// Writes the output files of commands, such as reports and project files.
 
 import { writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';

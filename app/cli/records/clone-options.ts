@@ -14,7 +14,10 @@ import { parseTime } from './log-position.ts';
 const selecting = ['records', 'since', 'filter'];
 const needingRecords = ['mask', 'mask-all', 'mask-all-except', 'secret-file', 'rate'];
 
-/** Returns null if no records are requested. Throws UsageError. */
+/**
+ * Parses the options that select and mask the records to clone. Returns null if no records are requested. Throws
+ * UsageError if the options are invalid.
+ */
 export function parseRecordOptions(parsed: ParsedArguments): RecordsRequest | null {
   if (!selecting.some((name) => name in parsed.values)) {
     const stray = needingRecords.find((name) => name in parsed.values);
@@ -50,7 +53,10 @@ function parseSince(parsed: ParsedArguments): number | null {
   );
 }
 
-/** An empty filter, as from an unset shell variable, would copy every record. */
+/**
+ * Returns the validated --filter expression. Rejects an empty value, such as an unset shell variable, because it would
+ * copy every record.
+ */
 function parseFilter(parsed: ParsedArguments): string {
   const expression = stringOption(parsed, 'filter');
   if (expression?.trim() === '') throw new UsageError('--filter needs an expression, but the value is empty');
@@ -80,7 +86,10 @@ function parseMaskRules(parsed: ParsedArguments): MaskRules | null {
   return rules;
 }
 
-/** The secret comes from a file or the environment, because other accounts can read the command line. */
+/**
+ * Reads the masking secret from a file or the environment. It is never taken from the command line, which other
+ * accounts can read.
+ */
 function readSecret(parsed: ParsedArguments): string | null {
   const file = stringOption(parsed, 'secret-file');
   const secret = file === undefined ? readEnvironmentVariable('HIGHWATER_MASK_SECRET') : readTextFile(file).trim();

@@ -1,5 +1,6 @@
-// Reads the input of `produce` with the app's importer. Text from a pipe is processed as it arrives, so that the output
-// of `consume --follow` can be produced. Other input from a pipe, such as gzip, is first saved to a temporary file.
+// Reads the input of `produce` with the app's file importer. Text from a pipe is processed as it arrives, so that
+// `consume --follow` can be piped into `produce`. Binary input from a pipe, such as gzip, is first saved to a temporary
+// file.
 
 import { createReadStream, createWriteStream, mkdtempSync, openAsBlob, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,7 +21,7 @@ import { UsageError } from '../usage.ts';
 export type InputRows = {
   readonly plan: FileAnalysis;
   readonly chunks: AsyncIterable<RowBatch>;
-  /** Null for a stream. */
+  /** The size of the input file, or null if the input is a stream. */
   readonly sizeBytes: number | null;
 };
 type UseRows = (input: InputRows) => Promise<void>;
@@ -117,8 +118,8 @@ async function useStream(
 }
 
 /**
- * Reads a sample from the start of a stream, including at least one whole line. The result's `all` yields the entire
- * stream, including the sampled bytes.
+ * Reads a sample from the start of a stream, up to at least the first line break unless that line is too long. The
+ * result's `all` yields the entire stream, including the sampled bytes.
  */
 async function takeSample(
   input: AsyncIterable<Uint8Array>,

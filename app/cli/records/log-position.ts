@@ -30,7 +30,10 @@ export function parsePositionOption(
   );
 }
 
-/** Parses a year-first date, an age such as `15m` or `-15m`, or `@` and epoch milliseconds. Returns null if invalid. */
+/**
+ * Converts a date (`2026-01-31T08:00Z`), an age (`15m` or `-15m`) or `@EPOCH_MS` to epoch milliseconds. Returns null if
+ * the text is invalid.
+ */
 export function parseTime(text: string, nowMs: number): number | null {
   if (/^@\d{1,15}$/.test(text)) return Number(text.slice(1));
   const [, amount, unit = ''] = /^-?(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text) ?? [];

@@ -1,5 +1,6 @@
-// Repeats `messages.lines` until a range has been read. It stops by fetch position rather than by the last record seen,
-// because the last offsets of a partition may be transaction markers or may have been compacted away.
+// Reads an offset range by sending `messages.lines` requests repeatedly. The end is detected from the fetch position,
+// not from the last record, because a partition's last offsets may be transaction markers or may have been compacted
+// away.
 
 import { setImmediate as nextIteration, setTimeout as pause } from 'node:timers/promises';
 import { ClusterError, isAuthorizationError } from '../../../main/cluster/cluster-error.ts';
@@ -11,7 +12,7 @@ export type RecordLinesQuery = ReadScope & {
   readonly expression: string;
   readonly format: LineFormat;
   readonly count: number | null;
-  /** Ignores the end of the range, and waits for new records and new partitions. */
+  /** If true, the read continues past the end of the range and waits for new records and new partitions. */
   readonly follows: boolean;
 };
 export type RecordLinesResponse = OutputOf<'messages.lines'>;
@@ -22,7 +23,10 @@ const newPartitionsEveryMs = 5000;
 const stallTimeoutMs = 15_000;
 const stallRetryMs = 200;
 
-/** Yields each response. Throws ClusterError if a partition cannot be read to the end of the range. */
+/**
+ * Reads the range and yields each `messages.lines` response. Throws ClusterError if a partition cannot be read to the
+ * end of the range.
+ */
 export async function* readRecordLines(
   client: Bridge,
   query: RecordLinesQuery,
@@ -39,7 +43,8 @@ export async function* readRecordLines(
     const waitMs = follows ? followWaitMs : 0;
     const input = { topic, isolation, expression, format, positions, until, countMax, waitMs };
     const response = client.request('messages.lines', input);
-    // If the caller stops early, this request is never awaited, and fails when the connection closes.
+    // Prevent an unhandled rejection. If the caller stops early, this request is never awaited and fails when the
+    // connection closes.
     response.catch(() => undefined);
     return response;
   };

@@ -8,9 +8,9 @@ import { RecordPacker, type PackedRecord } from '../../../main/serde/records/pac
 
 export type WriteResult = {
   written: number;
-  /** Records that are invalid, or that the cluster rejected. */
+  /** The number of records that were invalid or could not be written. */
   failed: number;
-  /** Records that may or may not have been written. */
+  /** The number of records that may or may not have been written. */
   unconfirmed: number;
   /** The position of the first record, if it was written. */
   first: PartitionOffset | null;
@@ -68,7 +68,10 @@ export class RecordWriter {
     });
   }
 
-  /** Resolves when the cluster has responded for every queued record. */
+  /**
+   * Sends the queued records and waits until no request is in flight. After a fatal error, the remaining records are
+   * not sent.
+   */
   async finish(): Promise<void> {
     this.send();
     while (this.#inFlight !== null) await this.#inFlight;
@@ -98,8 +101,8 @@ export class RecordWriter {
         }
       }
     } catch (error) {
-      // Count every record as failed. The whole request throws only before it has produced anything, for example if no
-      // broker is reachable.
+      // Count every record as failed rather than unconfirmed. `messages.import` throws only before it has produced
+      // anything, for example if no broker is reachable.
       result.failed += lines.length;
       this.#stop(errorMessage(error));
     }

@@ -41,8 +41,8 @@ type EncodeOptions = {
   /** The Protobuf message type of values, or null for the first. */
   readonly message: string | null;
   /**
-   * If true, an exported key or value is encoded again from its `decoded` JSON with the topic's schema, instead of
-   * keeping its original bytes.
+   * If true, records from `consume --json` are re-encoded from their `decoded` JSON with the topic's schema. If false,
+   * they keep their original bytes.
    */
   readonly reencodes: boolean;
 };
@@ -101,8 +101,8 @@ export class TopicSchemas {
   }
 
   /**
-   * Encodes the record's key and value with the topic's schemas. Returns the encoded record, or an error message if the
-   * record does not match them.
+   * Encodes the record's key and value with the topic's schemas. A part that already has a schema id is only checked,
+   * unless `reencodes` is set. Returns the resulting record, or an error message.
    */
   async encode(record: PackedRecord, decoded: DecodedJson): Promise<PackedRecord | string> {
     let result = record;
@@ -123,8 +123,8 @@ export class TopicSchemas {
       if (reference !== null && json === null) return `its ${part} has no "decoded" form, which --reencode needs`;
       const text = isReencoded && json !== null ? json : decodeUtf8(bytes);
       if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
-      // Drop the record's schema header when encoding it again. The header takes precedence over the new schema id
-      // prefix, so consumers would still use the original schema.
+      // Drop the old schema header from a re-encoded record. Consumers prefer the header to the schema id prefix, so
+      // they would decode with the old schema.
       const headers = result.headers.filter(({ key }) => reference === null || key !== schemaHeaders[part]);
       try {
         result = { ...result, headers, [part]: encode(text) };
