@@ -36,9 +36,10 @@ export class FetchSizePlanner {
   #roundBytesMax = roundBytes.initial;
 
   /**
-   * Plans one round of fetches for the number of records `wanted` from each partition. Brokers return whole batches, so
-   * fetching a few records from each of many partitions transfers more bytes than those records hold. `spareBytes` is
-   * the allowance for this excess.
+   * Plans the byte limits of one round of fetches. `wanted` is the number of records to fetch from each partition.
+   *
+   * The round may fetch up to `spareBytes` even if the wanted records need fewer bytes. Brokers return whole batches,
+   * so without this allowance a small read would get records from only a few partitions.
    */
   plan(topic: string, wanted: ReadonlyMap<number, number>, spareBytes: number): FetchPlan {
     const { recordBytes, batchBytes } = this.#topics.get(topic) ?? initialSizes;

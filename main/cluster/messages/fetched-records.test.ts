@@ -5,7 +5,10 @@ import { iterateBatches } from '../../wire/records/record-batch.ts';
 import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
 import { trackTransactions } from './transactions.ts';
 
-/** Offsets 0 and 2 are transactions of one producer, and 1 and 3 are their markers. The first one was aborted. */
+/**
+ * Builds a log with two transactions of one producer. The record at offset 0 is aborted by the marker at offset 1, and
+ * the record at offset 2 is committed by the marker at offset 3.
+ */
 function twoTransactions(lastStableOffset: number): FetchedRecords {
   const record = { key: Buffer.alloc(4), value: Buffer.alloc(6), headers: [], timestamp: 1 };
   const producer = { producerId: 7, producerEpoch: 0, baseSequence: 0, isTransactional: true };
@@ -21,7 +24,7 @@ function setUp() {
   return { world, leftovers: new LeftoverBatchCache(world.runtimeFor(1).clock) };
 }
 
-test('cached batches that follow an abort marker do not make the producer’s later transactions look aborted', () => {
+test('a committed transaction is still reported as committed when the cached batches start after an abort marker', () => {
   const { leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();

@@ -46,8 +46,8 @@ export function nextOffsetOf(records: Buffer): number {
 }
 
 /**
- * Returns the batches from `offset` on, for caching. Returns null if there are none, or if they contain a transaction
- * that is still open.
+ * Returns the batches from `offset` on, for caching. Returns null if there are none, or if any fetched batch belongs to
+ * an open transaction.
  */
 function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | null {
   const { lastStableOffset } = fetched;

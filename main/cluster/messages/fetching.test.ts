@@ -73,7 +73,7 @@ async function setUp({ partitions = 1, batches = 40, batchRecords = 15 } = {}) {
   const start = Array.from({ length: partitions }, (_, partition) => ({ partition, offset: 0 }));
   const read = (positions: readonly PartitionOffset[] = start, more: Partial<InputOf<'messages.read'>> = {}) =>
     settle(handlers['messages.read']({ ...page, positions: [...positions], ...more }));
-  /** Reads until `count` messages have arrived or the topic ends. Fails on a response without progress. */
+  /** Reads until `count` messages have arrived or the topic ends. Fails the test if a response makes no progress. */
   const readMany = async (count: number, from: readonly PartitionOffset[] = start) => {
     const responses: MessageOutputs['messages.read'][] = [];
     const messages: MessageView[] = [];
@@ -226,7 +226,10 @@ test('a topic without an id is read and written by name', async () => {
   expect(copied.results).toEqual([{ partition: 0, offset: 15 }]);
 });
 
-/** Like Kafka 3.7, returns no records and no error if a remote read takes longer than the fetch may wait. */
+/**
+ * Imitates remote storage in Kafka 3.7. If `readMs` exceeds the request's `maxWaitMs`, the Fetch response has no
+ * records and no error.
+ */
 function remoteStorage(clock: Parameters<typeof pause>[0], readMs: number): Interceptor {
   return async (api, request, send) => {
     const response = await send();
@@ -296,7 +299,8 @@ test('a seek by timestamp reports a partition whose leader fails, instead of sta
   const input = { topic, partitions: null, from: { kind: 'time', wallMs: 1 }, isolation: 'read_uncommitted' } as const;
   const locate = () => settle(handlers['messages.positions'](input));
   expect(await locate()).toMatchObject({ positions: [{ partition: 0, offset: 0 }], unanswered: [] });
-  // The leader still reports the start and the end of the log, and fails only for the search.
+  // Fail only the ListOffsets request that searches by timestamp. Requests for the log start and end offsets still
+  // succeed.
   client.intercept = (api, request, send) =>
     api === listOffsetsApi && (request as ListOffsetsRequest).topics[0]?.partitions[0]?.timestamp === 1
       ? Promise.reject(new Error('the connection was closed'))

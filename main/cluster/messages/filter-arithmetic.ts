@@ -16,8 +16,8 @@ import {
 import { areBothPresent, textOf } from './filter-values.ts';
 
 /**
- * Applies an arithmetic operator. `+` concatenates if either operand is a string. Arithmetic with a missing operand
- * gives NaN, so comparing the result with `<` or `>` is false.
+ * Applies an arithmetic operator. `+` concatenates if either operand is a string. If an operand is missing, the result
+ * is NaN or null, so comparing it with `<` or `>` is false.
  */
 export function applyArithmetic(operator: ArithmeticOperator, a: unknown, b: unknown): unknown {
   if (typeof a === 'number' && typeof b === 'number') return calculateExactly(operator, a, b);
@@ -48,7 +48,7 @@ const isTypedText = (value: unknown): boolean => value instanceof TimeValue || v
 const isTemporal = (value: unknown): boolean => isTimeValue(value) || value instanceof DurationValue;
 const isPoint = (value: unknown): boolean => isTimeValue(value) || toTimePoint(value) !== null;
 
-/** Converts an operand to milliseconds, for a calculation in which at least one operand is a time or a duration. */
+/** Converts an operand of time arithmetic to milliseconds. */
 function millisecondsOperand(value: unknown): Numeric {
   if (value instanceof TimeValue || value instanceof DurationValue) return millisecondsOf(value);
   if (value instanceof EpochMilliseconds) return parseExactNumber(value.text);

@@ -2,7 +2,9 @@
 // small custom language because the page's content security policy forbids eval, and the engine should not use it
 // either. Pure.
 //
-// - Operators: or, and, not, ==, !=, <, <=, >, >=, contains, startsWith, endsWith, matches, in, +, -, *, /, %
+// - Logic: or, and, not
+// - Comparisons: ==, !=, <, <=, >, >=, is, contains, startsWith, endsWith, matches, in
+// - Arithmetic: +, -, *, /, %
 // - Variables: key, value, headers, offset, partition, timestamp, size
 // - Paths: value.a.b[0], headers["trace-id"]
 // - Functions: exists(x), length(x), lower(x)
@@ -25,7 +27,7 @@ import {
 
 export type FilterScope = {
   readonly key: unknown;
-  /** The typed value from a schema, the parsed value (with exact numbers) if it is JSON, and otherwise its text. */
+  /** The record's value: decoded with its schema if it has one, parsed if it is JSON, and otherwise plain text. */
   readonly value: unknown;
   readonly headers: Readonly<Record<string, string | null>>;
   readonly offset: number;
@@ -44,7 +46,10 @@ type Evaluate = (scope: FilterScope) => unknown;
 
 export const expressionLengthMax = 2000;
 const depthMax = 64;
-/** `matches` inspects at most this many characters, because matching takes linear time for every record. */
+/**
+ * The `matches` operator searches only this many characters at the start of a value, which bounds the time spent per
+ * record.
+ */
 const matchedLengthMax = 4096;
 const scopeNames = ['key', 'value', 'headers', 'offset', 'partition', 'timestamp', 'size'] as const;
 
@@ -58,8 +63,8 @@ export function compileFilter(text: string, timeZone?: TimeZone): RecordFilter {
 }
 
 /**
- * Compiles an expression such as `value.orderId` into a function that returns its value. A number that JavaScript
- * cannot represent exactly is returned as a string. Throws FilterError like `compileFilter`.
+ * Compiles an expression such as `value.orderId` into a function that returns its value. Times, durations and numbers
+ * that JavaScript cannot represent exactly are returned as strings. Throws FilterError if the expression is invalid.
  */
 export function compileValueExpression(text: string): (scope: FilterScope) => unknown {
   const evaluate = parse(text, undefined);
@@ -106,7 +111,7 @@ class Parser {
     return found;
   }
 
-  /** Returns the token at index `from` if it is the only one consumed since then, otherwise null. */
+  /** If the parser has consumed exactly one token since position `from`, returns that token. Otherwise returns null. */
   #single(from: number): FilterToken | null {
     return this.#next === from + 1 ? (this.#tokens[from] ?? null) : null;
   }
@@ -215,10 +220,7 @@ class Parser {
     };
   }
 
-  /**
-   * Parses one side of a comparison. If it is just a string literal that spells a date or time, it becomes a
-   * DateLiteral.
-   */
+  /** Parses one side of a comparison. A quoted date or time, such as "2026-01-31", becomes a DateLiteral. */
   #operand(): Evaluate {
     const from = this.#next;
     const evaluate = this.#sum();

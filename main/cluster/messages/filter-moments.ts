@@ -11,8 +11,8 @@ export type TimeZone = string | undefined;
 type Span = { readonly from: bigint; readonly to: bigint };
 
 /**
- * The interval that a date or time literal covers at its precision: a day, a minute, a second or a fraction of a
- * second. It holds one interval for each kind of time value that the literal can be compared with.
+ * The time span that a quoted date or time covers. For example, "2026-01-31" covers a whole day, and "09:30" covers one
+ * minute. There is one span for each kind of TimePoint that the literal can be compared with.
  */
 export type TimeLiteral = Readonly<Partial<Record<TimePoint['kind'], Span>>>;
 
@@ -49,8 +49,8 @@ function precisionOf(text: string): bigint {
 }
 
 /**
- * Converts a wall-clock time to an instant. A time that daylight saving repeats or skips uses the zone offset from
- * before the change, like Date.
+ * Converts a wall-clock time to an instant. If a daylight saving change repeats or skips that time, the UTC offset from
+ * before the change is used, as in JavaScript's Date.
  */
 function instantOf(wallClock: bigint, timeZone: TimeZone): bigint {
   const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
@@ -84,7 +84,10 @@ export function timePointOfMs(epochMs: string): TimePoint | null {
   );
 }
 
-/** Returns −1, 0 or 1 if the point is before, inside or after the literal, and null if they cannot be compared. */
+/**
+ * Returns −1, 0 or 1 if `point` is before, inside or after the time span that `literal` covers. Returns null if they
+ * cannot be compared.
+ */
 export function compareWithLiteral(point: TimePoint | null, literal: TimeLiteral): number | null {
   const span = point && literal[point.kind];
   if (point === null || !span) return null;

@@ -31,8 +31,7 @@ class RepeatingDecimal extends JsonNumber {
 const digitsMax = 1000;
 const magnitudeMax = 10n ** BigInt(digitsMax);
 /**
- * The minimum number of significant digits to which a repeating decimal is rounded if its numerator or denominator is
- * too large for a double.
+ * The minimum number of significant digits kept when a repeating decimal is too precise to be calculated with doubles.
  */
 const roundedDigits = 20;
 
@@ -99,9 +98,9 @@ function numericOf(fraction: Fraction): Numeric {
     const double = Number(text);
     return compareDecimalStrings(String(double), text) === 0 ? double : new JsonNumber(text);
   }
-  // The quotient is a repeating decimal. Round it to the nearest double, so that it equals the value that a producer
-  // would have calculated. If the numerator or denominator exceeds the safe integer range, a double is too imprecise,
-  // so keep more digits.
+  // The quotient is a repeating decimal and must be rounded. Use floating-point division if both parts of the fraction
+  // are safe integers, so that the result equals what a producer would have calculated. Larger integers need more
+  // digits than a double has.
   const [top, bottom] = [Number(numerator), Number(denominator)];
   const isSmall = Number.isSafeInteger(top) && Number.isSafeInteger(bottom);
   const text = isSmall ? String(top / bottom) : textAt(String(denominator).length + roundedDigits);

@@ -76,7 +76,7 @@ function differenceFromTime(time: TimeValue | EpochMilliseconds, other: unknown)
     throw new Error(invalidTimeMessage(typeof other === 'string' ? other : other.text, point.kind));
   }
   if (time instanceof EpochMilliseconds || other instanceof EpochMilliseconds) throw new Error(withoutZone);
-  // Only one of the two dates has a time zone. Return null, so that the caller compares their text instead.
+  // One date has a time zone and the other does not. Return null, so that the caller compares them as text.
   return null;
 }
 
@@ -92,14 +92,14 @@ function nanosecondsOf(duration: string): bigint {
   return nanoseconds;
 }
 
-/** Parses a time, or a string that spells one. Returns null for other values. */
+/** Converts a time value or an ISO 8601 string to a TimePoint. Returns null for other values. */
 export function toTimePoint(value: unknown): TimePoint | null {
   if (value instanceof EpochMilliseconds) return timePointOfMs(value.text);
   if (value instanceof TimeValue) return parseTimePoint(value.text);
   return typeof value === 'string' ? parseTimePoint(value) : null;
 }
 
-/** Returns the length of a duration, or the time since 1970 of an instant. Throws for a time without a zone. */
+/** Converts a duration to milliseconds, or an instant to epoch milliseconds. Throws for a time without a zone. */
 export function millisecondsOf(value: TimeValue | DurationValue): JsonNumber {
   if (value instanceof DurationValue) return nanosecondsToMilliseconds(nanosecondsOf(value.text));
   const point = toTimePoint(value);

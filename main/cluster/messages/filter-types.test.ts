@@ -1,4 +1,5 @@
-// Checks that arithmetic and comparisons on typed values give a correct result or an error, never a silent miss.
+// Checks that arithmetic and comparisons on typed values either give the correct result or throw. They must never
+// silently filter out a record.
 
 import { expect, test } from 'vitest';
 import { parseJsonWithExactNumbers } from '../../serde/json/exact-json.ts';
@@ -35,7 +36,7 @@ test.each([
   'not (value.absent - value.at > 0) and not (value.at > value.absent) and value.at != null',
   'value.d > "10s" and value.d > "9s" and value.d == "100.000s" and value.d in ["1s", "100s"] and "-1s" < value.d',
   'value.d == 100000 and timestamp - value.at > value.d and value.at + value.d < timestamp and value.d endsWith "s"',
-])('%s is true', (text) => {
+])('the filter %s evaluates to true', (text) => {
   expect(compileFilter(text, 'UTC')(scope)).toBe(true);
 });
 
@@ -58,7 +59,7 @@ test.each([
   ['value.d * 2 > "10s"', 'a number cannot be compared with'],
   ['value.json.huge + 1 > 0', 'too many digits'],
   ['1e900 * 1e900 * 1e900 > 0', 'too many digits'],
-])('%s fails with a reason', (text, reason) => {
+])('the filter %s throws an error that explains the problem', (text, reason) => {
   expect(() => compileFilter(text, 'UTC')(scope)).toThrow(reason);
 });
 

@@ -51,11 +51,11 @@ function ordered(a: unknown, b: unknown, test: (sign: number) => boolean): boole
 }
 
 /**
- * Whether `date` is before the start of `period`, which is a year or month such as "2026" or "2026-01". Returns null if
- * the operands are not a date and such a period.
+ * Whether `date` is before the start of `period`, which is a year or month such as "2026" or "2026-01". Returns null
+ * for other operands.
  *
- * The operands are compared as strings, so every date within the period sorts after it, even its first instant. The
- * result can therefore be used for `date < period` and `date >= period`, but not for `>`, `<=` or equality.
+ * The operands are compared as strings, so even "2026-01-01" sorts after "2026-01". This gives the right result for
+ * `date < period` and `date >= period`, but would not for the other operators.
  */
 function isBefore(date: unknown, period: unknown): boolean | null {
   if (!(date instanceof TimeValue) || typeof period !== 'string') return null;

@@ -8,7 +8,10 @@ import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { MessageReader } from './message-reader.ts';
 
-/** How long to retry an unreadable partition, which allows for a leader election after a start or a broker failure. */
+/**
+ * How long to retry an unreadable partition. A leader election may be in progress after a cluster start or a broker
+ * failure.
+ */
 const leaderWaitMs = 5000;
 
 /**

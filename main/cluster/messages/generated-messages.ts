@@ -1,5 +1,5 @@
-// Produces generated test messages to a topic, one chunk per request. Generation stops when the client stops sending
-// requests, so nothing keeps running after a page closes.
+// Produces generated test messages to a topic. Each request produces a fixed number of messages, so generation stops
+// when the client stops sending requests, for example because its page was closed.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs } from '../../contract/endpoints/messages.ts';
@@ -14,13 +14,15 @@ import type { MessageProducer } from './message-producer.ts';
 
 type GenerateInput = InputOf<'messages.generate'>;
 
-/** Records per chunk. The engine can serve other requests between chunks. */
+/** The number of records that are generated at a time. The engine can serve other requests between these chunks. */
 const recordsPerChunk = 250;
 
 export class GeneratedMessages {
   readonly #producer: MessageProducer;
   readonly #clock: Clock;
-  /** Caches the generator of the most recent plan, because consecutive requests use the same plan. */
+  /**
+   * The most recently used message generator. It is cached because consecutive requests usually have the same `plan`.
+   */
   #last: { readonly plan: string; readonly make: (index: number) => GeneratedMessage } | null = null;
 
   constructor(producer: MessageProducer, clock: Clock) {

@@ -42,8 +42,8 @@ export function summarizeImport(
 }
 
 /**
- * Returns the error if all records of a chunk failed with the same error and that error is not caused by individual
- * records. Later chunks would then fail in the same way. Otherwise returns null.
+ * Returns the error with which all records failed, or null if there is no such error. An error that individual records
+ * can cause does not count, because later chunks of the import may still succeed.
  */
 function commonError(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
   const [first] = results;

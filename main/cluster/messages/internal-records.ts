@@ -1,4 +1,5 @@
-// Decodes records of Kafka's internal topics to JSON, using the coordinators' record schemas. Pure.
+// Decodes the records of `__consumer_offsets` and `__transaction_state` to JSON, using the coordinators' record
+// schemas. Pure.
 
 import {
   consumerProtocolAssignment,
@@ -11,7 +12,7 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 
 type Readable = { readonly key: string | null; readonly value: string | null };
 
-/** Returns null if the topic is not a coordinator topic or no schema matches the record. */
+/** Returns null for a record of any other topic, and for a record that matches no known schema. */
 export function decodeInternalRecord(topic: string, record: StoredRecord): Readable | null {
   const family =
     topic === '__consumer_offsets'
@@ -28,7 +29,7 @@ export function decodeInternalRecord(topic: string, record: StoredRecord): Reada
       value: read.value === null ? null : JSON.stringify({ version: read.valueVersion, ...read.value }, jsonReplacer),
     };
   } catch {
-    // Clients can write arbitrary bytes to these topics. Such records are shown undecoded.
+    // A malformed record is shown undecoded.
     return null;
   }
 }
@@ -44,8 +45,8 @@ function jsonReplacer(this: unknown, name: string, value: unknown): unknown {
 }
 
 /**
- * Decodes a classic group member's subscription or assignment. Anything outside the consumer protocol is returned as
- * Base64.
+ * Decodes the subscription or assignment of a classic group's member. Bytes that are not in the consumer protocol's
+ * format are returned as Base64.
  */
 function decodeMemberBytes(name: string, bytes: Buffer): unknown {
   const schema =

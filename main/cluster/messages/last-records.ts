@@ -40,15 +40,14 @@ export async function findRangeOfLastRecords(
       const start = starts.get(partition) ?? logStartOffset;
       if (start <= logStartOffset) return true;
       if (newest.length < count) return false;
-      // The scan reads at most `offsets` offsets per partition. If this partition reached that limit, has fewer than
-      // `count` matches, and all of them are among the newest records, its earlier records might be among the newest
-      // too. The range must then be widened.
+      // Check whether this partition must be scanned further back. That is the case if the scan covered the full
+      // `offsets` limit, found fewer than `count` matches, and even the oldest match is in `newest`. Earlier records
+      // might then belong in `newest` too.
       const own = found.get(partition) ?? [];
       return endOffset - start < offsets || own.length >= count || own[0]?.offset !== firstOffsets.get(partition);
     });
-    // There are fewer matches than requested, so the whole topic was scanned, and the filter failed on some records.
-    // Return the whole range: the caller's read finds the same matches and also reports the failures. Otherwise a
-    // filter that always fails would look like one that matches nothing.
+    // If the filter failed on some records and too few matched, return the whole topic. The caller's read then reports
+    // those failures. Otherwise a filter that always fails would look like one that matches nothing.
     if (isComplete && hasFailures && newest.length < count) return { positions: tail.positions, until };
     if (isComplete) {
       return {

@@ -26,7 +26,8 @@ async function setUp(...partitions: (readonly Entry[])[]) {
   const bytes = (text: string | null) => (text === null ? null : Buffer.from(text));
   const partitionData = partitions.map((entries, index) => ({
     index,
-    // Timestamps decrease, so that the latest record by time is never the latest by offset.
+    // Write decreasing timestamps, so that the tests fail if the scan picks the latest record by timestamp instead of
+    // by offset.
     records: buildBatch(
       {},
       entries.map(([key, value], at) => ({ key: bytes(key), value: bytes(value), headers: [], timestamp: 9999 - at })),
@@ -58,7 +59,7 @@ async function setUp(...partitions: (readonly Entry[])[]) {
 const lineOf = ({ partition, decoded }: MessageView): string =>
   `${partition} ${decoded.key?.text} ${decoded.value?.text}`;
 
-test('the latest values equal those of a full replay for any scan size, and a filter never returns a superseded value', async () => {
+test('the scan finds the same latest values as a full replay, for any scan size and with or without a filter', async () => {
   let seed = 7;
   const random = (below: number): number => (seed = (seed * 48_271) % 0x7fff_ffff) % below;
   const keys = [null, ...'abcdefgh', `${'long'.repeat(10)}1`, `${'long'.repeat(10)}2`];
@@ -83,7 +84,7 @@ test('the latest values equal those of a full replay for any scan size, and a fi
   }
 });
 
-test('the scan finds more keys than fit in one response, and reports reaching the key limit without returning stale values', async () => {
+test('the scan returns the latest values of up to keysMax keys, and reports whether there are more keys', async () => {
   const version = (value: string) => Array.from({ length: 1200 }, (_, index): Entry => [`key-${index}`, value]);
   const { finish } = await setUp([...version('old'), ...version('new')]);
   for (const [keysMax, scanMax] of [
@@ -96,7 +97,7 @@ test('the scan finds more keys than fit in one response, and reports reaching th
   }
 });
 
-test('a partly scanned partition shows no values, and deleting records during the scan leaves no stale values', async () => {
+test('a scan returns no superseded value, either while it is incomplete or after records are deleted', async () => {
   const { cluster, start, step, finish } = await setUp([
     ['a', 'old'],
     ['a', 'new'],
@@ -108,8 +109,8 @@ test('a partly scanned partition shows no values, and deleting records during th
   expect(scan.messages).toEqual([]);
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 2 }] }];
   await cluster.ask(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
-  // The message reader may still have the deleted batch in its cache. Whether or not it does, the old value must be
-  // gone.
+  // The result may or may not contain `a new`, because the reader may have cached the deleted batch. It must never
+  // contain `a old`.
   const lines = (await finish({}, scan)).messages.map(lineOf);
   expect(lines).toContain('0 b kept');
   expect(lines).not.toContain('0 a old');

@@ -1,9 +1,10 @@
-// One step of a scan for the latest value of each key. The client holds the result and repeats the request until every
-// partition is at its end, so neither the client nor the engine needs memory for all keys of the topic.
+// Scans a topic for the latest value of each key, one range of offsets per request. The client accumulates the results
+// and repeats the request until every partition is at its end. Only matching keys are kept, so memory use does not grow
+// with the topic's total number of keys.
 //
-// A step reads a range of offsets twice. The first pass ignores the filter and finds the last record of each key, which
-// supersedes any value that the client holds. The second pass applies the filter to those last records only, so a
-// filter never brings back an older value. Both passes use read_committed, because an aborted record is not a value.
+// Each request reads its range twice. The first pass ignores the filter and finds the last record of each key. The
+// second pass applies the filter to those records only, so that a filter never matches an outdated value. Both passes
+// use read_committed to skip aborted records.
 
 import { createHash } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
@@ -21,9 +22,7 @@ import type { MessageSearch } from './message-search.ts';
 type Input = InputOf<'messages.latest'>;
 type LastRecord = PartitionOffset & { readonly isTombstone: boolean };
 
-/**
- * The maximum size of a key that is included in its key id as Base64. Longer keys are identified by their SHA-256 hash.
- */
+/** Keys of up to this size are identified by their Base64 text, and longer keys by their SHA-256 hash. */
 const verbatimKeyBytesMax = 32;
 const fixedInput = { isolation: 'read_committed', waitMs: 0, control: false } as const;
 
@@ -36,7 +35,7 @@ export async function readLatestValues(
   const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
   const remainingKeys = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
 
-  /** The key id of each record that is the latest value of its key, by partition and offset. */
+  /** Maps partition and offset to the key id, for each record that holds the latest value of its key. */
   const candidates = new Map<number, Map<number, string>>();
   const starts = new Map<number, number>();
   for (const [keyId, { partition, offset, isTombstone }] of lastRecords) {
@@ -58,9 +57,8 @@ export async function readLatestValues(
   const gaps = [...stretch.gaps, ...found.gaps];
   rejectTruncation(input.topic, gaps);
 
-  // If the second (filtering) pass ended early, return the positions at which it stopped. The next request resumes
-  // there, and returns the new values of the superseded keys that this pass did not reach. If the key limit was
-  // reached, skip the remaining candidates instead.
+  // The filtering pass may have stopped before the end of the range. Return the positions at which it stopped, so that
+  // the next request reads the remaining records. If it stopped at the key limit, skip the rest of the range instead.
   const isLimited = found.messages.length > remainingKeys;
   const reached = new Map(
     [...stretch.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
@@ -88,9 +86,8 @@ export async function readLatestValues(
 }
 
 /**
- * Finds the last record of each key. The scan follows the current log end instead of a fixed end offset: compaction can
- * remove a record as soon as a newer one exists, so a scan that stopped earlier could miss both records and keep a
- * stale value.
+ * Finds the last record of each key. The scan has no fixed end offset and follows the log as it grows. With a fixed
+ * end, compaction could remove a record in favor of a newer one beyond that end, and the scan would miss both.
  */
 async function findLastRecords({ topic, positions, scanMax }: Input, reader: MessageReader) {
   const lastRecords = new Map<string, LastRecord>();
@@ -118,8 +115,8 @@ function keyIdOf(partition: number, key: Uint8Array): string {
 }
 
 /**
- * Throws if the log was truncated during the scan. The truncation may have removed a record that superseded an earlier
- * value, and the scan has already discarded that earlier value.
+ * Throws if the log was truncated during the scan. The scan discards older values as it proceeds, so it cannot restore
+ * a key's previous value when the newest one is truncated away.
  */
 function rejectTruncation(topic: string, gaps: readonly ReadGap[]): void {
   const gap = gaps.find(({ cause }) => cause === 'truncated');
@@ -127,7 +124,7 @@ function rejectTruncation(topic: string, gaps: readonly ReadGap[]): void {
   throw new ClusterError('LOG_TRUNCATED', `${topic}-${gap.partition} was truncated during the scan`, 'scan it again');
 }
 
-/** Joins overlapping gaps. Both passes can run into the same deleted offsets, which must be counted once. */
+/** Merges overlapping gaps, so that deleted offsets are counted once even if both passes of the scan report them. */
 function mergeGaps(gaps: readonly ReadGap[]): readonly ReadGap[] {
   const merged: ReadGap[] = [];
   for (const gap of gaps.toSorted((a, b) => a.partition - b.partition || a.fromOffset - b.fromOffset)) {

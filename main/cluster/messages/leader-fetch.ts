@@ -18,7 +18,10 @@ export type LeaderFetchRequest = {
   readonly leader: number;
   readonly topic: string;
   readonly isolation: IsolationLevel;
-  /** Order matters: only the first partition with records may exceed the byte limits. */
+  /**
+   * The partitions to fetch. Their order matters, because a broker lets only the first partition with records exceed
+   * the byte limits.
+   */
   readonly ranges: readonly FetchedRange[];
   readonly maxBytes: number;
   readonly maxWaitMs: number;
@@ -146,8 +149,8 @@ export async function fetchWithTransactions(
     const second = byPartition.get(outcome.partition);
     if (second?.kind !== 'records' || outcome.kind !== 'records') return second ?? outcome;
     const { abortedTransactions, lastStableOffset } = second.fetched;
-    // Drop batches that lie below the last stable offset but beyond the read_committed response. The list of aborted
-    // transactions does not cover these batches, so aborted ones would look committed.
+    // Drop the batches that the read_committed fetch did not reach, unless it reached the last stable offset. Its list
+    // of aborted transactions does not cover them, so aborted batches would look committed.
     const offset = ranges.find(({ partition }) => partition === outcome.partition)?.offset ?? 0;
     const coveredUntil = Math.max(offset, nextOffsetOf(second.fetched.records));
     const records = sliceCompleteBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);

@@ -61,7 +61,7 @@ test('JSON after a Confluent schema id prefix is parsed', () => {
   expect(verdictOf('', 'value.total == 1.1')(framed)).toBe('yes');
 });
 
-test('a text search matches the type names of Avro unions, while filter expressions access values without them', () => {
+test('the branch name of an Avro union is found by a text search, and is not needed in a filter path', () => {
   const event = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: 'int' }] });
   const text = JSON.stringify([event('Placed'), event('Cancelled')]);
   const schema = { name: 'event', kind: 'avro', text, message: null } as const;

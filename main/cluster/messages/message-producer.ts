@@ -1,4 +1,4 @@
-// Produces typed, imported or copied records byte for byte, in a few batches per partition.
+// Produces records that were entered by the user, imported or copied. Their bytes are written unchanged.
 //
 // If the broker rejects a batch because of individual records, the batch is resent without those records, so every
 // record gets its own result. Bulk writes create no duplicates: a batch whose response was lost is retried only with
@@ -32,13 +32,14 @@ const retryMs = 100;
  */
 const ambiguousRetryTimeoutMs = 15_000;
 /**
- * The maximum batch size. It is below the default max.message.bytes, so that a batch of many small records is not
- * rejected as too large.
+ * The limit on the total size of the keys and values in a batch of several records. It is below the default
+ * max.message.bytes, to leave room for headers and record overhead.
  */
 const batchBytesMax = 900_000;
 
 /**
- * Error codes with which a cluster may reject a compression codec. Azure Event Hubs uses the first one in this list.
+ * Error codes with which a cluster may reject a compression codec. Azure Event Hubs uses
+ * UNSUPPORTED_FOR_MESSAGE_FORMAT.
  */
 const codecErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT,
@@ -54,8 +55,8 @@ type ProduceOptions = Pick<ProduceInput, 'topic' | 'acks'> & {
 type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
 
 /**
- * A record to produce, as raw bytes rather than displayed text. Without a partition or key it goes to a random
- * partition.
+ * A record to produce, with its key and value as raw bytes. If it has neither a partition nor a key, it is sent to a
+ * random partition.
  */
 export type OutgoingRecord = PackedRecord;
 /** The broker's error message for each rejected record, by index in the batch. */
@@ -106,7 +107,7 @@ export class MessageProducer {
   ): Promise<readonly ProducedRecord[]> {
     await prepareCompression();
     const { clock, random } = this.#runtime;
-    // Records without a key all go to one partition, as with Kafka's sticky partitioner.
+    // Records with neither a key nor a partition all go to the same partition, as with Kafka's sticky partitioner.
     const sticky = random.below(partitions.length);
     const results: ProducedRecord[] = [];
     const known = new Set(partitions);

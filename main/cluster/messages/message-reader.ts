@@ -61,11 +61,14 @@ export type RecordSelector = {
   /** False if the selector accepts every record. */
   readonly isFiltering: boolean;
   /**
-   * Called with the batches of each round of fetches before `selects` is called for their records. The reader collects
-   * at most `wantedMax` records per partition from these batches.
+   * Inspects the batches of one round of fetches in advance. The reader then calls `selects` for their records, and
+   * collects at most `wantedMax` records per partition.
    */
   examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
-  /** Returns whether a scanned data record is selected, or null if `examine` stopped before reaching the record. */
+  /**
+   * Returns whether the read should include this data record. Returns null if that is not known yet, because `examine`
+   * stopped at an earlier record.
+   */
   selects(partition: number, offset: number, record: StoredRecord): boolean | null;
   collected(view: RawMessageView, record: StoredRecord): void;
 };
@@ -84,7 +87,7 @@ const readBudgetMs = 700;
  * fetch.
  */
 const fetchWaitMs = 250;
-/** The pause before fetching again after a round in which no partition returned records. */
+/** The minimum pause before fetching again when every partition is throttled or withholds its records. */
 const stallRetryMs = 50;
 
 type ReadState = {
@@ -172,16 +175,15 @@ export class MessageReader {
     for (;;) {
       const nowMs = this.#clock.monotonicMs();
       const open = [...readState.positions.keys()].filter((partition) => !isAtEnd(readState, partition));
-      // Once every partition has been read to its end without a result, long-poll all of them for new records until
-      // `waitMs` has passed.
+      // If all partitions are at their end and nothing was found, long-poll for new records until `waitMs` has passed.
       const waiting = open.length === 0 && readState.collected === 0 && nowMs < waitUntilMs;
       const requested = waiting ? [...readState.positions.keys()] : open;
       if (requested.length === 0) break;
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
       const stalled = await this.#round(readState, requested, Math.ceil(waitMs));
       const elapsedMs = this.#clock.monotonicMs() - startedMs;
-      // Keep waiting through a throttle or a slow read from remote storage until at least one partition's position has
-      // advanced. Callers treat a response without progress as a failure.
+      // Callers treat a response without progress as a failure. Until some partition's position has advanced, keep
+      // waiting for a throttled or slow broker, even beyond `readBudgetMs`.
       const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
       if (stalled.length > 0 && (hasMoved || readState.problems.size === 0)) {
         const pauseMs = stalled.length < requested.length ? 0 : this.#stallMs(stalled);
@@ -200,20 +202,19 @@ export class MessageReader {
     return toScanResult(readState);
   }
 
-  /** Creates a lookup for the records at the given partitions and offsets. */
   lookup(topic: string, lookupPositions: readonly PartitionOffset[]): RecordLookup {
     return new RecordLookup(this.#client, this.#clock, topic, lookupPositions);
   }
 
-  /** Returns the time until the first of the stalled partitions can be fetched again. */
+  /** Returns how long to wait until at least one of the `stalled` partitions can be fetched again. */
   #stallMs(stalled: readonly FetchOutcome[]): number {
     const leftMs = stalled.map((each) => (each.kind === 'throttled' ? this.#client.throttleLeftMs(each.leader) : 0));
     return Math.max(stallRetryMs, Math.min(...leftMs));
   }
 
   /**
-   * Runs one round of fetches and collects the records. Returns the outcomes of the stalled partitions: those that were
-   * throttled, and those that returned nothing although they have records.
+   * Runs one round of fetches and collects the records. Returns the outcomes of the stalled partitions. A partition is
+   * stalled if it was throttled, or if it has unread records but returned none.
    */
   async #round(readState: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
     const { input, run, selector } = readState;
@@ -229,9 +230,8 @@ export class MessageReader {
         readState.throttledMs = Math.max(readState.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining record limit evenly among the partitions, so that one busy partition does not crowd out the
-    // others. Once the allowance for fetching extra bytes (`spareBytes`) is used up, count only the partitions that
-    // returned records.
+    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. At first,
+    // every partition gets a share. Once `spareBytes` is used up, only the partitions that returned records do.
     const sharing = run.spareBytes > 0 ? partitions : responses.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
@@ -286,7 +286,7 @@ function collectMatches(readState: ReadState, response: FetchedRecords, share: n
         ? input.control && !selector.isFiltering
         : selector.selects(partition, record.offset, record);
       if (isSelected === null) {
-        // The matcher has not reached this record. The next round resumes here.
+        // The filter has not been evaluated for this record yet. The next round resumes here.
         readState.positions.set(partition, record.offset);
         return;
       }

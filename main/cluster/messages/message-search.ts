@@ -57,8 +57,8 @@ export class MessageSearch {
         ? search
         : {
             isFiltering: true,
-            // Let the matcher examine up to `scanMax` records instead of stopping at the wanted number of matches. Some
-            // matches are discarded later by `isCandidate`, so stopping early could return too few.
+            // Do not let the search stop at the requested number of matches. `isCandidate` discards some matches
+            // afterwards, so too few would remain.
             examine: (pieces) => search.examine(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             collected: (view, record) => search.collected(view, record),
@@ -86,8 +86,8 @@ export class MessageSearch {
     const limits = { limit: Math.min(countMax, linesPerRead), scanMax: linesScanMax, control: false };
     const { records: collected, ...result } = await this.#reader.readRecords({ ...query, ...limits }, search);
     const merged = mergeRecordsByTimestamp(collected);
-    // The reader may return more than `countMax` records, because it rounds up each partition's share of the limit.
-    // Leave the excess records for the next read.
+    // The reader can return slightly more than `countMax` records, because it divides the limit among the partitions
+    // and rounds up. Leave the excess records for the next read.
     const [records, excess] = [merged.slice(0, countMax), merged.slice(countMax)];
     const positions = result.positions.map(({ partition, offset }) => ({
       partition,
@@ -119,8 +119,8 @@ export class MessageSearch {
     const query = { ...input, text: '', previewBytes: wholeRecordBytes };
     compileRecordMatcher(query);
     const search = new Search(query, this.#matcher, this.#schemas);
-    // Scan no more records than the caller's limit. Otherwise a filter that rarely matches would read far more than the
-    // caller's rate limit allows.
+    // Limit the records scanned, not just the records returned. Otherwise a filter that rarely matches would read far
+    // more than the caller's rate limit allows.
     const limits = { isolation: 'read_committed', scanMax: input.limit, waitMs: 0, control: false } as const;
     const result = await this.#reader.readRecords({ ...query, ...limits }, search);
     return { ...result, unfiltered: search.unfiltered, failedLookups: search.failedLookups };
@@ -156,7 +156,7 @@ class Search implements RecordSelector {
   /** The number of records on which the expression threw. */
   failed = 0;
   failedReason: string | undefined;
-  /** The number of records that did not match because the expression threw or because they were not decoded. */
+  /** The number of records that were left out because the filter expression threw or they could not be decoded. */
   unfiltered = 0;
   undecoded: readonly UndecodedCountByReason[] = [];
   readonly #query: Query;
@@ -190,8 +190,8 @@ class Search implements RecordSelector {
       const { verdicts, missing, examined } = await this.#matcher.match(request);
       this.#verdicts = verdicts;
       if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
-      // If the matcher stopped at the very first record because its schema was missing, run it again now that the
-      // schema has been looked up. Otherwise the read would make no progress, which callers treat as a failure.
+      // Match again if a missing schema stopped the matcher at the very first record. The schema has now been looked
+      // up, and callers treat a read without progress as a failure.
       if (missing === null || examined > 0) return;
     }
   }
@@ -214,8 +214,8 @@ class Search implements RecordSelector {
   }
 
   /**
-   * The number of records that could not be decoded if any schema lookup has failed, and 0 otherwise. The filter may
-   * have wrongly excluded these records.
+   * The number of records that the filter may have wrongly excluded because a schema lookup failed. If any lookup
+   * failed, every undecoded record is counted.
    */
   get failedLookups(): number {
     const lookups = Object.values(this.#table).flatMap(({ known, others }) => [...known.values(), others]);

@@ -124,7 +124,7 @@ export class Messages {
       case 'time': {
         const partitions = bounds.map((bound) => bound.partition);
         const found = await this.#offsets(topic, partitions, from.wallMs, isolationLevel);
-        // Omit a partition for which the search failed. Starting at its end would skip its records silently.
+        // Omit a partition whose timestamp lookup failed. Starting at its log end would silently skip its records.
         return at((bound) => {
           const offset = found.get(bound.partition) ?? -1;
           return offset < 0 ? bound.endOffset : offset;
@@ -144,7 +144,7 @@ export class Messages {
     );
   }
 
-  /** Lists offsets for a timestamp. Partitions whose leader does not respond are omitted. */
+  /** Lists each partition's offset for a timestamp. A partition is omitted if it has no leader or its lookup fails. */
   async #offsets(
     topic: string,
     partitions: readonly number[],

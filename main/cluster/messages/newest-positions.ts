@@ -4,7 +4,8 @@
 import type { PartitionBounds, PartitionOffset } from '../../contract/endpoints/messages.ts';
 
 /**
- * Returns each partition's first offset with a timestamp at or after `wallMs`. A partition with none is absent or −1.
+ * Returns each partition's first offset with a timestamp at or after `wallMs`. If there is no such offset, the
+ * partition is omitted or maps to −1.
  */
 type OffsetsAt = (wallMs: number) => Promise<ReadonlyMap<number, number>>;
 
@@ -19,8 +20,8 @@ const spanGrowth = 16;
 const aheadMsMax = 3_600_000;
 
 /**
- * Returns positions that cover at least the newest `count` offsets, and rarely more than twice as many. Every record
- * newer than the oldest covered one is included. A topic with fewer offsets is covered completely.
+ * Returns a start offset for each partition, such that reading from there includes the topic's newest `count` offsets.
+ * The range is rarely more than twice that size. A topic with fewer offsets is included completely.
  */
 export async function findNewestRecordPositions(
   count: number,
@@ -33,8 +34,8 @@ export async function findNewestRecordPositions(
     bounds.reduce((sum, { partition, endOffset }, index) => {
       return futureDated.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
-  // Compute the earliest start offset of each partition: `count` offsets before its end. Without this bound,
-  // out-of-order timestamps could make the time search select an entire log.
+  // No partition needs to start more than `count` offsets before its end. Without this bound, out-of-order timestamps
+  // could make the search by time select an entire log.
   const lowest = bounds.map(({ partition, logStartOffset, endOffset }) => ({
     partition,
     offset: Math.max(logStartOffset, endOffset - count),
@@ -56,8 +57,8 @@ export async function findNewestRecordPositions(
   }
   if (futureDated.size === bounds.length) return lowest;
 
-  // Search for the cutoff time by bisection. Invariant: enough records are newer than `early`, and too few are newer
-  // than `late`.
+  // Search for the cutoff time: step back in growing intervals, then bisect. At least `count` offsets are newer than
+  // `early`, and fewer than `count` are newer than `late`.
   let early: Cutoff = { wallMs: 0, positions: lowest };
   for (let span = 0; span < nowMs; span = Math.max(firstSpanMs, span * spanGrowth)) {
     const wallMs = nowMs - span;

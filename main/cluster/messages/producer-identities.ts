@@ -13,8 +13,8 @@ export class ProducerIdentity {
   readonly producerEpoch: number;
   readonly #next = new Map<string, number>();
   /**
-   * True if this producer id must not be used again. Either a batch's outcome is unknown, and with it the next sequence
-   * number, or a broker has forgotten the id.
+   * True if this producer id must not be used again. That happens when a broker no longer knows the id, or when a batch
+   * has an unknown outcome, which makes the next sequence number unknown too.
    */
   isSpent = false;
 
@@ -23,7 +23,6 @@ export class ProducerIdentity {
     this.producerEpoch = producerEpoch;
   }
 
-  /** Returns the next sequence number for the partition that `partitionKey` identifies. */
   sequenceIn(partitionKey: string): number {
     return this.#next.get(partitionKey) ?? 0;
   }

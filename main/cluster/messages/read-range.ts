@@ -16,7 +16,7 @@ type Start = InputOf<'messages.positions'>['from'];
 type ResolvedPositions = OutputOf<'messages.positions'>;
 
 /**
- * How often to request the offsets of a partition whose leader does not report them, as happens for a new topic or
+ * The number of attempts to get a partition's offsets. A leader may not report them right after the topic is created or
  * during a leader change.
  */
 const locateAttempts = 10;
@@ -50,8 +50,8 @@ export async function resolveStartPositions(
 }
 
 /**
- * Throws ClusterError if a requested partition does not exist or the start offset is beyond the log end. Such a read
- * would otherwise just return no records.
+ * Throws ClusterError if a requested partition does not exist, or if the start offset is beyond the end of every
+ * requested partition. Such a read would otherwise just return no records.
  */
 export function requireStartInRange(
   { topic, partitions, from }: Omit<InputOf<'messages.positions'>, 'isolation'>,

@@ -19,8 +19,8 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
 
 /**
- * Schema lookup results for a topic's keys or values. If `others` is set, it is the result for every schema that is not
- * in `known`.
+ * The results of schema registry lookups for a topic's keys or values. `known` has the result for each schema that was
+ * looked up. `others`, if set, is the fallback result for all other schemas.
  */
 export type SchemaLookupResults = { readonly known: Map<SchemaReference, SchemaLookup>; others: SchemaLookup | null };
 /**
@@ -37,7 +37,7 @@ export const undecodedControlRecordParts: MessageView['decoded'] = {
   hasFailedLookup: false,
 };
 export const recordParts = ['key', 'value'] as const;
-/** The maximum number of key schemas, and of value schemas, that are looked up before decoding continues. */
+/** `missingSchemas` stops collecting once it has found this many key schemas or this many value schemas. */
 const missingMax = 50;
 const automatic = { id: 'auto', schema: null };
 const noRegistry: SchemaLookup = {
@@ -74,8 +74,8 @@ export class RecordDecoder {
   }
 
   /**
-   * Returns a bounded number of the schemas that must still be looked up to decode the records, or null if there are
-   * none.
+   * Returns the schemas that must still be looked up to decode the records, or null if there are none. A long list is
+   * cut short, so call it again after the lookups.
    */
   missingSchemas(records: Iterable<StoredRecord>): MissingSchemas | null {
     const missing: MissingSchemas = { key: new Set(), value: new Set() };
@@ -147,8 +147,8 @@ export class RecordDecoder {
   }
 
   /**
-   * Returns the reason under which an undecoded key or value is counted, or null if it was decoded. The reason omits
-   * record-specific details, so that similar failures are counted together.
+   * Returns why a key or value could not be decoded, or null if it was decoded. The reason omits record-specific
+   * details, so that similar failures can be counted together.
    */
   failureOf(part: RecordPart, { kind, problem }: Pick<DecodedView, 'kind' | 'problem'>): string | null {
     const { id, label } = this.#decoders[part];
@@ -188,7 +188,7 @@ export class RecordDecoder {
     return schemaReferenceOf(bytes, findSchemaHeader(part, record.headers));
   }
 
-  /** Returns null if the schema has not been looked up. */
+  /** Returns the result of the registry lookup for a schema, or null if the schema has not been looked up. */
   lookup(part: RecordPart, reference: SchemaReference): SchemaLookup | null {
     const { known, others } = this.#schemas[part];
     return known.get(reference) ?? others;
@@ -201,8 +201,8 @@ export class RecordDecoder {
 }
 
 /**
- * Whether the decoded text is simply the raw bytes shown as text, hex or Base64. This is recognized by the absence of a
- * typed value, a note and a guess, which only decoders that interpret the bytes return.
+ * Whether the decoded text is simply the raw bytes shown as text, hex or Base64. A decoder that interprets the bytes
+ * also sets `value`, `note` or `guess`.
  */
 function isVerbatim({ value, note, guess }: DecodeResult): boolean {
   return value === undefined && (note ?? null) === null && guess === undefined;

@@ -22,18 +22,18 @@ export type FetchState = {
   /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
   /**
-   * The number of bytes that may still be fetched in excess of the wanted records. Brokers return whole batches, so
-   * including more partitions costs extra bytes.
+   * A round may fetch this many bytes even if the wanted records need fewer, which lets a small read get batches from
+   * many partitions. It decreases by every byte that is fetched.
    */
   spareBytes: number;
   /**
-   * The partitions whose last fetch returned no records although the log has records at their position ("starved"
-   * partitions). The one that has waited longest comes first.
+   * The "starved" partitions: they have unread records, but their last fetch returned none. They are ordered by how
+   * long they have waited, longest first.
    */
   readonly starved: Set<number>;
   /**
-   * How long a fetch waits for the broker to read from remote storage. It is zero until a fetch has returned no records
-   * from a partition that has some.
+   * The `maxWaitMs` of a fetch that includes a starved partition. It gives the broker time to read from remote storage,
+   * and is zero until a partition starves.
    */
   remoteWaitMs: number;
 };
@@ -60,8 +60,8 @@ export class RecordFetcher {
   }
 
   /**
-   * Returns batches that hold about `wantedRecords` records in total. If cached batches already hold enough records,
-   * some partitions are not fetched. After advancing the positions, pass the batches to {@link keep}.
+   * Returns batches with about `wantedRecords` records in total, from the cache or from the brokers. After consuming
+   * records, pass the batches to {@link keep}, which caches the rest.
    */
   async fetch(
     run: FetchState,
@@ -87,7 +87,7 @@ export class RecordFetcher {
     return [...kept, ...(await this.#fetchMissing(run, missing, share, waitMs))];
   }
 
-  /** Keeps the batches at and after the partition's current position for the next fetch. */
+  /** Caches the batches that the read has not consumed yet, for the next fetch. */
   keep(run: FetchState, fetched: FetchedRecords): void {
     const position = run.positions.get(fetched.partition) ?? 0;
     if (position >= (run.until.get(fetched.partition) ?? Infinity)) return;
@@ -95,8 +95,8 @@ export class RecordFetcher {
   }
 
   /**
-   * Returns the cache key for a partition's kept batches. It includes the leader epoch, because a new leader may have
-   * truncated the log.
+   * Returns the key under which a partition's batches are cached. It includes the leader epoch, because a new leader
+   * may have truncated the log.
    */
   #logOf({ topic, isolation }: FetchState, partition: number): string {
     const leaderEpoch = this.#client.leaderEpochOf(topic, partition);
@@ -110,8 +110,8 @@ export class RecordFetcher {
     waitMs: number,
   ): Promise<readonly FetchOutcome[]> {
     const { topic, isolation, positions, until, starved } = run;
-    // List the partitions that returned no records last time first. Only the first partition in a Fetch request is
-    // guaranteed to get a batch that exceeds the byte limit or, before Kafka 4.2, records from remote storage.
+    // Put starved partitions at the front of the request. Only the first partition is sure to get a batch that exceeds
+    // the byte limit. Before Kafka 4.2, it is also the only one that is read from remote storage.
     const requested = new Set(missing);
     const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
     const offsetsLeft = (partition: number): number =>
@@ -129,8 +129,8 @@ export class RecordFetcher {
       [...byLeader].map(async ([leader, ranges]) => {
         if (leader < 0) return ranges.map(({ partition }) => unreachableLeaderOutcome(partition));
         const maxBytes = Math.ceil((plan.totalBytes * ranges.length) / all.length);
-        // Use a longer maximum wait if a partition returned no records last time although it has some. The wait adds no
-        // latency, because the broker responds as soon as it has read those records.
+        // Give the broker more time if a partition has unread records but returned none last time. This adds no
+        // latency, because the broker responds as soon as it has read the records.
         const isStarved = ranges.some(({ partition }) => starved.has(partition));
         const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
         const wasThrottled = this.#client.throttleLeftMs(leader) > 0;
@@ -160,9 +160,8 @@ export class RecordFetcher {
 }
 
 /**
- * Updates the set of starved partitions (those that have records but returned none) from one leader's response. A
- * response without any records means that a read from remote storage (KIP-405) outlasted the fetch's wait time, so the
- * next fetch waits longer.
+ * Updates `run.starved`, the partitions that have unread records but returned none. If the whole response is empty, a
+ * read from remote storage (KIP-405) probably timed out, so the wait time of the next fetch is doubled.
  */
 function noteStarved(run: FetchState, outcomes: readonly FetchOutcome[]): void {
   let [hasRecords, hasStarved] = [false, false];

@@ -22,7 +22,7 @@ const verdicts = new Map([[0, { endOffset: 1, outcomes: new Map([[0, { verdict: 
 test.each([
   ['from the sources', null],
   ['whose program for it does not start', '/nowhere/judge.cjs'],
-])('an installation %s matches records on the main thread', async (_, script) => {
+])('matching falls back to the main thread in an installation %s', async (_, script) => {
   const judge = new RecordMatcher(nodeClock(), script);
   for (const _again of [1, 2]) expect(await judge.match(question)).toMatchObject({ verdicts });
 });

@@ -16,7 +16,10 @@ import { matchRecords, type MatchResponse, type MatchRequest, type MatchResult }
 const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
-/** The worker thread is terminated if a single record makes it exceed `workerBudgetMs` by this many milliseconds. */
+/**
+ * The worker thread is terminated if a request exceeds `workerBudgetMs` by this much, which means that the filter is
+ * stuck on one record.
+ */
 const recordTimeoutMs = 5000;
 /** An idle worker is stopped after this time. It uses 15 MB and takes 50 ms to start. */
 const idleMs = 60_000;

@@ -37,8 +37,8 @@ export function formatRecordLines(
     const { offset, exactTimestamp: timestamp, key, value, headers } = stored;
     if (value === null) tombstones += 1;
     if (format === 'raw') return value ?? emptyBuffer;
-    // A record skips the decoders if everything that is printed is plain text. The `values` format does not print the
-    // key, so its key may be binary.
+    // Skip the decoders if the record is plain text. The `values` format does not print the key, so only the value is
+    // checked.
     const isPlain = isText(value) && (format === 'values' || isText(key)) && !decoder.usesSchema(stored);
     const decoded = isPlain ? null : decoder.view(stored, wholeRecordBytes, false);
     const failure = format === 'json' ? decoded?.failure : decoded?.value && decoder.failureOf('value', decoded.value);

@@ -34,15 +34,15 @@ export class RecordLookup {
   readonly #clock: Clock;
   readonly #topic: string;
   /**
-   * Each RecordLookup has its own fetcher. The fetcher of paged reads caches batches, and could return records that
-   * have since been deleted.
+   * A separate fetcher for this lookup. The message reader's fetcher caches batches, and could return records that have
+   * since been deleted.
    */
   readonly #fetcher: RecordFetcher;
   /** The offsets that have not been looked up yet, in ascending order, by partition. */
   readonly #offsets = new Map<number, Set<number>>();
   /**
-   * Requested records that arrived in the Fetch response for another record. They are cached here until `find` is
-   * called for them.
+   * The requested records that have been fetched so far. One Fetch response often contains several of them, so later
+   * calls to `find` need no request.
    */
   readonly #held = new Map<string, FoundRecord>();
   #heldBytes = 0;
@@ -84,8 +84,8 @@ export class RecordLookup {
       const transaction = transactions.stateOf(batch, batch.lastOffset);
       // Start at the log start offset, because the first batch may still contain deleted records.
       for (const record of readBatchRecords(batch, { fromOffset: bounds?.logStartOffset ?? 0 })) {
-        // Count the record's size if its batch was compressed, because a cached record keeps the decompressed batch in
-        // memory.
+        // A cached record keeps its whole decompressed batch in memory, so count the decompressed size of every record
+        // in the batch.
         if (batch.isCompressed) this.#heldBytes += record.sizeInBytes;
         if (record.offset !== offset && offsets?.has(record.offset) !== true) continue;
 

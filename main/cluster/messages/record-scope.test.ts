@@ -6,7 +6,7 @@ import { createFilterScope } from './record-scope.ts';
 const record = (value: string) =>
   ({ key: null, value: Buffer.from(value), headers: [], offset: 7, timestamp: 1 }) as unknown as StoredRecord;
 
-test('a record is parsed once, however often an expression refers to it', () => {
+test('a record is parsed only once, even if an expression refers to it several times', () => {
   const scope = createFilterScope(0, record('{"a":{"b":1}}'));
   expect(scope.value).toEqual({ a: { b: 1 } });
   expect(scope.value).toBe(scope.value);

@@ -80,7 +80,10 @@ function valueOf(decoded: DecodeResult | null): unknown {
 
 const textOf = (bytes: Uint8Array | null): string | null => bytes && decodeAs(bytes, 'auto').text;
 
-/** Searches the decoded text both with and without the type names that the message list displays. */
+/**
+ * Whether the decoded text contains `wanted`. It is searched both with and without type labels, such as the branch
+ * names of Avro unions.
+ */
 function containsDisplayedText(read: DecodeResult | null, wanted: string): boolean {
   return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));
 }
@@ -88,7 +91,7 @@ function containsDisplayedText(read: DecodeResult | null, wanted: string): boole
 function has(text: string | null, wanted: string): boolean {
   if (text === null) return false;
   if (text.toLowerCase().includes(wanted)) return true;
-  // The list displays an escape such as \u5317 as its character, so search the unescaped text too.
+  // The message list displays an escape such as \u5317 as its character, so search the unescaped text too.
   return text.includes('\\u') && unescapeUnicode(text).toLowerCase().includes(wanted);
 }
 

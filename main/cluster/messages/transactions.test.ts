@@ -20,7 +20,7 @@ function batch(baseOffset: number, producerId: number, isControl = false): Recor
   );
 }
 
-test('batches are aborted from the first offset to the marker, but the producer’s next transaction is not', () => {
+test('an aborted transaction covers its producer’s batches up to the abort marker, and no later ones', () => {
   const aborted = [{ producerId: 7, firstOffset: 1 }];
   const transactions = trackTransactions({ abortedTransactions: aborted, lastStableOffset: 6 });
   const states = [

@@ -42,7 +42,7 @@ test('every record from the start offset is examined until wantedMax records mat
   ]);
 });
 
-test('one record is matched even if the time budget has already run out', async () => {
+test('one record is examined even if the time budget has already run out', async () => {
   let nowMs = 0;
   expect(await shown({}, () => (nowMs += 60))).toEqual([{ endOffset: 12, matches: [] }]);
 });

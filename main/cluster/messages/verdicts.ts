@@ -30,8 +30,8 @@ type PartitionVerdicts = {
   /** All records before this offset were examined. */
   endOffset: number;
   /**
-   * The outcome of each examined record, by offset. A record is omitted if it was decoded successfully and did not
-   * match, which keeps the worker's response small.
+   * The outcome of each examined record, by offset. To keep the worker's response small, ordinary non-matching records
+   * are omitted.
    */
   readonly outcomes: Map<number, { readonly verdict: MatchVerdict; readonly failure: string | null }>;
 };
@@ -43,8 +43,8 @@ export type MatchResult = {
   readonly verdicts: MatchVerdictsByPartition;
   readonly examined: number;
   /**
-   * The schemas to look up before matching can continue, including those of later records. Null unless matching stopped
-   * at a record whose schema is not in the table.
+   * The schemas that must be looked up before matching can continue, or null if matching did not stop at a missing
+   * schema.
    */
   readonly missing: MissingSchemas | null;
 };

@@ -26,12 +26,14 @@ type Client = {
   readonly open: Map<string, number>;
 };
 
-/** The maximum number of tracked clients. It bounds memory use if a program connects with a new client id each time. */
+/**
+ * Above this many clients, the oldest ones without an open connection are forgotten. This bounds memory use if a
+ * program connects with a new client id each time.
+ */
 const clientsKeptMax = 2 * clientsListedMax;
 
 export class ClientTrafficTracker {
   readonly #clients = new Map<string, Client>();
-  /** The last report of each open connection. */
   readonly #connections = new Map<string, { readonly client: Client; readonly report: ConnectionReport }>();
 
   note(brokerId: number, report: ConnectionReport): void {
@@ -41,8 +43,8 @@ export class ClientTrafficTracker {
     // A connection's client id or software name may become known only after its first report. The connection then
     // belongs to a different client entry, so remove it from the previous one.
     if (before !== undefined && before.client !== client) before.client.open.delete(connectionKey);
-    // Add only the growth since the connection's last report. If the request count has decreased, the broker restarted
-    // its counters from 0 when monitoring resumed, so add the full values.
+    // The counters are cumulative, so add only their growth since the last report. If the request count has decreased,
+    // the broker has reset its counters, so add the full values.
     const since = before !== undefined && before.report.requests <= report.requests ? before.report : null;
     const { totals } = client;
     totals.requests += report.requests - (since?.requests ?? 0);
