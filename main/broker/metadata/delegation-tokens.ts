@@ -12,9 +12,8 @@ export function readDelegationTokenSecret(settings: BrokerSettings): string | nu
 }
 
 /**
- * Whether the client may use the delegation token APIs, which requires having authenticated by some means other than a
- * token. The anonymous principal, used for plaintext connections and for TLS connections without a client certificate,
- * may not.
+ * Whether the client may use the delegation token APIs. It must be authenticated, and not with a token. Plaintext
+ * connections and TLS connections without a client certificate are anonymous, so they do not qualify.
  */
 export function mayUseTokenApis({ principal, isByToken }: Requester): boolean {
   return isByToken !== true && principal !== anonymousPrincipal;

@@ -41,8 +41,8 @@ class MapDraft<K, V> {
   readonly changed = new Set<K>();
 
   /**
-   * Creates a draft of the map `before`. With `startsEmpty`, which is set when loading a snapshot, the draft starts
-   * empty and every key of `before` counts as changed.
+   * With `startsEmpty`, the draft starts empty and every key of `before` counts as changed. This option is used to load
+   * a snapshot.
    */
   constructor(before: ReadonlyMap<K, V>, startsEmpty: boolean) {
     this.#before = before;
@@ -81,8 +81,8 @@ export type MetadataDeltaOptions = {
 export class MetadataDelta {
   /** The delta from the empty image to `image`. */
   static fromImage(image: MetadataImage): MetadataDelta {
-    // Replay everything except the topics as records, and add the topics directly. Replaying the topics' records would
-    // block the broker for 20 ms with ten thousand partitions.
+    // Add the topics directly, and replay only the other metadata as records. Replaying the records of ten thousand
+    // partitions would block the broker for 20 ms.
     const others = imageToRecords({ ...image, topics: emptyMetadataImage.topics });
     const delta = new MetadataDelta(emptyMetadataImage).replayAll(others);
     for (const topic of image.topics.byId.values()) delta.#topics.addTopic(topic);
@@ -248,7 +248,7 @@ export class MetadataDelta {
         return;
       case 'NoOpRecord':
       case 'ZkMigrationStateRecord':
-      // MetadataLoader handles transaction markers before records are replayed.
+      // These records need no replay, because MetadataLoader handles metadata transactions.
       case 'BeginTransactionRecord':
       case 'EndTransactionRecord':
       case 'AbortTransactionRecord':
@@ -322,7 +322,8 @@ export class MetadataDelta {
 }
 
 /**
- * Copies the credential's buffers. They are slices of a batch, which a long-lived image would otherwise keep in memory.
+ * Copies the credential's buffers. The originals are slices of a record batch, so storing them in the image would keep
+ * the whole batch in memory.
  */
 function ownedCredential(record: UserScramCredentialRecord): UserScramCredentialRecord {
   return {

@@ -1,8 +1,8 @@
 // The complete cluster metadata at one offset of the metadata log. An image is immutable, so any component can keep one
 // as a consistent view. MetadataDelta builds the next image and shares the unchanged parts.
 //
-// The image holds the data of every record type, including types that this broker does not use. Snapshots are written
-// from the image, so omitted data would be lost once old log segments are deleted.
+// The image also holds metadata that this broker does not use. Snapshots are written from the image, so anything that
+// it omits is lost once old log segments are deleted.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { clusterToRecords, emptyClusterImage, type ClusterImage } from './cluster-image.ts';

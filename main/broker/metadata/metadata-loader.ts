@@ -57,7 +57,6 @@ export class MetadataLoader {
     return this.#lastOffset;
   }
 
-  /** Whether a metadata transaction is open. */
   get isInTransaction(): boolean {
     return this.#transaction !== null;
   }
@@ -80,8 +79,7 @@ export class MetadataLoader {
     for (const record of batch.records) {
       switch (record.name) {
         case 'BeginTransactionRecord':
-          // Publish the records that precede BeginTransactionRecord in this batch now, because they are outside the
-          // transaction.
+          // Earlier records in this batch are outside the new transaction, so publish them now.
           if (!isOpen) this.#publish(delta, batch);
           delta = new MetadataDelta(this.#image);
           isOpen = true;

@@ -45,7 +45,7 @@ export function configValues(image: ConfigurationsImage, type: number, name: str
 }
 
 /**
- * A quota entity as a list of (type, name) parts, such as a user and a client id. A null name is the default entity.
+ * A quota entity, such as a user combined with a client id. A null `entityName` means the default entity of that type.
  */
 export type QuotaEntity = readonly { readonly entityType: string; readonly entityName: string | null }[];
 export type ClientQuotaImage = { readonly entity: QuotaEntity; readonly quotas: ReadonlyMap<string, number> };

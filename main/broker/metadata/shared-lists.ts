@@ -1,7 +1,7 @@
-// Interns immutable lists. Ten thousand partitions use the same few replica and directory lists, so each is stored
-// once.
+// Deduplicates immutable lists to save memory. Ten thousand partitions typically have only a few distinct replica and
+// directory lists, and each of those is stored once.
 
-/** The number of distinct lists at which the cache is cleared. Lists that were already returned stay valid. */
+/** The cache is cleared when it holds this many lists. Lists that were already returned stay valid. */
 const listsMax = 4096;
 
 export function createListInterner<T extends number | string>(): (list: readonly T[]) => readonly T[] {

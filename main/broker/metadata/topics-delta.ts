@@ -40,7 +40,7 @@ export type RemovedPartition = { readonly topic: string; readonly topicId: Topic
 export type LocalReplicaChanges = {
   /** The changed partitions that this broker now leads. */
   readonly leading: readonly LocalPartition[];
-  /** The changed partitions of which this broker has a follower replica. */
+  /** The changed partitions that this broker hosts but does not lead. */
   readonly following: readonly LocalPartition[];
   readonly removed: readonly RemovedPartition[];
 };
@@ -49,7 +49,7 @@ type MutableTopicChange = {
   topic: TopicImage;
   readonly before: TopicImage | null;
   readonly partitions: Map<number, PartitionRegistration>;
-  /** The same map as `topic.partitions`, but mutable. This delta may modify it until the delta is applied. */
+  /** A mutable reference to the map in `topic.partitions`. It must not be modified after the delta is applied. */
   readonly all: Map<number, PartitionRegistration>;
 };
 

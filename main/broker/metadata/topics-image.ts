@@ -10,7 +10,7 @@ import { createListInterner } from './shared-lists.ts';
 
 /** The leader id of a partition that has no leader. */
 export const noLeader = -1;
-/** The leader id in a PartitionChangeRecord that leaves the leader unchanged. */
+/** The special leader id that means "no change" in a PartitionChangeRecord. */
 export const leaderUnchanged = -2;
 /** The reserved directory ids (KIP-858). */
 export const directoryUnassigned = 'AAAAAAAAAAAAAAAAAAAAAA';
@@ -87,9 +87,8 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
 }
 
 /**
- * Applies a PartitionChangeRecord. The record contains no leader epoch or partition epoch, so each node increments
- * those epochs here. A node that replayed a record twice or skipped one would therefore have different epochs from the
- * other nodes.
+ * Applies a PartitionChangeRecord. The record carries no epochs, so this function increments the leader and partition
+ * epochs itself. Every node must therefore replay each record exactly once, or the nodes' epochs would differ.
  */
 export function applyPartitionChangeRecord(
   before: PartitionRegistration,

@@ -1,6 +1,6 @@
-// Collects a snapshot of Kafka's MBean values as Prometheus samples. The names match those of jmx_exporter with its
-// example rules for Kafka (examples/kafka-kraft-3_0_0.yml): they are lower case, and `PerSec` meters end in `_total`.
-// MBeans of Kafka's own metrics library (`type=…,key=…`) keep their keys as labels.
+// Collects the broker's metrics, named after Kafka's MBeans, as Prometheus samples. The sample names match what
+// jmx_exporter produces with its example rules for Kafka (examples/kafka-kraft-3_0_0.yml). Names are lower case, and
+// `PerSec` meters end in `_total`. MBean keys, such as `topic`, become labels.
 
 export type SampleType = 'counter' | 'gauge';
 
@@ -14,7 +14,7 @@ export type SampleFamily = {
   readonly samples: { readonly labels: MetricLabels; readonly value: number }[];
 };
 
-/** The exported histogram attributes, `50thPercentile` to `999thPercentile`, as label and quantile. */
+/** The percentiles that are exported for each histogram, as pairs of Prometheus label and quantile. */
 export const histogramQuantiles: readonly (readonly [label: string, quantile: number])[] = [
   ['0.50', 0.5],
   ['0.75', 0.75],
@@ -30,8 +30,8 @@ export type MBeanDomainAndType = readonly [domain: string, type: string];
 export class MBeanReadings {
   readonly #families = new Map<string, SampleFamily>();
   /**
-   * A cache of the sample families, keyed by their name before normalization. It avoids normalizing the same name for
-   * each of thousands of partitions.
+   * The sample families by their original name, before it is converted to a Prometheus name. This cache avoids
+   * repeating the conversion for each of thousands of partitions.
    */
   readonly #bySpelling = new Map<string, SampleFamily>();
 
@@ -73,8 +73,8 @@ export class MBeanReadings {
   }
 
   /**
-   * Adds an attribute from Kafka's own metrics library. Names that end in `-total` are counters, and all others are
-   * gauges.
+   * Adds a metric that Kafka exports through its own metrics library rather than Yammer. Names that end in `-total` are
+   * counters, and all others are gauges.
    */
   attribute(bean: MBeanDomainAndType, attribute: string, value: number, keys: MetricLabels = {}): void {
     const type = attribute.endsWith('-total') ? 'counter' : 'gauge';
@@ -101,7 +101,10 @@ export class MBeanReadings {
   }
 }
 
-/** The metric name prefix of an MBean. After normalization, it looks like `kafka_server_brokertopicmetrics`. */
+/**
+ * The prefix of an MBean's metric names. In the Prometheus output it becomes, for example,
+ * `kafka_server_brokertopicmetrics`.
+ */
 function prefix([domain, type]: MBeanDomainAndType): string {
   return `${domain}_${type}`;
 }

@@ -74,7 +74,7 @@ function readQuorum(readings: MBeanReadings, { quorum, nodeId, voterCount }: Met
   readings.attribute(raft, 'number-of-voters', voterCount);
 }
 
-/** Maps a role to the state name that Kafka's KafkaRaftMetrics uses. */
+/** Maps a raft role to the state name that Kafka's KafkaRaftMetrics reports. */
 function quorumState({ role, votedFor }: QuorumReport): string {
   switch (role) {
     case 'voted':

@@ -21,7 +21,8 @@ export type MetricsSources = {
 };
 
 /**
- * Starts the metrics server. If the port cannot be opened, logs that and returns null instead of failing the broker.
+ * Starts the metrics server. If the port cannot be opened, logs the error and returns null, so that the broker still
+ * starts.
  */
 export async function startMetricsServer(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,

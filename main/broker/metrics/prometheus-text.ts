@@ -5,7 +5,10 @@ import type { MetricLabels, SampleFamily } from './mbean-readings.ts';
 export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8';
 const samplesPerStep = 256;
 
-/** Appends the text to `into`, yielding after each chunk of samples. */
+/**
+ * Appends the formatted samples to `into`. The generator yields after each chunk, so that the caller can let other work
+ * run.
+ */
 export function* formatPrometheusText(families: Iterable<SampleFamily>, into: string[]): Generator<void> {
   for (const { name, help, type, samples } of families) {
     into.push(`# HELP ${name} ${help.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')}\n# TYPE ${name} ${type}\n`);

@@ -13,7 +13,6 @@ const socketServer: MBeanDomainAndType = ['kafka.server', 'socket-server-metrics
 const kafkaServer: MBeanDomainAndType = ['kafka.server', 'KafkaServer'];
 
 export type ServerMetricSources = {
-  /** The counters of each listener. */
   readonly servers: readonly (readonly [listener: string, counters: ServerCounters])[];
   readonly phase: LifecyclePhase;
   readonly usage: ProcessUsage;
@@ -68,7 +67,7 @@ function readApi(readings: MBeanReadings, apiKey: number, ofListeners: readonly 
   readings.histogram(requestMetrics, 'TotalTimeMs', count, quantiles, { request });
 }
 
-/** Maps a phase to the numeric value of Kafka's BrokerState. */
+/** Maps the broker's lifecycle phase to the numeric value of Kafka's BrokerState. */
 function brokerState(phase: LifecyclePhase): number {
   switch (phase) {
     case 'starting':

@@ -32,10 +32,11 @@ function withQuotas(...quotas: Quota[]) {
 }
 
 describe('ClientQuotas', () => {
-  it('allows a burst of one full quota window and throttles anything beyond it', () => {
+  it("allows a burst of ten seconds' worth of quota and throttles anything beyond it", () => {
     const { quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
     expect(quotas.use('producer_byte_rate', me, 10_000)).toBe(0);
-    // 15,000 bytes in ten seconds is 1,500 per second. That is 50% over the quota, so the delay is half the window.
+    // The client has now sent 15,000 bytes in a ten-second window, which is 50% over its quota of 1,000 per second. The
+    // throttle time is therefore 50% of the window.
     expect(quotas.use('producer_byte_rate', me, 5000)).toBe(5000);
     expect(quotas.use('consumer_byte_rate', me, 1e9)).toBe(0);
     expect(quotas.use('producer_byte_rate', { ...me, clientId: 'other' }, 1e9)).toBe(0);

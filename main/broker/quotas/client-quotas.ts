@@ -1,5 +1,6 @@
 // Client quotas on one broker (KIP-13, 124, 219, 546). Finds the limit that applies to a client, tracks its usage and
-// computes the throttle time. A throttled client's connection is not read for that time.
+// computes the throttle time. The broker mutes a throttled connection, which means that it reads no requests from it
+// for that time.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -14,9 +15,7 @@ export type QuotaKind = 'producer_byte_rate' | 'consumer_byte_rate' | 'request_p
 const rateIdleMsMax = 3_600_000;
 /** The maximum number of per-client rate trackers. Unused trackers are evicted first, then the oldest ones. */
 const rateCountMax = 10_000;
-/**
- * Once this many connections are listed as muted (throttled), the entries whose throttle time has passed are removed.
- */
+/** The number of muted connections at which `mute` starts to remove expired entries. */
 const mutedCountToTidy = 1000;
 
 export class ClientQuotas {
@@ -25,7 +24,7 @@ export class ClientQuotas {
   readonly #sampleCount: number;
   readonly #sampleMs: number;
   readonly #rates = new Map<string, QuotaRate>();
-  /** For each throttled connection, the monotonic time until which it is not read. */
+  /** The monotonic time at which each muted connection may be read again, keyed by connection id. */
   readonly #mutedUntil = new Map<string, number>();
   #limits: { readonly of: ClientQuotasImage | null; readonly known: Map<string, QuotaLimit | null> } = {
     of: null,
@@ -59,7 +58,7 @@ export class ClientQuotas {
     return kind === 'request_percentage' ? Math.min(throttleMs, this.#sampleCount * this.#sampleMs) : throttleMs;
   }
 
-  /** Subtracts usage that was counted for a response whose records will not be sent after all. */
+  /** Reverses a call to `use`. Called when the records of a throttled Fetch response are dropped instead of sent. */
   unrecord(kind: QuotaKind, client: QuotaClient, amount: number): void {
     const limit = this.#limit(kind, client);
     if (limit === null) return;
@@ -75,8 +74,7 @@ export class ClientQuotas {
 
   mute(connectionId: string, throttleMs: number): void {
     const nowMs = this.#clock.monotonicMs();
-    // Remove expired entries here. The entry of a closed connection is never looked up again, so nothing else would
-    // remove it.
+    // Remove expired entries. Otherwise the entries of closed connections would stay in the map forever.
     if (this.#mutedUntil.size >= mutedCountToTidy) {
       for (const [id, untilMs] of this.#mutedUntil) if (untilMs <= nowMs) this.#mutedUntil.delete(id);
     }

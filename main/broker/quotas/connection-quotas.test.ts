@@ -72,18 +72,19 @@ describe('connection creation rate limits', () => {
   it('max.connection.creation.rate delays each excess connection by at most a second instead of rejecting it', async () => {
     const cluster = await start({ 'max.connection.creation.rate': '2' });
     await cluster.world.runFor(20_000);
-    // With eleven one-second samples, up to 22 connections fit within the rate at once.
+    // The rate is measured over a window of up to 11 seconds, so a limit of 2 per second allows a burst of up to 22
+    // connections.
     const replies = await visits(cluster, 26);
     expect(replies.every((each) => each.respondedMs !== null)).toBe(true);
     expect(replies.filter(quick).length).toBeGreaterThanOrEqual(20);
     expect(replies.filter(quick).length).toBeLessThanOrEqual(22);
     const waits = replies.filter((each) => !quick(each)).map((each) => each.respondedMs ?? 0);
     expect(Math.min(...waits)).toBeGreaterThan(300);
-    // The delays are sequential, and each one is at most a second.
+    // The excess connections are accepted one after another, each after a delay of at most a second.
     expect(Math.max(...waits)).toBeLessThan(waits.length * 1100);
   });
 
-  it("connections over an IP's creation rate quota are closed unread after the throttle time", async () => {
+  it("a connection that exceeds its IP's creation rate quota is closed without a response after the throttle time", async () => {
     const cluster = await start();
     expect(await setQuota(cluster, loopback, 1)).toBe(ErrorCode.NONE);
     const replies = await visits(cluster, 14);
@@ -96,7 +97,7 @@ describe('connection creation rate limits', () => {
     expect((await visits(cluster, 5)).every(quick)).toBe(true);
   });
 
-  it('the default IP quota applies unless the address has its own', async () => {
+  it('the default IP quota applies only to addresses that have no quota of their own', async () => {
     const cluster = await start();
     await setQuota(cluster, null, 1);
     await setQuota(cluster, loopback, 1000);
@@ -133,7 +134,7 @@ describe('connection count limits', () => {
     expect(completed.every((each) => each.respondedMs !== null)).toBe(true);
   });
 
-  it('max.connections.per.ip closes excess connections, subject to max.connections.per.ip.overrides', async () => {
+  it('max.connections.per.ip closes excess connections, and max.connections.per.ip.overrides takes precedence', async () => {
     const few = await start({ 'max.connections.per.ip': '2' });
     expect((await visits(few, 4)).filter((each) => each.respondedMs === null).length).toBe(3);
     const overridden = { 'max.connections.per.ip': '0', 'max.connections.per.ip.overrides': 'localhost:4,10.0.0.1:9' };
@@ -172,7 +173,7 @@ describe('a client listener other than the inter-broker listener', () => {
     expect((await cluster.world.settle(second)).respondedMs).not.toBeNull();
   });
 
-  it('shares max.connections with other listeners, but cannot lock out the inter-broker listener', async () => {
+  it('counts towards max.connections, but never blocks connections to the inter-broker listener', async () => {
     const cluster = await start({ ...two, 'max.connections': '4' });
     // The test's own admin connection already counts towards the limit.
     expect((await visits(cluster, 1)).every(quick)).toBe(true);

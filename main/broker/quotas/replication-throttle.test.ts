@@ -37,7 +37,8 @@ it('throttles only out-of-sync replicas that are listed in the topic config', as
   const throttle = new SharedReplicationThrottle('leader', { clock, settings, image: () => image });
 
   expect(throttle.isThrottled('t', 0, 2)).toBe(true);
-  // Not throttled: an in-sync replica, a partition not listed for this broker, and another topic.
+  // None of these is throttled: an in-sync replica, a partition that is not listed for this broker, and an unlisted
+  // topic.
   expect(throttle.isThrottled('t', 0, 1)).toBe(false);
   expect(throttle.isThrottled('t', 1, 2)).toBe(false);
   expect(throttle.isThrottled('u', 0, 2)).toBe(false);

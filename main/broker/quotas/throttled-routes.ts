@@ -22,8 +22,8 @@ const exemptApis: ReadonlySet<string> = new Set([
 ]);
 const noReplica = -1;
 /**
- * The factor that converts milliseconds of handler time to the unit of the `request_percentage` quota, in which 1,000
- * ms equals 100 percent.
+ * Converts milliseconds of handler time to `request_percentage` units. Using a thread for 1,000 ms per second counts as
+ * 100 percent.
  */
 const percentOfThread = 0.1;
 
@@ -110,7 +110,10 @@ function sizeOf(records: unknown): number {
   return 0;
 }
 
-/** Builds Kafka's empty throttled response. An incremental fetch keeps its session, and a full fetch gets none. */
+/**
+ * Builds the empty response that Kafka sends to a throttled consumer. It keeps the session id of an incremental fetch.
+ * For a full fetch, it reports that no session was created.
+ */
 function emptied({ sessionEpoch }: FetchRequest, response: Writable<FetchResponse>): Writable<FetchResponse> {
   const isIncremental = sessionEpoch > 0;
   return { errorCode: ErrorCode.NONE, sessionId: isIncremental ? (response.sessionId ?? 0) : 0, responses: [] };

@@ -1,35 +1,35 @@
 // Extends the configured quorum timeouts when the disk is slow or the machine is busy.
 //
-// A vote is sent only after it is synced to disk, and a follower fetches again only after syncing the previous
-// response. With timeouts shorter than a disk sync, each new leader would be replaced soon after its election. Timeouts
-// shorter than the scheduling delay on a busy machine have the same effect. Timeouts never drop below their configured
-// values, and they affect only liveness, not safety.
+// A node must sync to disk before it sends a vote or its next fetch. If a sync took longer than the timeouts, each new
+// leader would be replaced soon after its election. The same happens if a busy machine delays the handling of messages
+// and timers (scheduling delay). Timeouts never drop below their configured values, and they affect only liveness, not
+// safety.
 
 import type { QuorumTimeouts } from './quorum-types.ts';
 
 /**
- * The number of consecutive disk syncs that an election timeout must allow for: one on the candidate and one on a
- * voter. The constants below set slightly higher numbers for the request and fetch timeouts, as a margin.
+ * An election timeout must last at least this many disk syncs: one on the candidate and one on a voter. The request and
+ * fetch timeouts get an extra margin.
  */
 const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
 /**
- * The number of recent disk syncs that are remembered. The timeouts are based on the slowest of them, so a single slow
- * sync extends the timeouts. An idle cluster syncs only every five seconds, and would lose its leader if a second slow
- * sync were required.
+ * The timeouts are based on the slowest of this many recent disk syncs, so one slow sync is enough to extend them. An
+ * idle cluster syncs only every five seconds, and could lose its leader before a second slow sync confirmed the first.
  */
 const syncsRemembered = 8;
 /** Sync times are capped at this value. A slower disk is considered broken. */
 const syncMsMax = 4000;
 /**
- * The number of scheduling delays that a timeout must allow for: one on the leader, one on the follower and one as a
- * margin.
+ * A busy machine handles messages late. A timeout must allow for this many such delays: one on the leader, one on the
+ * follower and one as a margin.
  */
 const waitsPerLimit = 3;
 /**
- * How long a scheduling delay is remembered. The timeouts are based on the third-longest delay in this period. The two
- * longest are ignored, so that freezing the process or pausing it in a debugger does not extend the timeouts.
+ * How long a scheduling delay (a message or timer that was handled late) affects the timeouts. The timeouts are based
+ * on the third-longest delay in this period. The two longest are ignored, so that a pause in a debugger does not extend
+ * the timeouts.
  */
 const waitsRememberedMs = 30_000;
 const waitsThatCount = 3;
@@ -65,8 +65,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   get fetchTimeoutMs(): number {
-    // An idle leader holds a fetch for up to half the configured fetch timeout, so the adapted timeout must cover that
-    // wait plus the scheduling delays.
+    // An idle leader delays its Fetch response by up to half the configured fetch timeout. The extended timeout must
+    // allow for that time in addition to any scheduling delays.
     return this.#adapt(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 
@@ -88,8 +88,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   /**
-   * Adds the duration of a disk sync to the samples. Returns the new timeouts if they changed enough to be reported,
-   * otherwise null.
+   * Records the duration of a disk sync. Returns the new fetch timeout and its causes if the change is large enough to
+   * report, otherwise null.
    */
   noteSync(tookMs: number): TimeoutChange | null {
     this.#recent.push(Math.min(tookMs, syncMsMax));
@@ -99,8 +99,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   /**
-   * Adds a scheduling delay to the samples: a message or timer was handled `ms` late. Returns the new timeouts if they
-   * changed enough to be reported, otherwise null.
+   * Records that a message or timer was handled `ms` late. Returns the new fetch timeout and its causes if the change
+   * is large enough to report, otherwise null.
    */
   noteWait(ms: number, nowMs: number): TimeoutChange | null {
     if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });

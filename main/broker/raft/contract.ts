@@ -42,9 +42,9 @@ export type Voter = {
   /** The address at which this node connects to the voter. */
   readonly host: string;
   readonly port: number;
-  /** The voter's directory id. It is known only from kraft.version 1 on, and is otherwise absent or the zero UUID. */
+  /** The voter's directory id. Absent or the zero UUID if unknown, as for the voters in `controller.quorum.voters`. */
   readonly directoryId?: string;
-  /** The endpoints of all listeners in the voters record. Absent at kraft.version 0. */
+  /** The endpoints of all the voter's listeners. Absent for the voters in `controller.quorum.voters`. */
   readonly endpoints?: readonly Endpoint[];
   /** The kraft.version range that the voter supports. */
   readonly kraftVersions?: { readonly min: number; readonly max: number };
@@ -75,8 +75,8 @@ export type SnapshotReader<R> = {
 };
 
 /**
- * Receives committed state from a RaftNode. The callbacks run one at a time and in log order, from a separately
- * scheduled task. They never run during a call from the listener into the RaftNode, and they may call `append`.
+ * Receives committed state from a RaftNode. The callbacks run one at a time and in log order. Records and leader
+ * changes are delivered from a separately scheduled task, so a callback may safely call `append`.
  */
 export type RaftListener<R> = {
   onCommit(batch: CommittedBatch<R>): void;
@@ -122,8 +122,8 @@ export type RaftTransport = {
 export type RaftConfig = {
   readonly electionTimeoutMs: number;
   /**
-   * A node that has never known a leader starts its first election within this time. If unset, the node waits one to
-   * two election timeouts.
+   * The maximum time before a new node starts its first election. If unset, the node waits one to two election
+   * timeouts.
    */
   readonly firstElectionTimeoutMs?: number;
   readonly fetchTimeoutMs: number;
@@ -180,16 +180,19 @@ export type RaftNodeOptions<R> = {
   readonly directoryId: string;
   /** Path of `__cluster_metadata-0`. Created if missing, but its parent must exist. */
   readonly directory: string;
-  /** The configured voters. Ignored at kraft.version 1, where the log defines the voters. */
+  /**
+   * The configured voters. At kraft.version 1 the log defines the voter set, and only the addresses in this list are
+   * used.
+   */
   readonly voters: readonly Voter[];
   /** Name of the controller listener, as advertised to other nodes. */
   readonly listenerName: string;
   /**
-   * The advertised address of this node's controller listener. Defaults to this node's entry in `voters`. A node that
-   * has neither address cannot add itself as a voter.
+   * The advertised address of this node's controller listener. Defaults to this node's entry in `voters`. Without an
+   * address, the node cannot add itself as a voter.
    */
   readonly endpoint?: { readonly host: string; readonly port: number };
-  /** `controller.quorum.bootstrap.servers`: queried for the current leader, in addition to the voters. */
+  /** Nodes that are asked for the current leader, in addition to the voters (`controller.quorum.bootstrap.servers`). */
   readonly bootstrapServers?: readonly { readonly host: string; readonly port: number }[];
   /** `controller.quorum.auto.join.enable`: the node adds itself as a voter once it has caught up. */
   readonly autoJoins?: boolean;
@@ -199,7 +202,9 @@ export type RaftNodeOptions<R> = {
   readonly journal: Journal;
 };
 
-/** Thrown by `append` when this node is not the leader in the caller's epoch. Nothing was written. */
+/**
+ * Thrown by a write to the metadata log when this node is not the leader in the caller's epoch. Nothing was written.
+ */
 export class NotLeaderError extends Error {
   override readonly name = 'NotLeaderError';
   readonly leader: LeaderAndEpoch;

@@ -48,7 +48,7 @@ export function formatElectionState(election: ElectionState, dataVersion: 0 | 1,
   const votedDirectoryId = votedDirectory ?? zeroUuid;
   if (dataVersion === 1) return JSON.stringify({ leaderId, leaderEpoch, votedId, votedDirectoryId, data_version: 1 });
   const currentVoters = voters.map((voterId) => ({ voterId }));
-  // Kafka also writes an empty clusterId and a zero appliedOffset.
+  // `clusterId` and `appliedOffset` are constants here, as in the file that Kafka writes.
   return JSON.stringify({
     clusterId: '',
     leaderId,

@@ -31,7 +31,9 @@ const journalRepeatMs = 1000;
 
 export class ElectionHandler {
   readonly #core: QuorumCore;
-  /** The voters for which a vote request has been journaled in the current role. */
+  /**
+   * The voters whose Vote request is already in the journal for the current election. Retries are not journaled again.
+   */
   #journaledRequests: { readonly role: Prospective | Candidate; readonly voters: Set<number> } | null = null;
   /** The last vote response journaled for each candidate. */
   readonly #journaledResponses = new Map<number, { readonly text: string; readonly atMs: number }>();
@@ -65,8 +67,8 @@ export class ElectionHandler {
   }
 
   /**
-   * Rejects a candidate that has the same node id as the candidate this node voted for, but a different directory id.
-   * The two are different replicas, so granting the request would be a second vote in the same epoch.
+   * Rejects a candidate if this node has already voted for the same node id with a different directory id. A different
+   * directory id means a different replica, so granting the request would be a second vote in this epoch.
    */
   #otherDiskRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
@@ -114,8 +116,8 @@ export class ElectionHandler {
   }
 
   /**
-   * Handles a leader's announcement of its epoch. A prospective node that hears from its previous leader abandons the
-   * pre-vote and follows that leader again.
+   * Handles BeginQuorumEpoch, in which a leader announces its epoch. If this node is in a pre-vote and the request
+   * comes from its previous leader, it abandons the pre-vote and follows that leader again.
    */
   onBeginEpoch(token: ReplyToken, request: BeginEpochRequest): void {
     const error = this.#voterRequestError(request.epoch, request.leader, request);
@@ -182,9 +184,9 @@ export class ElectionHandler {
   }
 
   /**
-   * Counts a vote or pre-vote response. The request must have been sent in the current epoch, and must match the
-   * current role: a pre-vote for a prospective node, a vote for a candidate. Counting a pre-vote as a vote could elect
-   * two leaders, because a voter may grant any number of pre-votes.
+   * Counts a vote or pre-vote response. A prospective node counts only pre-votes, and a candidate only votes, both only
+   * from the current epoch. A voter may grant any number of pre-votes, so counting a pre-vote as a vote could elect two
+   * leaders.
    */
   onVoteResponse(from: number, request: QuorumRequest, response: QuorumVoteResponse): void {
     const role = this.#core.role;

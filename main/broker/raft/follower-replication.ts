@@ -31,9 +31,8 @@ export class FollowerReplication {
   /**
    * Applies a Fetch response from the current leader: truncates, starts a snapshot download, or appends records.
    *
-   * The leader's high watermark is adopted only from a response that confirms that the two logs match. If the logs
-   * diverge, the local records below the leader's high watermark may differ from the leader's, and adopting the high
-   * watermark would deliver records that were never committed.
+   * The leader's high watermark is ignored if the response reports that the logs diverge. The local records below that
+   * offset may then differ from the leader's, and must not be treated as committed.
    */
   onFetchResponse(from: number, response: QuorumFetchResponse): void {
     const role = this.#core.role;
@@ -54,9 +53,9 @@ export class FollowerReplication {
   }
 
   /**
-   * Asserts that truncating to `endOffset` discards no committed record. A failure means that the leader lacks
-   * committed records, because it was elected incorrectly or lost its disk. The node then stops, which preserves its
-   * own copy of those records.
+   * Asserts that truncating to `endOffset` discards no committed record. The assertion fails if the leader lacks
+   * committed records, for example after losing its disk. This node then stops, which preserves its own copy of those
+   * records.
    */
   #requireCommitted(endOffset: number): void {
     const { highWatermark } = this.#core;
@@ -120,8 +119,8 @@ export class FollowerReplication {
   }
 
   /**
-   * Sends an AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter request for this node instead of a fetch, at most once
-   * per fetch timeout (KIP-853). Returns true if a request was sent.
+   * Sends the leader a request to add, remove or update this node's voter entry, if one is needed (KIP-853). The
+   * request replaces a fetch, and is sent at most once per fetch timeout. Returns true if a request was sent.
    */
   #sendOwnVoterChange(role: Follower): boolean {
     if (this.#core.isShuttingDown) return false;
@@ -151,8 +150,8 @@ export class FollowerReplication {
   discoverLeader(): void {
     const { role } = this.#core;
     const known = this.#core.others();
-    // Also query the last known leader if it is missing from the local voter set. That happens while the leader is
-    // being removed, or before this node has replicated the record that added the leader.
+    // Also query the last known leader, even if it is not in this node's voter set. The leader may be removing itself
+    // from the voters, or this node may not have replicated the record that added it.
     const leader = role.name === 'follower' && !known.includes(role.leader) ? [role.leader] : [];
     const others = [...known, ...leader, ...this.#core.options.bootstrapIds];
     if (this.#core.isShuttingDown || this.#core.isFlushing || others.length === 0) return;
@@ -167,9 +166,8 @@ export class FollowerReplication {
 }
 
 /**
- * Returns the offset to which a follower truncates, given the diverging epoch and its end offset from the leader. If
- * the local log lacks that epoch, the result is the end of the preceding local epoch, and the next fetch checks for
- * divergence again.
+ * Returns the offset to which a follower truncates when the leader reports a diverging epoch. If the local log lacks
+ * that epoch, the result is the end of the preceding local epoch. The next fetch then checks for divergence again.
  */
 export function computeTruncationOffset(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
   const own = log.endOffsetForEpoch(diverging.epoch);

@@ -1,6 +1,8 @@
 // Validates an upgrade of kraft.version from 0 to 1 (KIP-853), like Kafka's
-// LeaderState.maybeAppendUpgradedKRaftVersion. The upgrade writes each voter's directory id and endpoints to the log,
-// so every voter must first have reported them, and its support for the new version, to the current leader. No I/O.
+// LeaderState.maybeAppendUpgradedKRaftVersion. No I/O.
+//
+// The upgrade writes each voter's directory id and endpoints to the log. It is therefore allowed only after every voter
+// has sent the leader an UpdateRaftVoter request with those details and with support for the new version.
 
 import type { VotersView } from './quorum-types.ts';
 import type { QuorumRole } from './roles/role.ts';

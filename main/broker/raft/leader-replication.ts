@@ -92,7 +92,10 @@ export class LeaderReplication {
     return end.epoch !== epoch || end.offset < offset ? { diverging: end } : 'valid';
   }
 
-  /** Commits as far as a majority allows, then notifies the parked fetches and any pending voter change. */
+  /**
+   * Advances the high watermark to the offset that a majority has synced. Then completes the parked fetches and any
+   * voter change that was waiting for the commit.
+   */
   advanceCommitOffset(role: Leader): void {
     if (!role.advanceHighWatermark()) return;
     this.#core.commit(present(role.highWatermark, 'high watermark'));
@@ -111,8 +114,8 @@ export class LeaderReplication {
   }
 
   /**
-   * Serves a snapshot chunk. The request also shows that the voter is alive for the purposes of the check-quorum
-   * timeout, because a voter sends no Fetch while it downloads a snapshot.
+   * Serves a snapshot chunk. A voter sends no Fetch while it downloads a snapshot, so this request also counts as a
+   * sign of life for the leader's check-quorum timeout.
    */
   onFetchSnapshot(token: ReplyToken, request: QuorumSnapshotRequest): void {
     const error = this.#leaderRequestError(request.epoch, request.replica);

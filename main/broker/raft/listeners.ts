@@ -57,8 +57,8 @@ export class RaftListenerDispatcher<R> {
       if (highWatermark !== null && subscription.nextOffset < highWatermark) {
         const before = subscription.nextOffset;
         this.#catchUp(subscription, highWatermark);
-        // Request another delivery round only if this round advanced the listener. Otherwise wait for the next commit
-        // instead of looping.
+        // Request another delivery round only if this round delivered something to the listener. Without progress, more
+        // rounds would be a busy loop.
         hasMore ||= subscription.nextOffset > before && subscription.nextOffset < highWatermark;
       }
       this.#announce(subscription, status);
@@ -127,8 +127,8 @@ export class RaftListenerDispatcher<R> {
   #announce(subscription: Subscription<R>, status: LeaderStatus): void {
     const { announced } = subscription;
     if (announced !== null && announced.leaderId === status.leaderId && announced.epoch === status.epoch) return;
-    // Notify the listener that this node is the leader only after the listener has received the leader-change record,
-    // and therefore every record of earlier epochs.
+    // A new leader's listener must first receive the leader-change record, and with it all records of earlier epochs.
+    // Only then is it notified of the leadership.
     if (status.epochStartOffset !== null && subscription.nextOffset <= status.epochStartOffset) return;
     const leaderId = status.leaderId === null ? null : toBrokerId(status.leaderId);
     subscription.announced = { leaderId, epoch: toLeaderEpoch(status.epoch) };

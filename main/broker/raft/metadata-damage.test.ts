@@ -1,4 +1,4 @@
-// A node with damaged metadata files either fails to start with an error that names the file, or starts with a gapless
+// Tests startup with damaged metadata files. The node must either fail with a clear error or start with a gapless
 // prefix of the committed records.
 
 import { expect, test } from 'vitest';
@@ -7,7 +7,10 @@ import { RaftGroup } from './raft-group.test-kit.ts';
 
 const directory = '/data/__cluster_metadata-0';
 
-/** Returns the files of a node that wrote five records, took a snapshot after the first two, and was killed. */
+/**
+ * Returns the files of a node that wrote five records, took a snapshot after the first two, and was killed. With
+ * `retentionBytes`, it takes a second snapshot at the end, so that old segments are deleted.
+ */
 async function written(config: { readonly retentionBytes?: number } = {}): Promise<Map<string, Buffer>> {
   const group = new RaftGroup({ seed: 1, voterCount: 1, config: { segmentBytes: 300, ...config } });
   group.startAll();
@@ -50,7 +53,7 @@ test('a node recovers every record from undamaged files', async () => {
 test('a truncated snapshot is rejected with its file name', async () => {
   const files = await written();
   const [name, bytes] = snapshotOf(files);
-  // The footer is the last batch: a 61-byte header and one record.
+  // Truncate the file at every position in its last 100 bytes, which cover the whole footer batch.
   for (let length = bytes.length - 1; length >= bytes.length - 100; length--) {
     expect(() => startOn(new Map(files).set(name, bytes.subarray(0, length)))).toThrow(
       new RegExp(`the metadata snapshot .*/${name} is damaged: .*delete`),
@@ -68,8 +71,8 @@ test('a flipped bit in a snapshot either fails startup with the file name or lea
     try {
       const group = startOn(new Map(files).set(name, corrupted));
       const { listener } = await group.waitForLeader();
-      // The flipped bit may be in a batch's base offset or leader epoch, which Kafka's checksum does not cover. Loading
-      // a snapshot ignores both fields, so the records stay intact.
+      // Startup can succeed if the flipped bit is in a batch's base offset or leader epoch, which the checksum does not
+      // cover. Loading a snapshot ignores both fields, so the records must be intact.
       expect([...listener.records.values()].slice(0, 2)).toEqual(['one'.repeat(30), 'two'.repeat(30)]);
     } catch (caught) {
       error = caught;
