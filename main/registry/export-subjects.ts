@@ -4,12 +4,12 @@
 import type { ExportedSubject, SchemaOutputs } from '../contract/endpoints/schemas.ts';
 import { resolveReferencedSubject } from './subjects.ts';
 
-/** Returns the subject, or the reason why the registry does not reveal it. */
+/** Returns the subject, or the reason why it could not be read. */
 export type SubjectReader = (subject: string) => Promise<ExportedSubject | { readonly reason: string }>;
 
 const subjectsAtOnce = 8;
 
-/** Reads `names` and every subject that their schemas reference, directly or not. */
+/** Reads the subjects in `names`, and every subject that their schemas reference directly or indirectly. */
 export async function exportSubjects(
   names: readonly string[],
   read: SubjectReader,

@@ -1,5 +1,5 @@
-// Implements the `schemas.*` endpoints on an external registry: Confluent, Karapace, Redpanda or Apicurio. When a
-// registry lacks an endpoint, the data is requested another way or omitted.
+// Implements the `schemas.*` endpoints on an external registry: Confluent, Karapace, Redpanda or Apicurio. If a
+// registry lacks an endpoint, this client falls back to older endpoints or omits the data.
 
 import type {
   LatestVersionView,
@@ -24,25 +24,25 @@ import { exportRemoteSubjects } from './remote-export.ts';
 import { schemaRequestBody, findRemoteCompatibilityConflict, type SubmittedSchema } from './remote-verdict.ts';
 import { arrayOrEmpty, parseRemoteSchema, type RemoteSchema } from './remote-schema.ts';
 
-/** The largest page that registries return. */
+/** The number of schemas to request per page. Confluent's registry returns no more than this. */
 const pageSize = 1000;
 const pagesMax = 100;
 /** Opening a subject loads this many of its newest versions. An older version is loaded when it is selected. */
 const eagerVersions = 3;
 /**
- * On registries that check compatibility against one version per request, a transitive check covers at most this many
- * of the newest versions.
+ * The maximum number of versions, newest first, that a transitive compatibility check covers. It applies only to
+ * registries that need one request per version.
  */
 const checkedVersionsMax = 100;
 /**
- * The maximum number of referencing schemas that are shown by subject and version. Each costs one request, so any
- * further ones are shown only by id.
+ * Limits the lookups for a schema's "used by" list. Resolving a referencing schema's id to its subject and version
+ * costs one request, so entries beyond this count show only the id.
  */
 const namedReferrersMax = 20;
 const concurrentRequestsMax = 8;
 /**
- * Cached schemas expire quickly, because after a permanent deletion a version number, and on some registries an id, is
- * reused for a different schema.
+ * The time to live is short because a permanent deletion frees a version number, and on some registries an id, for a
+ * different schema.
  */
 const cacheLimits = { ttlMs: 10_000, entriesMax: 5000 };
 
@@ -95,8 +95,8 @@ export class RemoteRegistry {
       },
       'schemas.resolve': async ({ subject, reference }) => {
         if (typeof reference === 'string') return this.#byGuid(reference);
-        // If the id is not found under the subject, look it up without one. Some registries reject an id that belongs
-        // to another subject, which is common in a dead-letter topic.
+        // If the lookup with the subject fails, retry with the id alone. Some registries reject an id that is
+        // registered under a different subject, which is common for records in a dead-letter topic.
         return (await this.#fetchForDecoding(reference, subject)) ?? this.#fetchForDecoding(reference, '');
       },
       'schemas.forWriting': ({ subject }) => this.#fetchForEncoding(subject),
@@ -117,8 +117,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Removes a subject's compatibility level. A DELETE request would remove all of the subject's settings, so if the
-   * subject has other settings, only its level is cleared.
+   * Removes a subject's compatibility level. DELETE would remove the subject's other settings too, so if there are any,
+   * the level is set to null with PUT instead.
    */
   async #deleteLevel(path: string): Promise<void> {
     const config = await this.#client.request('GET', path).catch(nullIfNotFound);
@@ -126,7 +126,7 @@ export class RemoteRegistry {
     else await this.#client.request('DELETE', path).catch(ignoreMissingLevel);
   }
 
-  /** Lists subjects with their latest versions, a thousand per request, if the registry supports `/schemas`. */
+  /** Lists all subjects. Their latest versions are included if the registry's `/schemas` endpoint is available. */
   async #subjects(): Promise<readonly SubjectView[]> {
     const found = new Map<string, RemoteSchema>();
     const allContextsQuery = (await this.#hasContexts())
@@ -140,8 +140,8 @@ export class RemoteRegistry {
         for (const each of response) {
           const schema = parseRemoteSchema(each);
           const known = found.get(schema?.subject ?? '');
-          // Keep the highest version of each subject, because some registries ignore `latestOnly`. Others ignore paging
-          // and repeat the same page, so the loop stops when a page adds no subject.
+          // Keep the highest version of each subject, because some registries ignore `latestOnly`. Some also ignore
+          // `offset` and repeat the same page, so the loop ends when a page adds no new subject.
           if (schema?.subject && (known?.version ?? 0) < (schema.version ?? 0)) found.set(schema.subject, schema);
         }
         if (response.length < pageSize || found.size === before) break;
@@ -154,15 +154,15 @@ export class RemoteRegistry {
       const isMissing = error instanceof RemoteRegistryError && [404, 405, 501].includes(error.errorCode);
       if (!isMissing && !isDenied(error)) throw error;
     }
-    // Without access to `/schemas`, list only the subject names. Details cost one request per subject, so the page
-    // loads them only for visible rows.
+    // `/schemas` is missing or denied, so list only the subject names. Details cost extra requests per subject, so the
+    // UI loads them only for visible rows.
     const names = arrayOrEmpty(await this.#client.request('GET', '/subjects'));
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
   }
 
   /**
-   * Whether the registry supports contexts. A registry without them would match the `:*:` subject prefix literally, so
-   * the prefix must not be sent to it.
+   * Whether the registry lists any context besides the default one. Only then is the `:*:` (all contexts) subject
+   * prefix sent, because a registry without context support would match it literally.
    */
   async #hasContexts(): Promise<boolean> {
     try {
@@ -199,7 +199,8 @@ export class RemoteRegistry {
   }
 
   async #versionView(subject: string, version: number, previous: number | undefined): Promise<SchemaVersionView> {
-    // Tolerate a denied read of a referenced subject, because the schema's text can be shown without parsing it.
+    // Parsing fails if the credentials may not read a referenced subject. Return null in that case, because the
+    // schema's text can still be shown.
     const parse = async (number: number): Promise<ParsedSchema | null> =>
       this.#parsed(subject, await this.#version(subject, number)).catch((error: unknown) =>
         isDenied(error) ? null : nullIfInvalid(error),
@@ -247,8 +248,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the compatibility conflict that the remote registry reports. If Highwater's own compatibility check also
-   * finds problems, its reasons replace those of the registry.
+   * Returns the compatibility conflict that the remote registry reports, or null. The reasons come from Highwater's
+   * own, more detailed check where it finds any, and from the registry otherwise.
    */
   async #conflict(sent: SubmittedSchema, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
@@ -288,19 +289,20 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the subject's own compatibility level. `level` is omitted if it is unknown, for example because the
-   * credentials may read schemas but not settings.
+   * Returns the compatibility level that is set on the subject itself. `level` is null if none is set. It is omitted if
+   * it is unknown, for example because the credentials may not read settings.
    */
   async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
     try {
       const config = await this.#client.request('GET', path);
       const level = levelOf(config);
-      // Apicurio also reports NONE for subjects that inherit the default, so NONE is ambiguous there.
+      // Apicurio, recognized by its missing `/mode` endpoint, reports NONE for a subject that has no level of its own.
+      // Treat its NONE as unknown.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasSettingsBesidesLevel(config)) return { level };
-      // Fetch the effective level too. For a subject that has other settings but no compatibility level, Confluent's
-      // registry reports the global level but enforces its built-in default.
+      // The reported level may be wrong. If a subject has settings but no compatibility level, Confluent's registry
+      // reports the global level, yet enforces its built-in default. `defaultToGlobal=true` returns the enforced level.
       const effectiveLevel = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
       return effectiveLevel === null || effectiveLevel === level
         ? { level }
@@ -311,10 +313,7 @@ export class RemoteRegistry {
     }
   }
 
-  /**
-   * Whether the registry has the `/mode` endpoint. Registries without it do not distinguish an unset compatibility
-   * level from NONE.
-   */
+  /** Whether the registry has the `/mode` endpoint. This serves to detect Apicurio, which lacks it. */
   #hasModes(): Promise<boolean> {
     this.#modes ??= this.#client.request('GET', '/mode').then(
       () => true,
@@ -359,7 +358,7 @@ export class RemoteRegistry {
     return users.flat();
   }
 
-  /** Returns the subjects and versions that hold a schema, or none if the registry does not reveal them. */
+  /** Returns the subject versions that use a schema id. The list is empty if the registry rejects the request. */
   async #subjectVersionsOf(
     id: number,
     query = '',
@@ -392,8 +391,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Fetches a schema by id for decoding. `subject` selects the registry context, and is empty for the default context.
-   * Returns null if the id is unknown. Throws ClusterError if the schema's references cannot be resolved.
+   * Fetches a schema by id for decoding, or returns null if the id is unknown. `subject` selects the registry context,
+   * and is empty for the default context. Throws ClusterError if a schema with references cannot be resolved or parsed.
    */
   async #fetchForDecoding(id: number, subject: string): Promise<SchemaForReading | null> {
     const query = subject === '' ? '' : `?subject=${encodeURIComponent(subject)}`;
@@ -412,8 +411,8 @@ export class RemoteRegistry {
       (parsed) => parsed.standalone(),
       (error: unknown) => {
         if (!(error instanceof InvalidSchema) && !isNotFound(error)) throw error;
-        // If a schema without references fails to parse, return its raw text, because the message decoders are more
-        // lenient than this parser.
+        // Return the raw text of an unparsable schema that has no references. The message decoders are more lenient
+        // than this parser, and may still accept it.
         if (schema.references.length === 0) return schema.text;
         throw new ClusterError('INVALID_SCHEMA', `it can’t be used: ${errorMessage(error)}`, null, error);
       },
@@ -476,7 +475,7 @@ const isNotFound = (error: unknown): boolean =>
 const isDenied = (error: unknown): boolean =>
   error instanceof RemoteRegistryError && /^40[13]/.test(String(error.errorCode));
 
-/** Turns any error response to an optional lookup into null. */
+/** Turns any error response from the registry into null, and rethrows other errors. Used for optional lookups. */
 function nullIfRejected(error: unknown): null {
   if (error instanceof RemoteRegistryError) return null;
   throw error;
@@ -489,8 +488,7 @@ function nullIfNotFound(error: unknown): null {
 }
 
 /**
- * When a compatibility level is deleted, these error codes mean that the subject had none. Any other error, such as an
- * unsupported DELETE, is a real failure.
+ * The error codes with which `DELETE /config/{subject}` reports that the subject has no compatibility level to delete.
  */
 const missingLevelCodes: readonly number[] = [registryErrorCodes.subjectNotFound, registryErrorCodes.configNotFound];
 

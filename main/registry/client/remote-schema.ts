@@ -1,5 +1,5 @@
-// Parses a schema from a registry response. Older and third-party registries omit fields, such as the schema type for
-// Avro and the registration time. Pure.
+// Parses a schema from a registry response. Tolerates fields that older and third-party registries omit, such as the
+// registration time. Pure.
 
 import type { SchemaKind, SchemaReferenceView } from '../../contract/endpoints/schemas.ts';
 import { isJsonObject, type Json } from './registry-client.ts';

@@ -1,4 +1,5 @@
-// Tests the client against a registry that is shared with production: limited rights, a rate limit, and other writers.
+// Tests the client under the conditions of a shared production registry: limited permissions, a rate limit, and other
+// writers.
 
 import { afterEach, expect, test } from 'vitest';
 import { serveJson } from '../../../tests/support/loopback-http.ts';
@@ -32,7 +33,7 @@ test('lists, opens and decodes schemas with credentials that may read only subje
   expect((await handlers['schemas.resolve']({ subject: 'orders-value', reference: 1 }))?.text).toContain('f0');
 });
 
-test('opens a subject with 45 versions in ten requests, and loads an old version on demand', async () => {
+test('opens a subject with 45 versions in at most ten requests, and loads an old version on demand', async () => {
   const { url, asked } = await startTestRegistry();
   const { handlers } = open(url);
   for (let count = 1; count <= 45; count++) await handlers['schemas.register'](record('orders-value', count));
@@ -83,7 +84,7 @@ test.each([
   ['seconds', () => '2', 2000],
   ['a date', (wallMs: number) => new Date(wallMs + 3000).toUTCString(), 2000],
   ['no Retry-After', () => null, 500],
-])('repeats a write after a 429 with %s', async (_, retryAfter, waitMs) => {
+])('retries a write after a 429 response with %s', async (_, retryAfter, waitMs) => {
   const arrivals: number[] = [];
   const url = await serveJson(() => {
     const header = retryAfter(clock.wallMs());

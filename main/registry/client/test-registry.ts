@@ -1,5 +1,5 @@
-// The last steps of a connection test, which check each address of the schema registry. A failed step names the setting
-// to fix.
+// Tests the connection to each address of the schema registry, as the last part of a cluster's connection test. A
+// failed step names the setting to fix.
 
 import type { ConnectionStage, ConnectionStep } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';

@@ -16,9 +16,9 @@ const depthMax = 50;
 const expansionsMax = 2000;
 
 /**
- * Decides which types are expanded into fields when a schema is flattened. A type appears once per path that leads to
- * it, and the number of paths can grow exponentially. After `expansionsMax` expansions, each remaining type is
- * therefore expanded only once.
+ * Limits how far nested types are expanded when a schema is flattened into a list of fields. A type is normally
+ * expanded everywhere it is used, which can make the list exponentially long. After `expansionsMax` expansions, a type
+ * that has been expanded before is skipped.
  */
 export class OutlineExpansionLimiter<Type> {
   readonly #enclosing = new Set<Type>();
@@ -60,7 +60,7 @@ export function listSchemaFields(schema: {
 export type SchemaChange = {
   readonly kind: 'added' | 'removed' | 'changed';
   readonly text: string;
-  /** Set if the change is compatible but makes readers interpret values differently. */
+  /** Set if a unit or scale changed. Compatibility checks allow this, although readers then misinterpret old values. */
   readonly warning: string | null;
 };
 

@@ -10,7 +10,7 @@ export type SchemaType = (typeof schemaTypes)[number];
 /** A reference to another registered schema. `name` is how the schema text refers to it. */
 export type SchemaReference = { readonly name: string; readonly subject: string; readonly version: number };
 
-/** A reference with its schema text. In a list, dependencies come before the references that use them. */
+/** A referenced schema with its text. In a list of these, each schema comes after the schemas that it depends on. */
 export type ResolvedReference = { readonly name: string; readonly schema: string };
 
 /** A reason why data written with one schema cannot be read with another. */
@@ -35,9 +35,12 @@ export type ParsedSchema = {
   readonly type: SchemaType;
   /** The text that is stored and that determines schema identity. */
   readonly canonical: string;
-  /** Returns the normalized text, which does not depend on insignificant ordering or naming. */
+  /** Returns the normalized text, which is the same for schemas that differ only in details such as property order. */
   normalized(): string;
-  /** Returns the text for a request's `format` parameter, or the canonical text if the format is unknown. */
+  /**
+   * Returns the text in the format that a request's `format` parameter names. An unknown format returns the canonical
+   * text.
+   */
   formatted(format: string): string;
   /**
    * Returns a comparison key. Two schemas have the same key if Confluent's registry treats them as the same, even if

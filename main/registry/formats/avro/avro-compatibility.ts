@@ -97,8 +97,8 @@ class Comparison {
 }
 
 /**
- * Finds the writer fields that match a reader field by name or alias. The Java library treats several matches as
- * ambiguous.
+ * Returns the writer fields that match the reader field's name or one of its aliases. More than one match is an error,
+ * as in the Java library.
  */
 function writtenFields(writer: RecordType, field: AvroField): readonly AvroField[] {
   return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
@@ -110,8 +110,8 @@ function severalFields({ name, aliases }: AvroField, path: Path): Incompatibilit
 }
 
 /**
- * Reports a name mismatch between two named types. Their names are compared without namespaces. The reader's aliases
- * also match, but are compared with their namespaces.
+ * Reports a mismatch unless the writer type's name matches the reader type's name or one of its aliases. Names are
+ * compared without their namespaces, and aliases with them.
  */
 function differentName(reader: NamedAvroType, writer: NamedAvroType, path: Path): readonly Incompatibility[] {
   if (reader.name.name === writer.name.name) return [];

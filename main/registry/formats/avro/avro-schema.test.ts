@@ -65,7 +65,7 @@ test('accepts an invalid default in a previously registered schema', () => {
   expect(parse(text, false).canonical).toBe(text);
 });
 
-test('accepts legacy namespaces and Unicode letters in old schemas, but never other characters in names', () => {
+test('accepts hyphenated namespaces and non-ASCII letters only in stored schemas, and never accepts a hyphen in a field name', () => {
   const text = '{"type":"record","name":"Größe","namespace":"com.my-shop","fields":[{"name":"größe","type":"int"}]}';
   expect(parse(text, false).canonical).toBe(text);
   expect(() => parse(text)).toThrow(InvalidSchema);

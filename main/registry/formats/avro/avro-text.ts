@@ -126,7 +126,10 @@ class Printer {
   }
 }
 
-/** Omits the namespace if it equals the enclosing one, unless the name collides with a built-in Avro type. */
+/**
+ * Returns the name without its namespace if that equals the enclosing namespace, `space`. A name such as `record` or
+ * `int` is always printed in full, because it would be read as a built-in type.
+ */
 function shortName(name: AvroName, space: string): string {
   const isBuiltInName = isPrimitiveName(name.name) || complexTypeNames.includes(name.name);
   return name.space === space && !isBuiltInName ? name.name : fullName(name);

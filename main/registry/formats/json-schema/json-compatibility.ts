@@ -67,8 +67,8 @@ class CompatibilityMemo {
   }
 
   /**
-   * Rechecks the pairs that are assumed compatible until the results are stable. Returns false if the first check
-   * changed nothing.
+   * Rechecks the pairs that are still assumed compatible until no result changes. Returns true if any result changed,
+   * in which case the caller must repeat its comparison.
    */
   settle(): boolean {
     let hasChanged = false;
@@ -99,8 +99,8 @@ class Comparison {
   readonly #compared: Pairs = new Map();
   readonly #memo: CompatibilityMemo;
   /**
-   * In 'reports' mode, the comparison visits the whole schema once and collects the incompatibilities. In 'judges'
-   * mode, it only decides whether one pair of schemas is compatible, using the memoized results for their subschemas.
+   * 'reports' walks the whole schema and collects every incompatibility. 'judges' compares only the top level of one
+   * pair of schemas, and takes the results for nested schemas from the memo.
    */
   readonly #task: 'reports' | 'judges';
 
@@ -144,7 +144,7 @@ class Comparison {
         : [createIncompatibility('ENUM_ARRAY_CHANGED', [...path, 'const'], 'the constant changed')];
     }
     if (old.kind === 'not' && next.kind === 'not') {
-      // Everything that the reader forbids must also have been forbidden by the writer.
+      // `not` reverses the direction: the reader may forbid only values that the writer also forbade.
       if (this.#fits(next.schema, old.schema)) return [];
       return [createIncompatibility('NOT_TYPE_EXTENDED', [...path, 'not'], '"not" forbids more values than before')];
     }
@@ -154,7 +154,7 @@ class Comparison {
   }
 
   /**
-   * A single schema that became a combination of alternatives is compatible if one alternative accepts all the old
+   * Whether a plain schema was compatibly replaced by a list of alternatives. One alternative must accept all the old
    * values.
    */
   #becameCombined(old: SchemaNode, next: CombinedNode): boolean {
@@ -163,8 +163,8 @@ class Comparison {
   }
 
   /**
-   * An `allOf` that became a single schema is compatible if the new schema is compatible with at least one part of the
-   * `allOf`.
+   * Whether an `allOf`, or a combination with a single part, was compatibly replaced by a plain schema. The new schema
+   * must accept all the values of at least one old part.
    */
   #wasCombined(old: CombinedNode, next: SchemaNode): boolean {
     const wasSum = old.criterion === 'allOf' || old.parts.length === 1;
@@ -215,8 +215,8 @@ class Comparison {
   }
 
   /**
-   * Checks a property that the new schema removed. In old data, that property is now validated as an additional
-   * property.
+   * Checks a property that the new schema removed. Old data may still contain it, so the new schema must accept it as
+   * an additional property.
    */
   #removed(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const others = undeclaredPropertyConstraint(next, name);
@@ -366,8 +366,8 @@ class Comparison {
 function undeclaredPropertyConstraint({ patterns, rest }: ObjectNode, name: string): AdditionalConstraint {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
-  // If an object has `patternProperties`, a property that matches no pattern is allowed only by an explicit
-  // `additionalProperties` schema.
+  // If the object has `patternProperties`, treat a property that matches no pattern as forbidden, unless
+  // `additionalProperties` gives a schema for it.
   return rest === 'anything' && patterns.length > 0 ? 'nothing' : rest;
 }
 

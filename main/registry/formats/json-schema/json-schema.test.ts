@@ -40,7 +40,7 @@ test.each([
   expect(breaks(order, plain)).toEqual(['TYPE_CHANGED #/properties/price']);
 });
 
-test('compares a recursive schema only once', () => {
+test('reports an incompatibility in a recursive schema only once', () => {
   const tree = (type: string) =>
     parse({ type: 'object', properties: { value: { type }, left: { $ref: '#' }, right: { $ref: '#' } } });
   expect(breaks(tree('number'), tree('integer'))).toEqual([]);
@@ -99,7 +99,7 @@ test('the lenient policy allows adding a property to an open object', () => {
 
 const since2019 = { $schema: 'https://json-schema.org/draft/2019-09/schema' };
 
-test('accepts Java-only patterns, and skips keyword checks for stored schemas', () => {
+test('accepts regular expressions that only Java supports, and does not validate the keywords of stored schemas', () => {
   expect(() => parse({ pattern: '(?i)\\p{Alpha}++\\Q[\\E' })).not.toThrow();
   const kept = { references: [], isNew: false };
   expect(() => parseSchema('JSON', JSON.stringify({ ...since2019, title: 5 }), kept)).not.toThrow();
@@ -140,7 +140,7 @@ test.each([
 test.each([
   ['without an address', {}],
   ['with an address of its own', { $id: 'https://example.org/types/amount' }],
-])('a standalone schema validates values against an inlined reference %s', (_name, around) => {
+])('standalone() inlines a referenced schema %s, so that values are validated against it', (_name, around) => {
   const order = { $id: 'https://example.org/shop/order.json', properties: { price: { $ref: 'money.json' } } };
   const money = { ...around, type: 'object', properties: { cents: { $ref: '#/definitions/cents' } } };
   const schema = parse(order, { 'money.json': { ...money, definitions: { cents: { type: 'integer' } } } });

@@ -1,5 +1,5 @@
-// The value types that each JSON Schema keyword allows, by draft. Keywords that Confluent's registry ignores in a draft
-// are not checked here either. Pure.
+// Validates the values of JSON Schema keywords, such as that `title` is a string. A keyword that Confluent's registry
+// ignores in a draft is not validated for that draft. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema } from '../parsed-schema.ts';
@@ -102,9 +102,9 @@ export function validateKeywords(json: JsonObject, draft: JsonSchemaDraft): read
 }
 
 /**
- * Whether a regular expression has an unterminated group or character class. Nothing else is checked, because Java
- * supports patterns that JavaScript does not. In Java, \Q quoting or the x flag can make even an unterminated-looking
- * pattern valid.
+ * Whether a regular expression has an unterminated group or character class. Other syntax errors are ignored, because
+ * patterns use Java's syntax, which differs from JavaScript's. Patterns with Java's \Q quoting or x flag are always
+ * accepted, since they may contain unbalanced brackets.
  */
 function isUnterminated(expression: string): boolean {
   try {

@@ -1,4 +1,4 @@
-// Matches the `anyOf` or `oneOf` alternatives of an old schema with those of a new schema. Pure.
+// Pairs the subschemas of an old `anyOf`, `oneOf` or `allOf` with compatible subschemas of the new one. Pure.
 
 /**
  * Returns the size of a maximum bipartite matching between the alternatives of two schemas. Most alternatives do not
@@ -24,8 +24,8 @@ export function maximumMatchingSize<Item extends { readonly text: string }>(
 }
 
 /**
- * A step of an augmenting path. The item `one` needs a new partner, because the item of the previous step (`from`)
- * wants to take over its `current` partner.
+ * One step of an augmenting path in the bipartite matching. The item `one` must give its `current` partner to the item
+ * of the previous step (`from`), and therefore needs a new partner.
  */
 type Step<Item> = { readonly one: Item; readonly current: Item | null; readonly from: Step<Item> | null };
 
@@ -39,9 +39,9 @@ function augment<Item>(
   const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
   const reached = new Set<Item>();
   for (const step of steps) {
-    // Test all candidates instead of stopping at the first compatible one. `fits` assumes that a pair it has not seen
-    // is compatible, and the compatibility check disproves such assumptions in later rounds. Stopping early would
-    // submit only one pair per round, which would take many more rounds.
+    // Call `fits` for every candidate instead of stopping at the first match. `fits` optimistically returns true for a
+    // new pair, and queues that pair to be verified after this pass. Stopping early would verify only one candidate per
+    // pass, and so need many more passes.
     const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);

@@ -1,5 +1,5 @@
-// Converts a JSON Schema (drafts 4 to 2020-12) to nodes. Validates keyword values and splits a schema with several
-// kinds of constraints into parts. Pure.
+// Converts a JSON Schema (drafts 4 to 2020-12) to the SchemaNode tree that compatibility checks compare, and validates
+// its keywords. Pure.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
@@ -41,8 +41,8 @@ const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additional
 const criteria: readonly CombinatorKeyword[] = ['allOf', 'anyOf', 'oneOf'];
 
 /**
- * These nodes are shared constants. Comparing recursive schemas terminates only when a pair of nodes repeats, so the
- * nodes must keep their identity.
+ * The nodes for the schemas `true` and `false`. They must be shared constants, because a comparison detects recursion
+ * by node identity.
  */
 const anything: SchemaNode = { kind: 'any' };
 const nothing: SchemaNode = { kind: 'never' };
@@ -104,8 +104,8 @@ export class JsonSchemaLoader {
   #node(location: JsonLocation): SchemaNode {
     const known = this.#nodes.get(location.json);
     if (known !== undefined) return known;
-    // Reaching a node that is still being built means that `$ref`s form a cycle, because all other subschemas are built
-    // lazily.
+    // Only `$ref` is followed while a node is being built. Reaching the same node again therefore means that the
+    // `$ref`s form a cycle.
     if (this.#building.has(location.json)) throw new InvalidSchema('a "$ref" leads back to itself');
     if (typeof location.json === 'object') this.#building.add(location.json);
     const node = this.#buildNode(location);
@@ -320,8 +320,8 @@ function textsOf(value: Json, keyword: string): readonly string[] {
 }
 
 /**
- * Returns the names in `required`. Draft 3's boolean `required` is ignored, because it describes the object itself
- * instead of its properties.
+ * Returns the property names in `required`. In draft 3, `required` is a boolean that names no properties, so it is
+ * ignored.
  */
 function requiredOf(json: JsonObject): readonly string[] {
   const required = json.get('required') ?? false;

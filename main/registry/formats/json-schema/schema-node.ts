@@ -1,5 +1,5 @@
-// The form of a JSON Schema that is used for comparisons. Each node constrains one kind of value, and several
-// constraints form a combined node. Pure.
+// The form of a JSON Schema that compatibility checks compare. Each node has one kind of constraint. A schema with
+// several kinds, such as `type` and `enum`, becomes an `allOf` of several nodes. Pure.
 
 export type SchemaNode =
   | { readonly kind: 'any' }
@@ -20,7 +20,10 @@ export type Subschema = {
   /** The source text, which is used to detect duplicate alternatives. */
   readonly text: string;
   readonly hasDefault: boolean;
-  /** Whether the schema is Kafka Connect's bytes type, whose JSON type has changed between Connect versions. */
+  /**
+   * Whether the schema has `"connect.type": "bytes"`. Kafka Connect versions map bytes to different JSON types, so a
+   * type change between two such schemas is allowed.
+   */
   readonly isConnectBytes: boolean;
 };
 

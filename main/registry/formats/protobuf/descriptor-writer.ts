@@ -157,8 +157,8 @@ function newEnum(type: ProtoEnum): WritableDescriptor<'enum'> {
 }
 
 /**
- * Converts number ranges for a descriptor. `beyond` is added to each end: 1 where the descriptor's ends are exclusive,
- * and 0 where they are inclusive.
+ * Converts field or enum number ranges to a descriptor's form. Pass 1 as `beyond` for a message, whose range ends are
+ * exclusive, and 0 for an enum, whose range ends are inclusive.
  */
 function rangesOf(numbers: NumberRanges, beyond: 0 | 1): { start: number; end: number }[] {
   return numbers.flatMap((each) => {

@@ -43,7 +43,7 @@ export function findProtoIncompatibilities(
 class Comparison {
   readonly #reader: ProtoNameResolver;
   readonly #writer: ProtoNameResolver;
-  /** Imported message pairs that were already visited, to stop at recursive types. */
+  /** The pairs of imported messages that were already compared. This ends the recursion for recursive types. */
   readonly #seen = new Set<string>();
 
   constructor(reader: ProtoNameResolver, writer: ProtoNameResolver) {
@@ -96,7 +96,8 @@ class Comparison {
     if (was.field.label === 'required') {
       return [problem('REQUIRED_FIELD_REMOVED', at(was), `the required field "${was.field.name}" was removed`)];
     }
-    // Removing a whole oneof is compatible, but removing only some of its fields is incompatible.
+    // A removed field is incompatible if it belonged to a oneof that still exists. Removing the whole oneof is
+    // compatible.
     const isPartOf = [...writer.values()].some((each) => each.oneof === was.oneof && reader.has(each.field.number));
     const remains = was.oneof !== null && (isPartOf || [...reader.values()].some(({ oneof }) => oneof === was.oneof));
     if (!remains) return [];
@@ -145,8 +146,8 @@ class Comparison {
   }
 
   /**
-   * Compares two imported message types. Message types defined in the file itself are skipped here, because they are
-   * compared where they are defined.
+   * Compares the message types of two fields if either type is imported. Types that the file itself defines are
+   * compared by `types`.
    */
   #referred(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;
@@ -169,10 +170,7 @@ function fieldsByNumber({ fields, oneofs }: MessageDeclaration): FieldsByNumber 
   return new Map(placed.map((each) => [each.field.number, each]));
 }
 
-/**
- * Finds fields that the writer's schema allowed to be set together, but that the reader's schema puts in the same
- * oneof.
- */
+/** Reports fields that the reader's schema puts in one oneof, although the writer could set them together. */
 function newlyExclusive(
   reader: MessageDeclaration,
   writer: FieldsByNumber,
