@@ -7,8 +7,8 @@ import { isActiveBroker } from './metadata-queries.ts';
 import { ApiError, type ControllerView } from './decision.ts';
 
 /**
- * The heap bytes reserved per replica, including the replica's share of the metadata. The actual usage, measured with
- * 50,000 partitions on three brokers, was lower.
+ * The heap budget per replica, including its metadata. Usage measured with 50,000 partitions on three brokers was below
+ * this.
  */
 const heapBytesPerReplica = 20_000;
 
@@ -24,9 +24,8 @@ export function countNewReplicas(records: readonly MetadataRecord[]): number {
 }
 
 /**
- * Throws POLICY_VIOLATION if adding the new replicas would give a broker more replicas than fit in its heap. The check
- * uses the average replica count per broker, not the actual assignment, because all brokers run on this machine with
- * the same heap size.
+ * Throws POLICY_VIOLATION if the new replicas would take the average replica count per active broker above the heap
+ * limit. One limit serves all brokers, because they run on the same machine with the same heap size.
  */
 export function checkReplicaMemoryLimit(view: ControllerView, newReplicas: number): void {
   const { image, replicasMax = Infinity } = view;

@@ -26,7 +26,6 @@ describe('placeReplicas', () => {
     const racks = new Set(cluster.map((broker) => broker.rack)).size;
     for (const replicas of placements) {
       expect(new Set(replicas).size).toBe(factor);
-      // When racks have about the same size, replicas are spread over as many racks as possible.
       expect(new Set(replicas.map(rackOf)).size).toBe(Math.min(factor, racks));
     }
   });

@@ -19,7 +19,10 @@ function shuffle<T>(list: T[], random: Random): void {
   }
 }
 
-/** Returns brokers round-robin: each at most once per round, with every round starting one position later. */
+/**
+ * Hands out the brokers of one rack round-robin. A round places one partition: it returns each broker at most once, and
+ * starts one position later than the previous round.
+ */
 class BrokerRing {
   readonly #brokers: number[];
   #offset: number;
@@ -85,8 +88,8 @@ class RackRing {
 
   place(replicationFactor: number): number[] {
     const count = this.#racks.length;
-    // Reshuffle the racks and brokers after placing as many partitions as there are unfenced brokers. Otherwise the
-    // same replica assignments would repeat from here on.
+    // With N unfenced brokers, the round-robin assignments would repeat after N partitions. Reshuffle the racks and
+    // brokers at that point.
     if (this.#round === this.#aliveCount && this.#aliveCount > 1) {
       shuffle(this.#racks, this.#random);
       for (const rack of this.#racks) {

@@ -180,7 +180,7 @@ describe('CreateTopics', () => {
     expect(cluster.image.topics.byName.size).toBe(0);
   });
 
-  it('rejects duplicate topic names and names that collide in metric names', () => {
+  it("rejects a topic name that appears twice, or that differs from another only in '.' and '_'", () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a.b' });
     expect(cluster.create({ name: 'a_b' }).message).toBe("Topic 'a_b' collides with existing topic: a.b");
@@ -224,7 +224,7 @@ describe('CreatePartitions and DeleteTopics', () => {
       { name: null, topicId: zero },
     ];
     const response = cluster.run((view) => deleteTopics(view, { topics, topicNames: [], timeoutMs: 1 }, 6));
-    // Compare without order, because Kafka shuffles the results.
+    // DeleteTopics does not guarantee the order of its results.
     expect(new Set(response.responses.map(({ name, errorCode }) => [name, errorCode]))).toEqual(
       new Set([
         ['a', 0],
@@ -352,14 +352,11 @@ describe('IncrementalAlterConfigs', () => {
       'consumer.heartbeat.interval.ms must be less than or equal to group.consumer.max.heartbeat.interval.ms',
     ],
     [99, 'g', [['nope', 0, '1']], 42, 'Unknown resource type 99'],
-  ] as const)(
-    'for resource type %i named %s, changes %j return error code %i',
-    (type, name, configs, code, message) => {
-      const cluster = new Cluster();
-      cluster.create({ name: 'a' });
-      expect(alter(cluster, type, name, configs)).toMatchObject({ errorCode: code, errorMessage: message });
-    },
-  );
+  ] as const)('resource type %i, name %s: changes %j return error code %i', (type, name, configs, code, message) => {
+    const cluster = new Cluster();
+    cluster.create({ name: 'a' });
+    expect(alter(cluster, type, name, configs)).toMatchObject({ errorCode: code, errorMessage: message });
+  });
 
   it('clears the ELR when min.insync.replicas changes', () => {
     const cluster = new Cluster();
@@ -415,7 +412,7 @@ describe('other requests', () => {
     });
   });
 
-  it('UpdateFeatures rejects unsupported levels, unknown features, and a lower level with upgrade type UPGRADE', () => {
+  it('UpdateFeatures rejects unsupported levels, unknown features, and a downgrade requested as an upgrade', () => {
     const cluster = new Cluster();
     const update = (feature: string, maxVersionLevel: number, upgradeType = 1) => {
       const featureUpdates = [{ feature, maxVersionLevel, upgradeType, allowDowngrade: false }];

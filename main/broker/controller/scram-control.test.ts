@@ -19,7 +19,7 @@ type Deletion = AlterUserScramCredentialsRequest['deletions'][number];
 
 const provenance = { lastContainedOffset: 1, lastContainedEpoch: 1, lastContainedLogTimeMs: 0 };
 const sha256 = present(scramMechanisms[0], 'SCRAM-SHA-256');
-/** The example from RFC 7677. */
+/** The salt, password and iteration count are those of the example in RFC 7677. */
 const salt = Buffer.from('W22ZaJ0SNY7soEsUEjb6gQ==', 'base64');
 const alice: Upsertion = {
   name: 'alice',
@@ -62,7 +62,7 @@ const noError = (user: string) => [user, ErrorCode.NONE, null];
 const twice = 'A user credential cannot be altered twice in the same request';
 
 describe('AlterUserScramCredentials', () => {
-  it('stores the RFC 5802 stored key and server key, which survive a snapshot round trip', () => {
+  it('stores the keys derived per RFC 5802, and restores them from a snapshot', () => {
     const controller = new Controller();
     expect(controller.alter({ upsertions: [alice] })).toEqual([noError('alice')]);
     const kept = controller.image.scram.get('1:alice');

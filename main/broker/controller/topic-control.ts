@@ -52,7 +52,10 @@ export function createTopics(
   refuseTooManyPartitions(partitionsWanted(view, request));
   const results: TopicResult[] = [];
   const handledNames = new Set<string>();
-  /** Topics created earlier in the same request also count when checking for names that differ only in '.' and '_'. */
+  /**
+   * The topics that this request has created so far. Later names in the request must not collide with them, as `a.b`
+   * does with `a_b`.
+   */
   const createdNames: string[] = [];
   let replicas = 0;
   for (const topic of request.topics) {
@@ -77,10 +80,7 @@ export function createTopics(
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, topics: results } };
 }
 
-/**
- * Returns the total number of partitions in a CreateTopics request. The caller checks this total against the limit
- * before validating any topic.
- */
+/** Returns the total number of partitions that a CreateTopics request would create. */
 function partitionsWanted({ settings }: ControllerView, { topics }: CreateTopicsRequest): number {
   const counts = topics.map(({ assignments, numPartitions }) => {
     if (assignments.length > 0) return assignments.length;
@@ -190,7 +190,10 @@ function newPartition(
   };
 }
 
-/** Validates a manual replica assignment. Throws INVALID_REPLICA_ASSIGNMENT if it is invalid. */
+/**
+ * Throws INVALID_REPLICA_ASSIGNMENT unless `replicas` is a non-empty list of distinct, registered brokers. If
+ * `replicationFactor` is not null, the list must have that length.
+ */
 export function validateManualReplicaAssignment(
   view: ControllerView,
   replicas: readonly number[],

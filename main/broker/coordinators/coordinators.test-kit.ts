@@ -93,7 +93,7 @@ export class InMemoryPartition {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Advances the high watermark to `offset`, by default the log end offset. */
+  /** Moves the high watermark to `offset`, and resolves the appends below it. */
   commit(offset = this.logEndOffset): void {
     this.highWatermark = offset;
     for (const listener of [...this.#listeners]) listener(toOffset(offset));
@@ -428,7 +428,10 @@ function withoutTopic(delta: MetadataDelta, name: string): MetadataDelta {
   return delta;
 }
 
-/** Adds partitions from index `known` up to `count`, and creates the topic if `known` is 0. */
+/**
+ * Adds partitions until the topic has `count` of them. `known` is its current partition count; 0 also creates the
+ * topic.
+ */
 function addPartitions(delta: MetadataDelta, name: string, topicId: string, known: number, count: number): void {
   const value = { isr: [1], removingReplicas: [], addingReplicas: [], leader: 1, leaderRecoveryState: 0 };
   if (known === 0) delta.replay({ name: 'TopicRecord', version: 0, value: { name, topicId } });
@@ -442,7 +445,7 @@ function addPartitions(delta: MetadataDelta, name: string, topicId: string, know
   }
 }
 
-/** Returns a topic id whose 16 bytes start with the name. */
+/** Derives a deterministic topic id from a topic name. */
 export function topicIdOf(name: string): string {
   const bytes = Buffer.alloc(16, 'x');
   bytes.write(name.slice(0, 16));
@@ -461,9 +464,11 @@ export function encodeSubscription(...topics: string[]): Buffer {
   return Buffer.concat([head, ...names, Buffer.from([0xff, 0xff, 0xff, 0xff])]);
 }
 
-/** This harness stores no share state, because share group delivery is tested on whole clusters. */
 const emptyResults = () => Promise.resolve({ results: [] });
-/** A stub that stores nothing and reports every initialization as successful. */
+/**
+ * A share state store that stores nothing and reports every initialization as successful. Share group delivery is
+ * tested on whole clusters instead.
+ */
 const noShareState: ShareStateStore = {
   initialize: ({ topics }) => {
     const noError = { errorCode: ErrorCode.NONE, errorMessage: null };

@@ -68,8 +68,8 @@ export class ClassicGroupMember {
   }
 
   /**
-   * Whether the member stays in the group without sending heartbeats. This is true while the member waits for a
-   * JoinGroup or SyncGroup response, except during its very first JoinGroup.
+   * Whether the member's session is exempt from expiry. A member cannot send heartbeats while it waits for a JoinGroup
+   * or SyncGroup response. New members are not exempt, so that their first JoinGroup can time out.
    */
   get isExcusedFromHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);
@@ -101,7 +101,7 @@ export class ClassicGroupMember {
  * member needs them after the frame is reused.
  */
 export function copyProtocols(protocols: readonly { name: string; metadata: Buffer }[]): MemberProtocol[] {
-  // As in Kafka, only the first entry with a given name counts.
+  // As in Kafka, if a protocol name appears twice, only its first entry counts.
   const byName = new Map<string, MemberProtocol>();
   for (const { name, metadata } of protocols) {
     if (!byName.has(name)) byName.set(name, { name, metadata: Buffer.from(metadata) });

@@ -32,7 +32,7 @@ const previousStates: Readonly<Record<ClassicGroupState, readonly ClassicGroupSt
   Dead: ['Stable', 'PreparingRebalance', 'CompletingRebalance', 'Empty', 'Dead'],
 };
 
-/** The group protocol type `consumer`. It is the only protocol type whose subscriptions the coordinator can parse. */
+/** The only protocol type whose subscriptions the coordinator can parse. */
 export const consumerProtocolType = 'consumer';
 
 export class ClassicGroup {
@@ -51,11 +51,11 @@ export class ClassicGroup {
    */
   newMemberAdded = false;
   /**
-   * The topics that the members subscribe to. Null if the members are not consumers or their subscriptions cannot be
-   * parsed.
+   * The topics that the members subscribe to, or null if unknown, as for Kafka Connect groups or malformed
+   * subscriptions.
    */
   subscribedTopics: ReadonlySet<string> | null = null;
-  /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
+  /** The id of the latest journal event about this group. It is recorded as the cause of the next one. */
   lastEvent: EventId | null = null;
   readonly members = new Map<string, ClassicGroupMember>();
   /** Maps group instance ids to member ids. */
@@ -171,8 +171,8 @@ export class ClassicGroup {
     info: { protocols: readonly MemberProtocol[]; rebalanceTimeoutMs: number; sessionTimeoutMs: number },
     reply: JoinReply | null,
   ): void {
-    // If the member still has an earlier JoinGroup waiting, fail that request with REBALANCE_IN_PROGRESS. Kafka would
-    // leave it without a response.
+    // A new JoinGroup replaces any earlier one from this member that is still waiting. Fail the earlier request, which
+    // Kafka would leave without a response.
     if (reply !== null) {
       this.respondToJoin(member, { memberId: member.memberId, errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     }
@@ -312,7 +312,10 @@ export class ClassicGroup {
     return this.subscribedTopics?.has(topic) ?? this.hasConsumers;
   }
 
-  /** Throws UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another member has taken over the instance id. */
+  /**
+   * Throws FENCED_INSTANCE_ID if another member has taken over the instance id, and UNKNOWN_MEMBER_ID if the member or
+   * the instance id is unknown.
+   */
   validateMember(memberId: string, groupInstanceId: string | null): void {
     if (groupInstanceId !== null) {
       const current = this.staticMemberId(groupInstanceId);
@@ -338,8 +341,8 @@ export class ClassicGroup {
 }
 
 /**
- * Orders protocol names as a Java HashMap with up to 12 keys iterates them. Kafka breaks ties in the protocol vote by
- * that order.
+ * Sorts protocol names in the iteration order of a Java HashMap with up to 12 keys. Kafka breaks ties in the protocol
+ * vote by that order.
  */
 function byJavaHashOrder(a: string, b: string): number {
   return bucketOf(a) - bucketOf(b);

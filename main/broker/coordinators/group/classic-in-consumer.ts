@@ -74,8 +74,8 @@ export class ClassicMemberAdapter {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // A new member may be created in two cases: a dynamic member joins with the id that the coordinator issued, or a
-      // static member joins without a member id (for the first time, or after a restart).
+      // A dynamic member is created if its id is unknown. A static member counts as new only if it joins without a
+      // member id, as it does after every start.
       isNew: instanceId === null || isNew,
       isClassic: true,
     };
@@ -161,8 +161,8 @@ export class ClassicMemberAdapter {
     if (isOtherType || (protocolName !== null && protocolName !== first?.name)) {
       throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
-    // Ask the member to rejoin only if a newer target assignment exists. A newer group epoch alone is no reason,
-    // because the assignment for that epoch may not have been computed yet.
+    // Make the member rejoin if a newer target assignment exists, unless the member is still revoking partitions.
+    // Compare with the assignment epoch, because the assignment for a newer group epoch may not be computed yet.
     if (group.assignmentEpoch > member.memberEpoch && member.state !== 'unrevoked') {
       membership.awaitJoin(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -200,9 +200,8 @@ export class ClassicMemberAdapter {
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     membership.touch(groupId, memberId, classic.sessionTimeoutMs);
-    // A new target assignment is computed only during a ConsumerGroupHeartbeat or a JoinGroup. If an assignment is due
-    // and all members use the classic protocol, ask this member to rejoin so that its JoinGroup triggers the
-    // computation. In Kafka, the group would keep waiting for the assignment.
+    // A classic Heartbeat never computes a target assignment. If one is due and all members are classic, make this
+    // member rejoin, so that its JoinGroup computes it. In Kafka, the group would keep waiting.
     const needsJoinForTarget =
       group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
     // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were

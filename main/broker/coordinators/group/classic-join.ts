@@ -15,7 +15,10 @@ import { emptyGroupRecord, type GroupCoordinatorResult, groupMetadataRecord, noO
 import type { GroupRebalance } from './group-rebalance.ts';
 import { newMemberId } from './member-id.ts';
 
-/** The time limit for a new member's JoinGroup. It keeps dead clients from accumulating during a long rebalance. */
+/**
+ * The time limit for a new member's first JoinGroup. Without it, members whose clients have died would accumulate
+ * during a long rebalance.
+ */
 const newMemberJoinTimeoutMs = 5 * 60_000;
 const requiresKnownMemberIdFrom = 4;
 const skipsAssignmentFrom = 9;
@@ -89,8 +92,8 @@ export class ClassicJoinHandler {
       case 'Dead':
         return true;
       case 'PreparingRebalance':
-        // During a rebalance, only members that have already rejoined count towards `group.max.size`. If the limit was
-        // lowered, the last members to rejoin are therefore rejected.
+        // During a rebalance, only members that have already rejoined count towards `group.max.size`. This shrinks a
+        // group that exceeds a lowered limit, by rejecting the last members to rejoin.
         return group.members.get(memberId)?.isAwaitingJoin === true || group.awaitingJoinCount < groupMaxSize;
       case 'CompletingRebalance':
       case 'Stable':
@@ -151,8 +154,7 @@ export class ClassicJoinHandler {
     const { request, protocols, reply } = join;
     const { memberId, groupInstanceId } = request;
     if (group.isPendingMember(memberId)) {
-      // Reject a static member that joins with a pending member id. Static members never receive such an id, because
-      // they skip the MEMBER_ID_REQUIRED step.
+      // Only dynamic members receive an id through MEMBER_ID_REQUIRED, so a static member must not join with one.
       if (groupInstanceId !== null) return refuse(join, ErrorCode.UNKNOWN_SERVER_ERROR);
       return this.#addMember(join, group, memberId);
     }
@@ -181,8 +183,8 @@ export class ClassicJoinHandler {
         reply(this.#rebalance.joinResponse(group, memberId));
         return noOpResult;
       case 'Stable':
-        // A JoinGroup from the group leader always triggers a rebalance. The leader may have seen a change, such as new
-        // partitions, that is not reflected in its member metadata.
+        // In a stable group, a JoinGroup from the leader always triggers a rebalance. The leader may have seen a
+        // change, such as new partitions, that its member metadata does not show.
         if (group.isLeader(memberId)) {
           return this.#update(join, group, member, `Leader ${memberId} re-joining group during Stable`);
         }
@@ -266,8 +268,8 @@ export class ClassicJoinHandler {
   }
 
   /**
-   * Completes the JoinGroup of a static member after the write of its new member id has succeeded or failed. If the
-   * write failed, the member's old id is restored.
+   * Completes a static member's JoinGroup once the write of its new member id has finished. If the write failed, the
+   * old member id is restored.
    */
   #replacedStatic(
     { client, reply }: Join,
@@ -292,8 +294,8 @@ export class ClassicJoinHandler {
       // the leader not to compute a new assignment (KIP-814).
       group.respondToJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
     } else {
-      // Older clients cannot skip the assignment. Return the previous leader id, so that the member does not consider
-      // itself the leader.
+      // Clients before JoinGroup v9 do not support `skipAssignment`. Report the leader id from before the rejoin, so
+      // that a rejoining leader acts as a follower and computes no assignment.
       group.respondToJoin(member, { ...present, leader: leaderBefore ?? '', members: [] });
     }
   }

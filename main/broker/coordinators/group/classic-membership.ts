@@ -76,8 +76,7 @@ export class ClassicMembership {
       response: null,
       isReplayed: false,
       onSettled: (errorCode) => {
-        // Do nothing if another rebalance has started because a member joined or left while the assignments were being
-        // written.
+        // Another rebalance may have started while the assignments were being written. They are obsolete in that case.
         if (group.state !== 'CompletingRebalance' || group.generationId !== generationId) return;
         if (errorCode === ErrorCode.NONE) this.#rebalance.stabilize(group, assignments);
         else this.#rebalance.assignmentFailed(group, toCoordinatorErrorCode(errorCode), memberId);
@@ -105,7 +104,10 @@ export class ClassicMembership {
 
   // ── LeaveGroup ──
 
-  /** `members` lists the leaving members in the same form for all request versions. */
+  /**
+   * Handles LeaveGroup. The caller passes `members` as a list even for old request versions, which name a single
+   * member.
+   */
   leave(groupId: string, members: LeaveMembers): GroupCoordinatorResult<Writable<LeaveGroupResponse>> {
     const consumerGroup = this.#context.groups.consumer(groupId);
     if (consumerGroup !== null) return this.#inConsumer.leave(consumerGroup, members);

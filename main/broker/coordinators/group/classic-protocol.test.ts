@@ -224,7 +224,7 @@ describe('static members', () => {
     );
   });
 
-  it('before JoinGroup v9, a rejoining leader computes no assignment because the response names its old member id as leader', async () => {
+  it('before JoinGroup v9, a rejoining leader is treated as a follower, so that it computes no assignment', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join(asStatic, 5));
     const memberId = first.memberId ?? '';

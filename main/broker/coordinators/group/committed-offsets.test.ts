@@ -51,7 +51,7 @@ describe('committed offsets', () => {
     expect(await harness.settle(harness.commit(2))).toBe(ErrorCode.NONE);
   });
 
-  it('that are still replicating are included in an OffsetFetch with requireStable, which waits for them', async () => {
+  it('that are still replicating make an OffsetFetch with requireStable wait for them', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     const commit = harness.commit(7);
@@ -216,7 +216,7 @@ describe('committed offsets', () => {
 describe('offset expiry', () => {
   const properties = { 'offsets.retention.minutes': '1440', 'offsets.retention.check.interval.ms': '60000' };
 
-  it('removes a simple group’s offsets one retention period after the commit, and then the group', async () => {
+  it('removes a standalone consumer’s offsets and group one retention period after its commit', async () => {
     const harness = await GroupHarness.create(properties);
     await harness.settle(harness.commit(7));
     await harness.world.runFor(dayMs - 120_000);

@@ -31,7 +31,8 @@ async function beat(harness: GroupHarness, client: Client): Promise<void> {
         const topic = response.assignment.topicPartitions?.find((each) => each.topicId === topicId);
         client.assigned = [...(topic?.partitions ?? [])];
       }
-      // Like a real client, revoke partitions first and take new ones in the next step.
+      // Like a real client, release revoked partitions immediately. The caller adds newly assigned partitions
+      // afterwards.
       client.held = client.held.filter((partition) => client.assigned.includes(partition));
       return;
     case ErrorCode.FENCED_MEMBER_EPOCH:
@@ -74,7 +75,7 @@ it('no partition is ever owned by two members, and all are assigned in the end',
       checkDisjoint(clients);
     }
     harness.log.appendError = null;
-    // Run long enough for session timeouts to remove the members whose departure could not be written to the log.
+    // A member whose leave request failed is still in the group. Run long enough for its session to expire.
     for (let round = 0; round < 60; round++) {
       for (const client of clients) {
         await beat(harness, client);

@@ -52,7 +52,7 @@ export function describeConsumerGroup(
   };
 }
 
-/** Returns the member's partitions, including those pending revocation, which it still owns. */
+/** Returns the partitions that the member owns, including those pending revocation. */
 function heldBy({ assigned, pendingRevocation }: ConsumerGroupMember): Map<string, number[]> {
   const held = new Map<string, number[]>();
   for (const [topicId, epochs] of [...assigned, ...pendingRevocation]) {

@@ -97,8 +97,8 @@ export function advanceMemberEpoch(member: ConsumerGroupMember, memberEpoch: num
 }
 
 /**
- * Whether two members agree on all the metadata that a member reports about itself, including but not limited to the
- * subscription.
+ * Whether two versions of a member have the same metadata, such as subscription, rack and timeouts. Epochs and
+ * assignments are ignored.
  */
 export function isSameMemberMetadata(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
   return (
@@ -202,8 +202,8 @@ export function applyCurrentAssignmentRecord(
 }
 
 /**
- * Converts stored partitions to a map of assignment epochs. Records written before Kafka 4.2 have no per-partition
- * epochs, so the member epoch is used for them.
+ * Converts stored partitions to a map of assignment epochs. Records from older Kafka versions have no per-partition
+ * epochs, so the member epoch is used instead.
  */
 function ownedFrom(stored: StoredPartitions, memberEpoch: number): OwnedPartitions {
   return new Map(

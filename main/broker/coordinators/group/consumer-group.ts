@@ -1,9 +1,12 @@
 // The state of a consumer group (KIP-848), built from its records: members, target assignment and current partition
-// owners. Every mutation returns an undo function, used if the record cannot be appended. The decisions are made in
+// owners. Every mutation returns an undo function, used if the record cannot be appended. Heartbeats are handled in
 // consumer-heartbeat.ts.
 //
-// The group state is derived: Empty without members, Assigning while the group epoch is ahead of the assignment epoch,
-// Reconciling while any member has not reached its target, and otherwise Stable.
+// The first state that applies is the group's state:
+// - Empty: the group has no members.
+// - Assigning: the group epoch is ahead of the assignment epoch.
+// - Reconciling: a member has not reached its target assignment.
+// - Stable: all members have reached it.
 
 import type { EventId } from '../../../core/journal.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -52,12 +55,9 @@ export class ConsumerGroup {
   hasSubscriptionMetadata = false;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
+  /** The id of the latest journal event about this group. It is recorded as the cause of the next one. */
   lastEvent: EventId | null = null;
-  /**
-   * The group's state when the journal last checked it. A different current state means that the group has changed
-   * state since then.
-   */
+  /** The group state that the journal last saw. It is used to detect state transitions. */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
   readonly #targets = new Map<string, TopicPartitions>();
@@ -184,9 +184,10 @@ export class ConsumerGroup {
   }
 
   /**
-   * Throws STALE_MEMBER_EPOCH unless the commit's epoch is valid. An epoch older than the member's is valid if each
-   * committed partition was assigned to the member at or before that epoch (KIP-1251). This allows for a heartbeat that
-   * bumps the member epoch while the commit is in flight.
+   * Throws STALE_MEMBER_EPOCH (ILLEGAL_GENERATION for classic members) if the epoch of an offset commit is invalid.
+   *
+   * A heartbeat may bump the member epoch while a commit is in flight. An older epoch is therefore accepted if the
+   * member has owned every committed partition since that epoch (KIP-1251).
    */
   validateCommitEpoch(member: ConsumerGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
@@ -201,8 +202,8 @@ export class ConsumerGroup {
   }
 
   /**
-   * Throws unless an OffsetFetch names a current member and its epoch. A request with neither member id nor epoch is
-   * always allowed, as sent by admin clients and older consumers.
+   * Checks the member id and epoch of an OffsetFetch, and throws if they are not current. Admin clients and older
+   * consumers send neither, and are always allowed.
    */
   validateOffsetFetch(memberId: string | null, memberEpoch: number): void {
     if (memberId === null && memberEpoch < 0) return;
@@ -278,8 +279,8 @@ export class ConsumerGroup {
   }
 
   setEpoch(epoch: number, metadataHash: bigint): ReplayUndoCallback {
-    // If this record is rolled back, also force a topic metadata refresh. The next heartbeat then detects the same
-    // topic change again and retries the write.
+    // Undoing the epoch bump also resets the refresh deadline. If a topic change caused the bump, the next heartbeat
+    // then detects that change again.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);

@@ -102,8 +102,8 @@ export class ConsumerHeartbeatHandler {
   }
 
   /**
-   * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `what` starts the error message, which differs between a
-   * regular heartbeat and one that leaves the group.
+   * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `what` is the first part of the "not found" message, which
+   * Kafka words differently for a leaving member.
    */
   #existing(groupId: string, what: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
     const group = this.#context.groups.get(groupId);
@@ -123,8 +123,8 @@ export class ConsumerHeartbeatHandler {
     }
     const { group, records: upgrade } = this.#migration.upgrade(known);
     records.push(...upgrade);
-    // Start the members' timers before the upgrade records are written. If that write fails, the timers find no
-    // consumer group when they fire, and do nothing.
+    // Start the timers of the migrated members now, before the upgrade is written. This is safe if the write fails,
+    // because the timers then find no consumer group and do nothing.
     this.#membership.loaded(group);
     return group;
   }
@@ -164,7 +164,7 @@ export class ConsumerHeartbeatHandler {
     };
   }
 
-  // ── steps shared with a classic JoinGroup to a consumer group ──
+  // ── steps that are also used when a classic member joins a consumer group ──
 
   /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topic names changed. */
   recordSubscription({ group, before, after, records }: ConsumerMemberUpdate): boolean {
@@ -174,8 +174,8 @@ export class ConsumerHeartbeatHandler {
   }
 
   /**
-   * Returns the group epoch, after bumping it if the member's subscription or the metadata of the subscribed topics has
-   * changed.
+   * Adds a record that bumps the group epoch if `isDue` is set or the subscribed topics' metadata has changed. Returns
+   * the resulting epoch.
    */
   newEpochIfDue({ group, before, after, records }: ConsumerMemberUpdate, isDue: boolean): number {
     const { clock } = this.#context;
@@ -189,16 +189,16 @@ export class ConsumerHeartbeatHandler {
         : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // This refresh deadline is kept only in memory. A new group loses it, because replaying the group's first records
-    // creates a new group object. Such a group therefore refreshes its topic metadata again at its second heartbeat.
+    // For a new group this deadline has no effect, because `group` is a temporary object that replay replaces. A new
+    // group therefore checks its topic metadata again at the second heartbeat.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;
   }
 
   /**
-   * Whether a new target assignment should be computed. That is the case if none exists for group epoch `epoch` yet and
-   * the assignment interval has passed since the previous assignment.
+   * Whether to compute a new target assignment now: `epoch` is ahead of the current assignment, and the assignment
+   * interval has passed.
    */
   isTargetDue(group: ConsumerGroup, epoch: number): boolean {
     if (epoch <= group.assignmentEpoch) return false;

@@ -67,8 +67,8 @@ export class ConsumerMembership {
   }
 
   /**
-   * Returns the member for a heartbeat or JoinGroup: an existing member, a new member, or a restarted static member
-   * that takes over the state stored under its old member id.
+   * Looks up or creates the member that sent a heartbeat or JoinGroup. For a restarted static member, it also adds the
+   * records that move the member's state to its new member id.
    */
   memberFor(
     group: ConsumerGroup,
@@ -123,8 +123,8 @@ export class ConsumerMembership {
   }
 
   /**
-   * Removes members. The group either starts a new epoch or, if only classic members remain, may be downgraded to a
-   * classic group.
+   * Removes members and bumps the group epoch. If only classic members remain and the migration policy allows it,
+   * downgrades the group instead.
    */
   fence(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorResult<null> {
     if (members.length === 0) return noOpResult;
@@ -138,8 +138,8 @@ export class ConsumerMembership {
   }
 
   /**
-   * Returns the records that remove members and bump the group epoch. It does not cancel the removed members' timers,
-   * which do nothing when they fire.
+   * Returns the records that remove members and bump the group epoch. The members' timers keep running, but have no
+   * effect once the members are gone.
    */
   removal(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorRecord[] {
     const { groupId } = group;
@@ -227,8 +227,8 @@ export class ConsumerMembership {
         ...decision,
         onSettled: (errorCode) => {
           decision.onSettled?.(errorCode);
-          // If the member's removal could not be written to the log, the member is still in the group. Restart its
-          // session timer with a short timeout to retry the removal, or the member would never be removed.
+          // If the removal could not be written, retry it soon through the session timer. Otherwise the member would
+          // stay in the group forever.
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
       };
@@ -269,8 +269,8 @@ function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, repo
   // A fenced member may rejoin with the same id and epoch 0.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isAhead = memberEpoch > member.memberEpoch;
-  // The heartbeat response that announced the new epoch may have been lost. Accept the previous epoch, provided that
-  // every partition the member reports is currently assigned to that member.
+  // The member may have missed the response with its new epoch. Accept the previous epoch if all the partitions that
+  // the member reports are still assigned to it.
   if (!isAhead && memberEpoch === member.previousMemberEpoch && holdsOnly(reported, member)) return;
   throw new CoordinatorError(
     ErrorCode.FENCED_MEMBER_EPOCH,

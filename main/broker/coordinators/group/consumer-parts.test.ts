@@ -35,7 +35,7 @@ function shown(targets: Map<string, TopicPartitions>): Record<string, string> {
 }
 
 describe('uniform assignor', () => {
-  it('keeps partition counts within one of each other and preserves existing assignments', () => {
+  it('gives members partition counts that differ by at most one, and keeps existing assignments', () => {
     const first = assignUniform(spec({ t: 5 }, [member('a', 't'), member('b', 't')]));
     expect(shown(first)).toEqual({ a: 't012', b: 't34' });
     const third = assignUniform(
@@ -135,7 +135,7 @@ describe('topic metadata hash', () => {
     expect(xxh3(Buffer.from(Array.from({ length }, (_, index) => (index * 31 + 7) & 0xff)))).toBe(hash);
   });
 
-  it('matches the hash that Kafka wrote for its group `analytics`', () => {
+  it('matches a hash recorded from Apache Kafka', () => {
     const image = imageOf([
       ['codecs', 'fZOYrdsgQeS0sd3Y312nGQ', 1],
       ['txn', '7QwNJq3lQ2O3C-58vcco2g', 2],

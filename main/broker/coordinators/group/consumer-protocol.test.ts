@@ -38,7 +38,7 @@ async function twoMembers(): Promise<GroupHarness> {
   return harness;
 }
 
-it('added partitions are detected again at the next heartbeat if the first write for them failed', async () => {
+it('a heartbeat assigns newly added partitions even if the previous attempt could not be written', async () => {
   const harness = await withTopic(2);
   await harness.enter('a');
   harness.createTopics({ orders: 5 });
@@ -89,7 +89,7 @@ describe('a joining member', () => {
     expect(harness.kinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
   });
 
-  it('is journaled as a partition’s new owner only after the previous owner has revoked the partition', async () => {
+  it('appears in the journal as a partition’s owner only after the previous owner has revoked it', async () => {
     const harness = await twoMembers();
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
@@ -258,7 +258,7 @@ describe('subscribed topics', () => {
     );
   });
 
-  it('a regex also matches a topic that is created while resolution is in progress', async () => {
+  it('a topic created during regex resolution is matched by the next resolution', async () => {
     const harness = await GroupHarness.create(atOnce);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, 'logs-asia': 1 });
     // Make each clock reading advance by 15 ms, so that regex matching uses up its time slice and continues in later
@@ -291,7 +291,7 @@ describe('subscribed topics', () => {
 });
 
 describe('offset commits', () => {
-  it('accept any epoch between the epoch at which the partition was assigned and the current member epoch', async () => {
+  it('accept an older member epoch if the member already owned the partition in that epoch', async () => {
     const harness = await withTopic(1);
     await harness.enter('a');
     await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
@@ -395,7 +395,7 @@ describe('protocol migration', () => {
     expect(await harness.settle(harness.heartbeat(memberId, generationId))).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
   });
 
-  it('without a downgrade, classic members take over the partitions of the last consumer-protocol member', async () => {
+  it('with the policy `upgrade`, a classic member takes over the partitions of a leaving consumer-protocol member', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'upgrade' });
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
     const rejoin = async () => {
@@ -425,7 +425,7 @@ describe('protocol migration', () => {
     expect(await harness.leave('new')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('the migration policy `disabled` rejects both upgrades and downgrades', async () => {
+  it('with the policy `disabled`, a member cannot join a group that uses the other protocol', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'disabled' });
     await harness.stableGroup();
     const refused = await harness.enter('new');

@@ -5,7 +5,7 @@ import type { KeyedTimers } from '../runtime/keyed-timers.ts';
 type TimerAction = () => void;
 
 export function createConsumerMemberTimers(timers: KeyedTimers) {
-  // NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
+  // Separate the parts with NUL, which ids do not contain in practice, so that keys do not collide.
   const key = (kind: string, groupId: string, memberId: string): string => `${kind}\0${groupId}\0${memberId}`;
   return {
     session: (groupId: string, memberId: string, ms: number, action: TimerAction): void =>

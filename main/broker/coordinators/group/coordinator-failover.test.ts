@@ -25,7 +25,7 @@ describe('coordinator failover', () => {
     expect(await harness.state()).toBe('Empty');
   });
 
-  it('fails pending requests with NOT_COORDINATOR and rejects offset fetches until the log is loaded', async () => {
+  it('fails pending requests with NOT_COORDINATOR, and rejects offset fetches during the reload', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '3000' });
     const { joined } = await harness.joinAsNew();
     harness.log.commitsAtOnce = false;
@@ -40,7 +40,7 @@ describe('coordinator failover', () => {
     expect(await harness.heartbeat('anyone', 1)).toBe(ErrorCode.NONE);
   });
 
-  it('never returns an offset older than an acknowledged commit while the high watermark lags', async () => {
+  it('delays OffsetFetch while the new leader’s high watermark is behind an acknowledged commit', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     await harness.settle(harness.commit(7));
@@ -84,7 +84,7 @@ describe('coordinator failover', () => {
     expect(await harness.settle(harness.commit(6))).toBe(ErrorCode.NONE);
   });
 
-  it('OffsetFetch waits for a no-op record to replicate if the coordinator may have lost leadership', async () => {
+  it('a coordinator that may have lost leadership replicates a no-op record before it serves OffsetFetch', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.isLeadershipCertain = false;

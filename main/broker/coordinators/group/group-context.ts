@@ -21,8 +21,8 @@ export type GroupContext = {
   /** Runs an operation that the coordinator initiates itself, such as a timeout. */
   readonly run: (operation: () => GroupCoordinatorResult<null>) => void;
   /**
-   * Returns the log offset that the next record will get. An in-memory change is tagged with this offset, so that the
-   * change can be rolled back if that record's append fails.
+   * Returns the log offset that the next record will get. Tag an in-memory change with this offset, so that it is
+   * rolled back if the append fails.
    */
   readonly nextOffset: () => number;
   /** Marks the group as changed for the next telemetry report. */

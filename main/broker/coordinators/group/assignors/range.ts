@@ -1,6 +1,6 @@
-// The range assignor splits each topic's partitions into consecutive ranges, with members ordered by instance id and
-// then by member id. Topics with the same partition count and subscribers are split identically, which co-partitioned
-// joins rely on. It is not sticky.
+// The range assignor splits each topic's partitions into consecutive ranges. Static members come first, ordered by
+// instance id, and the others follow by member id. Topics with the same partition count and subscribers are split
+// identically, which co-partitioned joins rely on. The assignor is not sticky.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import type { AssignorMember, AssignmentSpec } from './assignor.ts';
@@ -8,10 +8,7 @@ import type { AssignorMember, AssignmentSpec } from './assignor.ts';
 type TopicShare = {
   readonly partitionCount: number;
   memberCount: number;
-  /**
-   * The number of members that still have to get one extra partition, because the topic's partitions do not divide
-   * evenly among its subscribers.
-   */
+  /** How many more members get one extra partition. It starts as the partition count modulo the member count. */
   extraCount: number;
   nextPartition: number;
 };

@@ -22,7 +22,7 @@ it('divides the partitions when there are fewer members than partitions', () => 
   expect(new Set([...targets.values()].flatMap((each) => [...(each.get(topic) ?? [])])).size).toBe(5);
 });
 
-it('shares partitions so that every member gets one when there are more members than partitions', () => {
+it('gives every member a partition when there are more members than partitions', () => {
   expect(sizes(runSimpleShareAssignor(members(5), partitions(2), true))).toEqual([2, 1, 1, 1, 1]);
 });
 

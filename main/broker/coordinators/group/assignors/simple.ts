@@ -1,6 +1,6 @@
-// The assignor for share groups (KIP-932, Kafka's SimpleAssignor). Each partition is assigned to as many members as
-// needed to give every member at least one, and all members get about the same number of partitions. Existing
-// assignments are kept as far as that allows. Pure and deterministic.
+// The assignor for share groups (KIP-932, Kafka's SimpleAssignor). Members get about the same number of partitions. If
+// there are more members than partitions, several members share each partition. Existing assignments are kept as far as
+// balance allows. The assignor is pure and deterministic.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import { addPartition, type MutableTopicPartitions } from './assignor.ts';
@@ -37,7 +37,10 @@ export function runSimpleShareAssignor(
   return targets;
 }
 
-/** Distributes the partitions of the given topics among members that subscribe to all of those topics. */
+/**
+ * Distributes the partitions of `topicIds` among `members` and adds them to `targets`. Every member must subscribe to
+ * all of these topics.
+ */
 function shareOut(
   members: readonly ShareAssignorMember[],
   topicIds: ReadonlySet<string>,

@@ -1,5 +1,6 @@
-// The uniform assignor for members with identical subscriptions. Partition counts differ by at most one, and existing
-// assignments are kept as far as that allows. Groups with different subscriptions use uniform-mixed.ts.
+// The uniform assignor. If all members have the same subscription, their partition counts differ by at most one, and
+// existing assignments are kept as far as that allows. Groups with different subscriptions are handled in
+// uniform-mixed.ts.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import { addPartition, type AssignmentSpec, type MutableTopicPartitions } from './assignor.ts';
